@@ -60,6 +60,7 @@
     <jmh.version>1.37</jmh.version>
     <caffeine.version>3.3.1</caffeine.version>
     <archunit.version>1.5.0</archunit.version>
+    <jspecify.version>1.0.1</jspecify.version>
   </properties>
 
   <dependencyManagement>
@@ -112,6 +113,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

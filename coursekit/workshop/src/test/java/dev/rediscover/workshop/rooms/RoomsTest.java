@@ -307,7 +307,10 @@ class RoomsTest {
       if (!FREE_TO_DEPEND.contains(room(type).orElseThrow())) {
         for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
           JavaClass target = dependency.getTargetClass().getBaseComponentType();
-          boolean known = target.isPrimitive() || target.getName().startsWith("java.");
+          boolean known =
+              target.isPrimitive()
+                  || target.getName().startsWith("java.")
+                  || target.getName().startsWith("org.jspecify.annotations.");
           if (!known && !target.getName().startsWith(ROOT)) {
             broken.add(place(dependency));
           }
