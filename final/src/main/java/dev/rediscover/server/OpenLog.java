@@ -55,6 +55,16 @@ final class OpenLog {
   /// @param opened hears of the last entry that it has
   /// @param failed hears why it can't be opened
   void open(Member self, AgreedLogs.Part part, Consumer<Long> opened, Consumer<String> failed) {
+    open(self, part, new AgreedLogs.Customizer() {}, opened, failed);
+  }
+
+  /// The same, with the caller's own changes to Ratis' configuration and state machine.
+  void open(
+      Member self,
+      AgreedLogs.Part part,
+      AgreedLogs.Customizer customizer,
+      Consumer<Long> opened,
+      Consumer<String> failed) {
     if (!hasRoom()) {
       failed.accept("its disk has less than " + (ROOM_MIN >> 20) + " MB left");
       return;
@@ -69,7 +79,8 @@ final class OpenLog {
     List<Member> members = config.raft.raftJoin.get() ? List.of() : config.raft.raftMembers.get();
     inBackground(() -> {
       try {
-        AgreedLogs all = AgreedLogs.open(self, folder, settings, cuts, _ -> part);
+        AgreedLogs all =
+            AgreedLogs.open(self, folder, settings, cuts, _ -> part, List.of(customizer));
         AgreedLog joined = all.join(0, members);
         long last = joined.last();
         loop.execute(() -> {

@@ -149,7 +149,8 @@ public final class AgreedLog {
     return answered(() -> server.snapshotManagementAsync(request)).thenAccept(_ -> {});
   }
 
-  private RaftServer.Division division() throws IOException {
+  /// Ratis' own view of this member, for what this class doesn't offer.
+  public RaftServer.Division division() throws IOException {
     return server.getDivision(group);
   }
 

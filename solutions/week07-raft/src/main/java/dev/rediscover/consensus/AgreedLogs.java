@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -37,6 +38,17 @@ import org.apache.ratis.util.TimeDuration;
 public final class AgreedLogs implements AutoCloseable {
   /// What a server does with a log.
   public record Part(Copy copy, Leadership leadership) {}
+
+  /// Adjusts the Ratis server before it starts.
+  public interface Customizer {
+    /// Changes Ratis' configuration, which already holds the values from [LogSettings].
+    default void configure(RaftProperties properties, Parameters parameters) {}
+
+    /// Wraps or replaces the state machine of a group.
+    default StateMachine stateMachine(StateMachine original) {
+      return original;
+    }
+  }
 
   private final RaftServer server;
   private final ClientId client = ClientId.randomId();
@@ -63,24 +75,50 @@ public final class AgreedLogs implements AutoCloseable {
   public static AgreedLogs open(
       Member self, Path folder, LogSettings settings, Cuts cuts, IntFunction<Part> parts)
       throws IOException {
+    return open(self, folder, settings, cuts, parts, List.of());
+  }
+
+  /// As [#open(Member, Path, LogSettings, Cuts, IntFunction)].
+  ///
+  /// @param customizers applied in order, so the last one wraps the state machine outermost
+  public static AgreedLogs open(
+      Member self,
+      Path folder,
+      LogSettings settings,
+      Cuts cuts,
+      IntFunction<Part> parts,
+      List<Customizer> customizers)
+      throws IOException {
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, cuts);
     if (settings.identity() != null) {
       GrpcConfigKeys.TLS.setConf(parameters, settings.identity().forRatis());
     }
+    RaftProperties properties = properties(self, folder, settings);
+    customizers.forEach(customizer -> customizer.configure(properties, parameters));
     Files.createDirectories(folder);
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(self.id()))
             .setOption(RaftStorage.StartupOption.RECOVER)
-            .setProperties(properties(self, folder, settings))
+            .setProperties(properties)
             .setParameters(parameters)
             .setStateMachineRegistry(id -> {
               Part part = parts.apply(GroupIds.number(id));
-              return new CopyMachine(part.copy(), part.leadership());
+              StateMachine machine = new CopyMachine(part.copy(), part.leadership());
+              for (Customizer customizer : customizers) {
+                machine = customizer.stateMachine(machine);
+              }
+              return machine;
             })
             .build();
-    server.start();
+    try {
+      server.start();
+    } catch (IOException | RuntimeException failed) {
+      // Release the folder's lock and the threads, so that the caller can try again.
+      server.close();
+      throw failed;
+    }
     return new AgreedLogs(server, settings);
   }
 
@@ -113,6 +151,9 @@ public final class AgreedLogs implements AutoCloseable {
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, settings.entriesKept());
     RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 1);
+    // A closing log can't commit anything, so a snapshot begun then may hold uncommitted writes.
+    RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
+    RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
     return properties;
   }
 
