@@ -71,7 +71,7 @@ function summary(all) {
   const sum = all.reduce((total, {wrong}) => total + wrong.length, 0);
   return {file: 'kill-matrix/index.md', title: 'The kill matrix', text: `# The kill matrix
 
-Are the tests any good? A test that nothing can fail proves nothing. So the course has lists of wrong solutions: the mistakes that people make, each as a small change to our solution. There are ${sum.toLocaleString('en')} of them. For each, the list names the test that must find it out, and the build proves that it does, with a message that helps.
+Are the tests any good? A test that nothing can fail proves nothing. So the course has lists of wrong solutions: plausible mistakes written by a model, each a small change to the reference solution. They were not collected from human learners. There are ${sum.toLocaleString('en')} of them. For each, the list names the test that must find it out, and the build proves that it does, with a message that helps.
 
 These pages show them all: what is wrong, the lines that differ, the test, and what it says to a learner who makes this mistake. **They give answers away.** Do the exercise first.
 

@@ -1,7 +1,7 @@
 /// The outermost package of the server: its sockets, its event loop, and the wiring of all its parts.
 ///
 /// Most state machines are in packages below and know no socket. Here each of them gets one, and the disk,
-/// the clock and the engine. To find your way, begin with the first class of a row:
+/// the clock and the engine. The table lists the main classes only; begin with the first of a row:
 ///
 /// | subject | classes |
 /// |---|---|

@@ -7,7 +7,7 @@
 ///                                                          +-> WriteLog: what it did
 /// ```
 ///
-/// What the server knows of a command it knows from its row: nobody compares a command's name.
+/// The dispatcher takes a command's arity, keys and flags from its row.
 ///
 /// Each file imports downwards:
 ///

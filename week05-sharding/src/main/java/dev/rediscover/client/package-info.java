@@ -5,5 +5,5 @@
 ///                          └─ Pool ── Connection                                                sockets
 /// ```
 ///
-/// Room 6 of the house; it imports `bytes`, `resp` and `sharding` and nothing else.
+/// This package imports `bytes`, `resp` and `sharding` and nothing else.
 package dev.rediscover.client;

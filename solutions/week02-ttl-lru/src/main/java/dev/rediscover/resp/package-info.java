@@ -11,5 +11,5 @@
 /// Nothing is made per command: no string, no list, no boxed number. Clients, tests and tools that
 /// would rather have objects read replies with [ReplyReader] as [RespValue].
 ///
-/// Room 2 of the house: it imports `bytes` and nothing else.
+/// This package imports `bytes` and nothing else.
 package dev.rediscover.resp;

@@ -212,7 +212,7 @@ class RoomsTest {
         }
       }
     }
-    assertThat(broken).as("a room imports only rooms above it in the list of the design").isEmpty();
+    assertThat(broken).as("a package imports only packages of lower layers").isEmpty();
   }
 
   private static boolean mayImport(String from, String to) {
