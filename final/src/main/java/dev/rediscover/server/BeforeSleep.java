@@ -69,8 +69,13 @@ final class BeforeSleep implements IoHandler {
 
   @Override
   public int run(IoHandlerContext context) {
-    work.run();
-    return transport.run(context);
+    try {
+      work.run();
+      return transport.run(context);
+    } catch (RuntimeException | Error fault) {
+      ProcessExit.engineFailed(fault);
+      throw fault;
+    }
   }
 
   @Override

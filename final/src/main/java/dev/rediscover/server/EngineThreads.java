@@ -18,6 +18,14 @@ final class EngineThreads extends DefaultThreadFactory {
 
   @Override
   protected Thread newThread(Runnable work, String name) {
-    return new FastThreadLocalThread(threadGroup, work, name, STACK_BYTES);
+    Runnable watched =
+        () -> {
+          try {
+            work.run();
+          } finally {
+            ProcessExit.engineEnded();
+          }
+        };
+    return new FastThreadLocalThread(threadGroup, watched, name, STACK_BYTES);
   }
 }

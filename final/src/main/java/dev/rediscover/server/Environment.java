@@ -3,7 +3,6 @@ package dev.rediscover.server;
 import dev.rediscover.storage.Disk;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.slf4j.LoggerFactory;
 
 /// What a server stands on. Tests put something else in its place.
 ///
@@ -14,27 +13,16 @@ import org.slf4j.LoggerFactory;
 /// @param death ends the process at once, with nothing more written or sent; it's told why
 record Environment(
     LongSupplier clock, LongSupplier uptime, Disk disk, Runnable exit, Consumer<String> death) {
-  private static final int BROKEN = 1;
-
   /// The system's clock and disk.
   static final Environment REAL =
       new Environment(
           System::currentTimeMillis,
           Environment::uptimeMillis,
           Disk.REAL,
-          Environment::exitSoon,
-          Environment::die);
+          ProcessExit::request,
+          ProcessExit::fatal);
 
   static long uptimeMillis() {
     return System.nanoTime() / 1_000_000;
-  }
-
-  private static void exitSoon() {
-    Thread.ofPlatform().name("exit").start(() -> System.exit(0));
-  }
-
-  private static void die(String why) {
-    LoggerFactory.getLogger(Environment.class).error("{}. Exiting...", why);
-    Runtime.getRuntime().halt(BROKEN);
   }
 }

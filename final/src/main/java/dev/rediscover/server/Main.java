@@ -35,15 +35,17 @@ public final class Main {
   }
 
   private static void start(Config config) {
+    ProcessExit.install();
     try {
       if (!config.withoutEffect().isEmpty()) {
         LOG.warn("Without an effect here: {}", String.join(", ", config.withoutEffect()));
       }
       Server server = Server.start(config);
       PidFile.write(config);
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, config), "shutdown"));
-      Signals.handle("TERM", server::terminate);
+      boolean handlesSignals = Signals.handle("TERM", server::terminate);
       Signals.handle("INT", server::interrupt);
+      Signals.handle("HUP", server::terminate);
+      ProcessExit.started(handlesSignals, () -> end(server, config));
       Orders.follow(server);
       LOG.info("Ready to accept connections on port {}", server.port());
     } catch (IOException | IllegalArgumentException cannotStart) {
@@ -64,13 +66,14 @@ public final class Main {
     }
   }
 
-  /// Ends as Redis does: whoever asked for it, SIGTERM, Ctrl-C or SHUTDOWN, a clean end is code 0 (the
-  /// JVM's own would be 143 and 130). If closing fails, that code stays.
-  private static void end(Server server, Config config) {
+  /// Saves and closes the server after SIGTERM, Ctrl-C or SHUTDOWN.
+  ///
+  /// @return whether everything that had to be saved was saved
+  private static boolean end(Server server, Config config) {
     server.saveAtEnd();
     server.close();
     PidFile.delete(config);
-    Runtime.getRuntime().halt(0);
+    return !server.parts().finalSave.hasFailed();
   }
 
   private static void fail(Exception why, int exitCode) {

@@ -29,7 +29,7 @@ final class NettyLoop implements EngineLoop {
   @Override
   public void execute(Runnable work) {
     try {
-      loop.execute(work);
+      loop.execute(guarded(work));
     } catch (RejectedExecutionException over) {
       // The server has ended: what its disk still had to say, nobody needs to hear.
     }
@@ -37,7 +37,19 @@ final class NettyLoop implements EngineLoop {
 
   @Override
   public void schedule(Runnable work, long millis) {
-    loop.schedule(work, millis, TimeUnit.MILLISECONDS);
+    loop.schedule(guarded(work), millis, TimeUnit.MILLISECONDS);
+  }
+
+  /// Netty swallows a task's errors, which would leave a load, a save or a log write stuck halfway.
+  private static Runnable guarded(Runnable work) {
+    return () -> {
+      try {
+        work.run();
+      } catch (VirtualMachineError | LinkageError fault) {
+        ProcessExit.engineFailed(fault);
+        throw fault;
+      }
+    };
   }
 
   @Override

@@ -16,7 +16,8 @@ final class Signals {
 
   /// @param name without `SIG`
   /// @param handler runs in a thread of its own each time that the signal comes
-  static void handle(String name, Runnable handler) {
+  /// @return whether the handler was installed
+  static boolean handle(String name, Runnable handler) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> type = Class.forName("sun.misc.SignalHandler");
@@ -33,8 +34,10 @@ final class Signals {
               });
       Object instance = signal.getConstructor(String.class).newInstance(name);
       signal.getMethod("handle", signal, type).invoke(null, instance, proxy);
+      return true;
     } catch (ReflectiveOperationException | RuntimeException missing) {
       LOG.debug("SIG{} ends the JVM", name, missing);
+      return false;
     }
   }
 }

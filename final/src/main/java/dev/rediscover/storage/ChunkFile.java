@@ -78,7 +78,7 @@ final class ChunkFile implements ChunkSink {
       step.run();
     } catch (IOException failed) {
       failure = failed;
-    } catch (RuntimeException bug) {
+    } catch (RuntimeException | OutOfMemoryError bug) {
       // Whoever waits for the end has to hear of it.
       failure = new IOException(bug.toString(), bug);
     }

@@ -14,6 +14,7 @@ public final class FinalSave {
   private final BooleanSupplier isLoading;
   private final Snapshots snapshots;
   private final AppendOnlyFile log;
+  private boolean hasFailed;
 
   /// @param isLoading whether what the node holds is half of something
   public FinalSave(BooleanSupplier isLoading, Snapshots snapshots, AppendOnlyFile log) {
@@ -29,11 +30,13 @@ public final class FinalSave {
   /// @param force whether the process ends even if it can't be written
   /// @throws IOException if the process must not end: something would be lost
   public void write(boolean saves, boolean force) throws IOException {
+    hasFailed = false;
     if (log.isBeginning()) {
       if (!force) {
         throw new IOException("Writing initial AOF, can't exit");
       }
       LOG.warn("Writing initial AOF. Exit anyway.");
+      hasFailed = true;
     }
     log.settle();
     try {
@@ -44,6 +47,12 @@ public final class FinalSave {
             "Error trying to save the DB, can't exit: " + failed.getMessage(), failed);
       }
       LOG.warn("Error trying to save the DB. Exit anyway: {}", failed.getMessage());
+      hasFailed = true;
     }
+  }
+
+  /// Whether the last [#write] let the process exit although it could not save everything.
+  public boolean hasFailed() {
+    return hasFailed;
   }
 }

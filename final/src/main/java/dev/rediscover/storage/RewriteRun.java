@@ -108,7 +108,7 @@ final class RewriteRun {
         step.run();
       } catch (IOException failed) {
         failure = failed;
-      } catch (RuntimeException bug) {
+      } catch (RuntimeException | OutOfMemoryError bug) {
         failure = new IOException(bug.toString(), bug);
       }
       tell(failure, next);

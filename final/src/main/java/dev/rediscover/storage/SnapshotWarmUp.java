@@ -42,10 +42,14 @@ final class SnapshotWarmUp {
   }
 
   private static void run() {
-    SnapshotWarmUp warmUp = new SnapshotWarmUp();
-    warmUp.fill();
-    for (int round = 0; round < ROUNDS; round++) {
-      warmUp.save();
+    try {
+      SnapshotWarmUp warmUp = new SnapshotWarmUp();
+      warmUp.fill();
+      for (int round = 0; round < ROUNDS; round++) {
+        warmUp.save();
+      }
+    } catch (OutOfMemoryError full) {
+      // The warm-up is only an optimization, and an uncaught Error would stop the server.
     }
   }
 

@@ -124,7 +124,15 @@ public final class Snapshots implements AutoCloseable {
   public void save() throws IOException {
     SnapshotSettings now = begin();
     WaitingSave save = new WaitingSave(engine.databases(), format);
-    IOException failure = save.write(file, now, info(), new Pace(keyDelayMicros));
+    IOException failure;
+    try {
+      failure = save.write(file, now, info(), new Pace(keyDelayMicros));
+    } catch (RuntimeException | OutOfMemoryError fault) {
+      // Saving only reads the data, so the server can go on and try again.
+      engine.memory().releaseSpare();
+      file.abandon();
+      failure = new IOException(fault.toString(), fault);
+    }
     ended(failure);
     if (failure != null) {
       throw failure;
