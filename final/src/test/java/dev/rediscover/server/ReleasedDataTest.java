@@ -1,0 +1,187 @@
+package dev.rediscover.server;
+
+import static dev.rediscover.server.ReleasedDataMaker.FIRST_PORT;
+import static dev.rediscover.server.ReleasedDataMaker.HOST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.config.Config;
+import dev.rediscover.lessons.Wire;
+import dev.rediscover.storage.Disk;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Files written by the released server, commit 8cabfdcc, still open in full.
+///
+/// [ReleasedDataMaker] made the zip files in `src/test/resources/released` by running that
+/// commit's `rediscover.jar`. The `expected.txt` in each one is what that server reported before it
+/// stopped. Never regenerate them with a newer build: add fixtures for a new release instead.
+@Timeout(300)
+class ReleasedDataTest {
+  private static final String ONE_ADDRESS = "macOS has only the loopback address 127.0.0.1";
+  private static final int PEER_PORT_OFFSET = 10_000;
+
+  @TempDir Path folder;
+
+  private final List<RunningServer> servers = new ArrayList<>();
+
+  @AfterEach
+  void stopServers() {
+    servers.forEach(RunningServer::close);
+  }
+
+  @Test
+  void rdbFile() throws IOException {
+    List<String> expected = unpack("rdb");
+    assertData(start(0).connect(), expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aof", "aof-commands"})
+  void multiPartAof(String name) throws IOException {
+    List<String> expected = unpack(name);
+    assertData(start(0, "appendonly", "yes").connect(), expected);
+  }
+
+  @Test
+  void aclFile() throws IOException {
+    List<String> expected = unpack("acl");
+    try (Wire wire = start(0, "aclfile", folder.resolve("0/users.acl").toString()).connect()) {
+      assertUsersWork(wire, expected, ServerContents.users(wire));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"redis.conf", "redis.yaml"})
+  void rewrittenConfiguration(String name) throws IOException {
+    List<String> expected = unpack(name);
+    String file = folder.resolve("0").resolve(name).toString();
+    String[] flags = {file, "--port", "0", "--bind", "127.0.0.1", "--dir", folder.toString()};
+    var config = new Config();
+    var out = new PrintWriter(Writer.nullWriter());
+    assertThat(CommandLineFlags.apply(flags, config, InputStream.nullInputStream(), out)).isTrue();
+    var environment =
+        new Environment(
+            System::currentTimeMillis, Environment::uptimeMillis, Disk.REAL, () -> {}, _ -> {});
+    try (Server server = Server.start(config, environment);
+        Wire wire = Wire.to(server.port())) {
+      var names = ReleasedDataMaker.settingNames();
+      assertUsersWork(wire, expected, ServerContents.settings(wire, names));
+    }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = ONE_ADDRESS)
+  void nodesConf() throws IOException {
+    List<String> expected = unpack("cluster");
+    // The other nodes are absent, and must not be flagged as failing during the test.
+    startAtRecordedAddress(0, "cluster-enabled", "yes", "cluster-node-timeout", "600000");
+    try (Wire wire = Wire.to(ReleasedDataMaker.address(0))) {
+      assertThat(ServerContents.cluster(wire)).containsExactlyElementsOf(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @DisabledOnOs(value = OS.MAC, disabledReason = ONE_ADDRESS)
+  void raftFolders(int members) throws IOException {
+    List<String> expected = unpack("raft-" + members);
+    String all = ReleasedDataMaker.members(members);
+    for (int i = 0; i < members; i++) {
+      startAtRecordedAddress(i, "raft-members", all, "raft-election-timeout", "5000");
+    }
+    for (int i = 0; i < members; i++) {
+      Wire wire = Wire.to(ReleasedDataMaker.address(i));
+      // The library "second" is the last entry of the log.
+      RaftGroup.await(
+          "member " + i + " has applied its log",
+          () ->
+              wire.ask("READONLY").startsWith("+")
+                  && wire.ask("EXISTS", "from-script").equals(":1\r\n")
+                  && wire.ask("FUNCTION", "LIST").contains("second"));
+      assertData(wire, expected);
+    }
+  }
+
+  private static void assertData(Wire connection, List<String> expected) {
+    try (Wire wire = connection.patience(Duration.ofMinutes(1))) {
+      RaftGroup.await("the data is loaded", () -> wire.ask("INFO").contains("\nloading:0"));
+      assertThat(ServerContents.data(wire)).containsExactlyElementsOf(expected);
+    }
+  }
+
+  private static void assertUsersWork(Wire wire, List<String> expected, List<String> actual) {
+    assertThat(actual).containsExactlyElementsOf(expected);
+    assertThat(wire.ask("AUTH", "alice", "two")).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("SET", "shop:1", "v")).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("SET", "read:1", "v")).startsWith("-NOPERM");
+  }
+
+  private RunningServer start(int node, String... settings) {
+    var all = Stream.of("dir", folder.resolve("" + node).toString());
+    servers.add(
+        RunningServer.startedNow(Stream.concat(all, Stream.of(settings)).toArray(String[]::new)));
+    return servers.getLast();
+  }
+
+  /// Waits for the address first, because another run of this test may be using it.
+  private void startAtRecordedAddress(int node, String... settings) {
+    int port = FIRST_PORT + node;
+    RaftGroup.await("port " + port, () -> isFree(port) && isFree(port + PEER_PORT_OFFSET));
+    var address = Stream.of("bind", HOST, "port", "" + port, "protected-mode", "no");
+    start(node, Stream.concat(address, Stream.of(settings)).toArray(String[]::new));
+  }
+
+  private static boolean isFree(int port) {
+    try (var socket = new ServerSocket(port, 1, InetAddress.ofLiteral(HOST))) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
+  }
+
+  /// Unpacks a fixture into the test's folder and returns the lines of its `expected.txt`.
+  private List<String> unpack(String name) throws IOException {
+    Path zip = folder.resolve("fixture.zip");
+    try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".zip")) {
+      Files.copy(in, zip);
+    }
+    try (FileSystem files = FileSystems.newFileSystem(zip)) {
+      copy(files.getPath("/"), folder);
+    }
+    return Files.readAllLines(folder.resolve("expected.txt"));
+  }
+
+  /// Copies a directory tree, which may be in another file system.
+  static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Path copy = to.resolve(from.relativize(file).toString());
+        if (Files.isDirectory(file)) {
+          Files.createDirectories(copy);
+        } else {
+          Files.copy(file, copy);
+        }
+      }
+    }
+  }
+}
