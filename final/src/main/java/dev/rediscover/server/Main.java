@@ -41,11 +41,12 @@ public final class Main {
         LOG.warn("Without an effect here: {}", String.join(", ", config.withoutEffect()));
       }
       Server server = Server.start(config);
-      PidFile.write(config);
       boolean handlesSignals = Signals.handle("TERM", server::terminate);
       Signals.handle("INT", server::interrupt);
       Signals.handle("HUP", server::terminate);
       ProcessExit.started(handlesSignals, () -> end(server, config));
+      // Scripts send signals as soon as this file exists, so the handlers come first.
+      PidFile.write(config);
       Orders.follow(server);
       LOG.info("Ready to accept connections on port {}", server.port());
     } catch (IOException | IllegalArgumentException cannotStart) {
