@@ -84,7 +84,7 @@ final class KeyspaceDigest {
     }
   }
 
-  private static byte[] ofParts(Slice... parts) {
+  static byte[] ofParts(Slice... parts) {
     MessageDigest sha = sha1();
     for (Slice part : parts) {
       add(sha, part);
@@ -99,7 +99,7 @@ final class KeyspaceDigest {
     sha.update(part.array(), part.offset(), part.length());
   }
 
-  private static void xor(byte[] sum, byte[] more) {
+  static void xor(byte[] sum, byte[] more) {
     for (int i = 0; i < BYTES; i++) {
       sum[i] ^= more[i];
     }

@@ -11,6 +11,7 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Rows;
 import dev.rediscover.connection.Client;
+import dev.rediscover.connection.PendingReplies;
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.MemberPlan;
@@ -30,38 +31,38 @@ public final class RaftCommands {
   private static final Logger LOG = LoggerFactory.getLogger(RaftCommands.class);
 
   private final RaftService group;
+  private final PendingReplies pending;
 
-  private RaftCommands(RaftService group) {
+  private RaftCommands(RaftService group, PendingReplies pending) {
     this.group = group;
+    this.pending = pending;
   }
 
-  public static void addTo(CommandTable table, RaftService group) {
-    RaftCommands it = new RaftCommands(group);
+  public static void addTo(CommandTable table, RaftService group, PendingReplies pending) {
+    RaftCommands it = new RaftCommands(group, pending);
     Rows rows =
         new Rows(table, CommandGroup.CLUSTER)
-            .container("RAFT", "7.0.0", "Commands about the group that agrees on every write.");
+            .container("RAFT", "7.0.0", "A container for Raft group commands.");
     rows.add("LEADER", 2, NONE, it::leader, LOADING, STALE)
-        .doc("7.0.0", "O(1)", "Tells who leads.");
+        .doc("7.0.0", "O(1)", "Returns the address of the leader.");
     rows.add("FORWARD", 2, NONE, it::forward, STALE, NOSCRIPT)
-        .doc("7.0.0", "O(1)", "Passes the connection on to the leader from here on.");
+        .doc("7.0.0", "O(1)", "Forwards this connection to the leader.");
     rows.add("NODES", 2, NONE, it::nodes, LOADING, STALE)
         .doc("7.0.0", "O(N), N the members", "Lists the members.");
     rows.add("SNAPSHOT", 2, NONE, it::snapshot, ADMIN, STALE)
-        .doc(
-            "7.0.0",
-            "O(N), N the keys",
-            "Replaces old entries of this server's log by a snapshot.");
+        .doc("7.0.0", "O(N), N the keys", "Takes a snapshot and compacts this member's Raft log.");
     rows.add("TRANSFER", 3, NONE, it::transfer, ADMIN, STALE)
-        .doc("7.0.0", "O(1)", "Makes another member the leader.");
+        .doc("7.0.0", "O(1)", "Transfers the leadership to another member.");
     rows.add("ADD", 3, NONE, it::addMember, ADMIN, STALE)
-        .doc("7.0.0", "O(1)", "Takes a server into the group.");
+        .doc("7.0.0", "O(1)", "Adds a member to the group.");
     rows.add("REMOVE", 3, NONE, it::removeMember, ADMIN, STALE)
-        .doc("7.0.0", "O(1)", "Takes a server out of the group.");
+        .doc("7.0.0", "O(1)", "Removes a member from the group.");
+    RaftDataCommands.addTo(rows, group, pending);
   }
 
   private AgreedLog log() {
     if (group.log() == null) {
-      throw new RespError("ERR This server belongs to no group, see raft-members");
+      throw new RespError("LOADING This member is opening its Raft log");
     }
     return group.log();
   }
@@ -130,8 +131,20 @@ public final class RaftCommands {
     if (!members().contains(to)) {
       throw new RespError("ERR " + to.address() + " is not a member");
     }
-    begin(to.address() + " is to lead", log().handOver(to));
-    reply.ok();
+    if (to.equals(group.self())) {
+      reply.ok();
+      return;
+    }
+    if (!alive().contains(to)) {
+      throw new RespError("ERR " + to.address() + " is not reachable");
+    }
+    CompletableFuture<Member> transfer = group.transfer(to);
+    if (call.isNested()) {
+      // A transaction or a script cannot block, so it only starts the transfer.
+      reply.ok();
+    } else {
+      pending.await(call, transfer, "Leadership transfer failed", (_, out) -> out.ok());
+    }
   }
 
   private void addMember(Call call, RespWriter reply) {
@@ -163,7 +176,7 @@ public final class RaftCommands {
         reply.ok();
       }
       case MemberPlan.Step.HandOver(Member to) -> {
-        begin(to.address() + " is to lead", log().handOver(to));
+        group.transfer(to);
         throw new RespError("TRYAGAIN First " + to.address() + " is to lead. Ask it then");
       }
       case MemberPlan.Step.Wait() ->
@@ -178,7 +191,8 @@ public final class RaftCommands {
 
   /// Every member has a log of its own to shorten.
   private void snapshot(Call call, RespWriter reply) {
-    begin("a snapshot is to be made", log().snapshot());
+    log();
+    group.requestSnapshot();
     reply.ok();
   }
 

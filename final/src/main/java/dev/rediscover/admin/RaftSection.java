@@ -32,6 +32,8 @@ public final class RaftSection implements InfoSection {
           .line("raft_commit_index", state.committed())
           .line("raft_applied_index", state.applied())
           .line("raft_lag", Math.max(0, state.committed() - state.applied()))
+          .line("raft_snapshot_index", group.snapshotIndex())
+          .line("raft_snapshot_in_progress", group.isSnapshotInProgress() ? 1 : 0)
           .line("raft_leader_silent_ms", state.silentMillis());
       writeStats(lines);
       int number = 0;

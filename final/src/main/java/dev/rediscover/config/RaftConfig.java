@@ -17,21 +17,28 @@ public final class RaftConfig {
               (text, before) -> Member.parse(text),
               members -> String.join(" ", members.stream().map(Member::address).toList())),
           "",
-          "agree on every write with these servers; this one is among them");
+          "client addresses of all members of the Raft group; enables Raft mode");
 
   public final Setting<Long> raftEntriesKept =
       settings.atStart(
           "raft-entries-kept",
           SettingKind.number(10, Long.MAX_VALUE),
           "1000000",
-          "entries of the agreed log before a snapshot takes their place");
+          "Raft log entries after which a snapshot compacts the log");
+
+  public final Setting<Long> raftBytesKept =
+      settings.anyTime(
+          "raft-bytes-kept",
+          SettingKind.memory(1 << 10, Long.MAX_VALUE),
+          "64mb",
+          "bytes of Raft log after which a snapshot compacts it; at least the last snapshot's size");
 
   public final Setting<Long> raftShards =
       settings.atStart(
           "raft-shards",
           SettingKind.number(1, 50),
           "1",
-          "groups that share the slots; the next one has the ports + 100, and so on");
+          "number of Raft groups that share the slots; each uses the previous ports + 100");
 
   public final Setting<Long> raftElectionTimeout =
       settings.atStart(
@@ -39,26 +46,26 @@ public final class RaftConfig {
           // A busy machine must not lose its leader.
           SettingKind.number(100, 60_000),
           "500",
-          "milliseconds without a word of the leader before another server wants to lead");
+          "minimum milliseconds without a heartbeat before a follower starts an election");
 
   public final Setting<Boolean> raftReadLease =
       settings.atStart(
           "raft-read-lease",
           SettingKind.yesNo(),
           "yes",
-          "let a leader that a majority has just answered read without asking again");
+          "serve reads under a leader lease instead of a ReadIndex round");
 
   public final Setting<Long> raftStaleReads =
       settings.anyTime(
           "raft-stale-reads",
           SettingKind.number(500, Long.MAX_VALUE),
           "10000",
-          "milliseconds that the data of a follower may be old, for clients that say READONLY");
+          "maximum age in milliseconds of the data that a follower serves in stale reads");
 
   public final Setting<Boolean> raftJoin =
       settings.atStart(
           "raft-join",
           SettingKind.yesNo(),
           "no",
-          "wait until a group that is there takes this server in, by RAFT ADD");
+          "start without a group and wait for RAFT ADD on its leader");
 }

@@ -4,6 +4,7 @@ import dev.rediscover.blocking.Waiter;
 import dev.rediscover.blocking.Waiters;
 import dev.rediscover.command.Command;
 import dev.rediscover.engine.Engine;
+import dev.rediscover.sharding.Slots;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -160,6 +161,18 @@ public final class BlockedClients {
         if (refusal != null) {
           refuse(waiter, refusal);
         }
+      }
+    }
+  }
+
+  /// Redirects every client that is blocked on a key to another node.
+  ///
+  /// @param address that node's `host:port`
+  public void redirectAll(String address, Iterable<Client> clients) {
+    for (Client client : clients) {
+      Waiter waiter = waiters.of(client);
+      if (waiter != null) {
+        refuse(waiter, "MOVED " + Slots.of(waiter.firstKey()) + " " + address);
       }
     }
   }

@@ -41,6 +41,7 @@ public final class Pause implements Gate {
   private Kind kind = Kind.NOTHING;
   private long endMillis;
   private boolean writesWait;
+  private boolean isTransferring;
 
   public Pause(Clients clients) {
     this.clients = clients;
@@ -80,6 +81,17 @@ public final class Pause implements Gate {
     freeze();
   }
 
+  /// Holds every command while the Raft leadership is transferred. CLIENT UNPAUSE cannot end this.
+  public void holdForTransfer(boolean holds) {
+    if (holds != isTransferring) {
+      isTransferring = holds;
+      freeze();
+      if (!holds) {
+        clients.resumeHeld();
+      }
+    }
+  }
+
   /// Whether writes wait since a replica takes over. It must know where the stream ends, so nothing at all may be added.
   public boolean isForFailover() {
     return reasons.contains(Reason.FAILOVER);
@@ -92,12 +104,15 @@ public final class Pause implements Gate {
 
   /// Whether writes wait, for whatever reason.
   public boolean isOn() {
-    return kind != Kind.NOTHING || writesWait;
+    return kind != Kind.NOTHING || writesWait || isTransferring;
   }
 
   /// Whether the data stay as they are, whoever would change them.
   public boolean freezesData() {
-    return kind != Kind.NOTHING || reasons.contains(Reason.SHUTDOWN) || isForFailover();
+    return kind != Kind.NOTHING
+        || reasons.contains(Reason.SHUTDOWN)
+        || isForFailover()
+        || isTransferring;
   }
 
   private void freeze() {
@@ -113,6 +128,10 @@ public final class Pause implements Gate {
 
   @Override
   public boolean pass(Call call, RespWriter reply) {
+    if (isTransferring && Client.of(call.session()).peer() != Client.Peer.REPLICA) {
+      Client.of(call.session()).state().hold(call.words());
+      return false;
+    }
     if (kind == Kind.NOTHING && !writesWait || kind != Kind.ALL && !mayReplicate(call)) {
       return true;
     }

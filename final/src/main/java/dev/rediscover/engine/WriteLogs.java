@@ -12,6 +12,7 @@ import java.util.List;
 public final class WriteLogs implements WriteLog {
   private final List<WriteLog> logs = new ArrayList<>();
   private WriteLog file = WriteLog.NONE;
+  private WriteLog mandatory = WriteLog.NONE;
   private boolean tellsFile = true;
   private boolean tellsOthers = true;
 
@@ -26,6 +27,12 @@ public final class WriteLogs implements WriteLog {
     logs.add(log);
   }
 
+  /// Adds a log that receives every change, whatever a script selects with `redis.set_repl`.
+  public void addMandatory(WriteLog log) {
+    mandatory = log;
+    logs.add(log);
+  }
+
   /// Tells only these from now on: a script may want that.
   public void tell(boolean theFile, boolean others) {
     tellsFile = theFile;
@@ -33,7 +40,7 @@ public final class WriteLogs implements WriteLog {
   }
 
   private boolean isTold(WriteLog log) {
-    return (log == file ? tellsFile : tellsOthers) && log.isOn();
+    return (log == mandatory || (log == file ? tellsFile : tellsOthers)) && log.isOn();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.pubsub.PublishListener;
 import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.resp.Words;
+import java.util.function.BiConsumer;
 
 /// Messages that clients publish where servers agree on every write.
 ///
@@ -15,15 +16,16 @@ import dev.rediscover.resp.Words;
 /// Thread: engine.
 final class GroupMessages implements PublishListener {
   private final ServerParts parts;
-  private final AgreedTurns turns;
+  private final BiConsumer<Integer, Slice> log;
   private final RaftShards shards;
   private final int shard;
   private final CommandBytes bytes = new CommandBytes();
 
+  /// @param log appends a command to the Raft log if this member is the leader
   /// @param shard the number of this server's group among all
-  GroupMessages(ServerParts parts, AgreedTurns turns, RaftShards shards, int shard) {
+  GroupMessages(ServerParts parts, BiConsumer<Integer, Slice> log, RaftShards shards, int shard) {
     this.parts = parts;
-    this.turns = turns;
+    this.log = log;
     this.shards = shards;
     this.shard = shard;
   }
@@ -37,9 +39,7 @@ final class GroupMessages implements PublishListener {
   /// On the leader a client has published it, elsewhere it has come by the log.
   @Override
   public void published(int database, Words command) {
-    if (turns.isOn()) {
-      turns.append(database, bytes.of(command));
-    }
+    log.accept(database, bytes.of(command));
     if (shards.count() > 1 && command.word(0).equalsIgnoreCase("PUBLISH")) {
       shards.published(shard, copy(command.word(1)), copy(command.word(2)));
     }

@@ -2,73 +2,79 @@ package dev.rediscover.server;
 
 import dev.rediscover.admin.RaftService;
 import dev.rediscover.admin.RaftShard;
+import dev.rediscover.bytes.Slice;
+import dev.rediscover.command.WriteLog;
 import dev.rediscover.connection.Client;
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.AgreedLogs;
-import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.ops.RaftStats;
 import dev.rediscover.pubsub.PublishListener;
+import dev.rediscover.server.RaftSession.State;
+import dev.rediscover.sharding.Slots;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This server as a member of a group that agrees on every write.
-///
-/// The leader runs commands as always, and what they change in a turn of the event loop is one entry of the
-/// log. The replies wait until the entry is committed, as they wait for the disk with `appendfsync always`:
+/// This server as a member of a Raft group. It opens the log, replaces the [RaftSession] whenever
+/// the engine must be rebuilt from the log, and publishes the session's role to the gates.
 ///
 /// ```
-///   leader      commands of a turn ──▶ engine ──▶ one entry ──▶ a majority has it ──▶ replies leave
-///   follower                                                    └──▶ engine.apply
+///   leader      commands ──▶ engine ──▶ one batch ──▶ committed ──▶ replies are sent
+///   follower                                          └──▶ engine.apply
 /// ```
 ///
-/// So a leader is ahead of the log by what isn't committed yet. If it's deposed then, nobody was told of that,
-/// and it begins anew with its last snapshot and the log.
-///
-/// Thread: engine, but for the methods of [Leadership].
-final class RaftMode implements Leadership, RaftService, AutoCloseable {
+/// Thread: engine, unless a method says otherwise.
+@NullMarked
+final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftMode.class);
 
-  /// Before a log is opened again that could not be written, or opened.
-  private static final long REST_MILLIS = 1_000;
+  /// The delay between attempts to reopen the log, for example while the disk is full.
+  private static final long REOPEN_MILLIS = 1_000;
+
+  private static final long DRAIN_MILLIS_MAX = 5_000;
+
+  /// How long a leader that was told to stop keeps redirecting clients to its successor.
+  private static final long LINGER_MILLIS = 500;
 
   private final ServerParts parts;
   private final RaftShards shards;
   private final int shard;
   private final Consumer<String> death;
-  private final AgreedTurns turns = new AgreedTurns();
-  private final AgreedCopy copy;
   private final RaftStats stats = new RaftStats();
-  private final RaftWatch watch;
   private final OpenLog open;
+  private final RaftSnapshotFiles snapshotFiles;
+  private final RaftConsistencyCheck check;
+  private final RaftWatch watch;
   private final GroupMessages messages;
   private final LeaderPipes pipes;
 
-  private Member self;
-  private Member leader;
+  private @Nullable Member self;
+  private @Nullable RaftDriver driver;
+  private @Nullable Member announcedLeader;
+  private boolean isRestoring;
   private boolean isClosed;
 
-  /// Whether [#endTurn()] comes again by itself when a turn has waited for long enough.
-  private boolean isTimed;
-
-  /// @param shards the groups of the cluster
-  /// @param shard the number of this server's
-  /// @param death ends the process
+  /// @param shards all groups of the process
+  /// @param shard the number of this server's group
+  /// @param death halts the process
   RaftMode(ServerParts parts, RaftShards shards, int shard, Consumer<String> death) {
     this.parts = parts;
     this.shards = shards;
     this.shard = shard;
     this.death = death;
-    this.copy = new AgreedCopy(parts, turns, this::endEntry);
     this.open = new OpenLog(parts);
-    this.watch = new RaftWatch(parts, this, this, shards, shard, open::hasRoom);
-    this.messages = new GroupMessages(parts, turns, shards, shard);
+    this.snapshotFiles = new RaftSnapshotFiles(parts);
+    this.check = new RaftConsistencyCheck(parts);
+    this.watch = new RaftWatch(parts, this, this::poll, shards, shard);
+    this.messages = new GroupMessages(parts, this::onMessage, shards, shard);
     this.pipes = new LeaderPipes(parts);
   }
 
@@ -76,7 +82,7 @@ final class RaftMode implements Leadership, RaftService, AutoCloseable {
     return !parts.config.raft.raftMembers.get().isEmpty();
   }
 
-  /// Joins the group, or goes on in it.
+  /// Joins the group, or resumes membership.
   ///
   /// @param port where this server listens
   void start(int port) throws IOException {
@@ -85,214 +91,269 @@ final class RaftMode implements Leadership, RaftService, AutoCloseable {
     if (self == null) {
       throw new IOException("none of raft-members has this server's port, " + port);
     }
-    parts.commits.waitFor(turns);
-    parts.writeLogs.add(turns);
+    parts.writeLogs.addMandatory(
+        new WriteLog() {
+          @Override
+          public boolean isOn() {
+            return true;
+          }
+
+          @Override
+          public void append(int database, Slice resp) {
+            session().onWrite(database, resp);
+          }
+        });
     if (shards.count() > 1) {
       new ShardRoutes(parts, shards, shard).start(self);
     }
     messages.start();
-    open(why -> death.accept("the agreed log can't be opened: " + why));
+    open(why -> death.accept("The Raft log cannot be opened: " + why));
     watch.start();
   }
 
-  /// Nobody is served before the log is there.
-  ///
-  /// @param failed hears why it can't be opened
-  private void open(Consumer<String> failed) {
+  private RaftDriver driver() {
+    return Objects.requireNonNull(driver);
+  }
+
+  private RaftSession session() {
+    return driver().session();
+  }
+
+  /// Starts a new session. Clients get LOADING until its log is open.
+  private void open(Consumer<String> onFailure) {
     if (isClosed) {
       return;
     }
-    leader = null;
-    turns.begin(ThreadLocalRandom.current().nextLong());
-    copy.messagesAreOld(Long.MAX_VALUE);
-    parts.loading.holdUp(true);
-    parts.engine.housekeeping().follow(true);
-    open.open(self, new AgreedLogs.Part(copy, this), this::opened, failed);
+    RaftDriver next = new RaftDriver(parts, self(), snapshotFiles, stats, this);
+    driver = next;
+    parts.commits.waitFor(next.session());
+    onRoleChanged();
+    open.open(
+        self(),
+        new AgreedLogs.Part(next, next),
+        RatisNode.SETTINGS,
+        lastIndex -> onOpened(next, lastIndex),
+        why -> {
+          next.session().close();
+          onFailure.accept(why);
+        });
   }
 
-  private void opened(long last) {
-    copy.messagesAreOld(last);
-    takeRole();
+  private void onOpened(RaftDriver opened, long lastIndex) {
     if (isClosed) {
       open.close(() -> {});
-    }
-  }
-
-  /// Begins anew with the last snapshot and the log. If that can't be opened, perhaps because the disk is full, it tries
-  /// again and again: it's of no use to the others meanwhile, and does no harm.
-  private void beginAnew(String why) {
-    LOG.warn("{}, so it begins anew with the log", why);
-    open.close(() -> open(this::openLater));
-  }
-
-  private void openLater(String why) {
-    LOG.warn("The agreed log can't be opened yet: {}", why);
-    parts.loop.schedule(() -> open(this::openLater), REST_MILLIS);
-  }
-
-  /// All who had sent something have been served: the group is asked to agree on it. If they have only read, it's
-  /// asked whether this server still leads.
-  void endTurn() {
-    if (turns.isOn() && turns.isDue(parts.commits.areBegun())) {
-      long patience = turns.patienceNanos(System.nanoTime());
-      if (patience <= 0) {
-        agree();
-      } else if (!isTimed) {
-        isTimed = true;
-        parts.loop.wakeIn(patience);
-      }
-    }
-  }
-
-  /// What has changed until now is an entry of its own, however many are under way: a snapshot begins here.
-  private void endEntry() {
-    if (turns.isOn() && turns.hasChanges()) {
-      agree();
-    }
-  }
-
-  private void agree() {
-    isTimed = false;
-    boolean hasChanges = turns.hasChanges();
-    long number = turns.next();
-    long began = System.nanoTime();
-    CompletableFuture<?> answer = hasChanges ? append(turns.entries()) : log().confirm();
-    answer.whenComplete((_, failure) ->
-        parts.loop.execute(() -> {
-          long now = System.nanoTime();
-          if (hasChanges && failure == null) {
-            stats.appended(now - began);
-          }
-          ended(number, now, now - began, failure);
-        }));
-  }
-
-  private CompletableFuture<Void> append(List<byte[]> entries) {
-    return CompletableFuture.allOf(
-        entries.stream().map(log()::append).toArray(CompletableFuture[]::new));
-  }
-
-  private void ended(long number, long nowNanos, long tookNanos, Throwable failure) {
-    if (!turns.isOpen(number)) {
       return;
     }
-    if (failure == null) {
-      turns.ended(number, nowNanos, tookNanos);
+    try {
+      opened.onOpened(new RatisNode(open.log()), lastIndex);
+    } catch (IOException closed) {
+      opened.session().close();
+    }
+    if (opened.session().state() == State.CLOSED) {
+      reopen();
+    }
+  }
+
+  @Override
+  public void restart(String reason) {
+    LOG.warn("Reloading the data from the Raft snapshot and log, because {}", reason);
+    snapshotFiles.cancel();
+    // A log that is still opening is reopened by onOpened.
+    if (driver().wasOpened()) {
+      reopen();
+    }
+  }
+
+  /// Waits for the disk thread first, which may be publishing a snapshot of the old session.
+  private void reopen() {
+    parts.diskThread.execute(
+        () -> parts.loop.execute(() -> open.close(() -> open(this::retryOpen))));
+  }
+
+  private void retryOpen(String why) {
+    LOG.warn("The Raft log cannot be opened yet: {}", why);
+    parts.loop.schedule(() -> open(this::retryOpen), REOPEN_MILLIS);
+  }
+
+  @Override
+  public void fatal(String reason) {
+    death.accept(reason);
+  }
+
+  private void poll() {
+    if (open.hasRoom()) {
+      driver().poll();
     } else {
-      LOG.warn("This server leads no more: {}", failure.getMessage());
-      giveUp();
+      session().restart("the disk is nearly full");
+    }
+  }
+
+  /// Replicates the writes of this event-loop iteration, or confirms the leadership for its reads.
+  void endTurn() {
+    if (driver != null) {
+      session().endIteration(parts.commits.areBegun());
     }
   }
 
   @Override
-  public void lead() {
-    parts.loop.execute(() -> {
-      stats.elected();
+  public void onRoleChanged() {
+    State state = session().state();
+    Member leader = leader();
+    boolean holdsClients = state == State.DRAINING || state == State.TRANSFERRING;
+    parts.engine.housekeeping().follow(!leads());
+    parts.loading.holdUp(state == State.RECOVERING || state == State.CLOSED || isRestoring);
+    // The role gate comes before the pause, so it must let the commands through that are held.
+    parts.roleGate.leader(leads() || holdsClients ? null : leader == null ? "" : leader.address());
+    parts.pause.holdForTransfer(holdsClients);
+    if (!Objects.equals(leader, announcedLeader)) {
+      announcedLeader = leader;
       pipes.closeAll();
-      leader = self;
-      takeRole();
-    });
-  }
-
-  @Override
-  public void follow(Member whom) {
-    parts.loop.execute(() -> {
-      if (turns.isOn()) {
-        giveUp();
-      }
-      if (whom != null && !whom.equals(leader)) {
+      if (leader != null) {
         stats.elected();
+        LOG.info("{} leads the group", leads() ? "This server" : leader.address());
       }
-      if (!Objects.equals(whom, leader)) {
-        pipes.closeAll();
-      }
-      leader = whom;
-      takeRole();
-    });
+      watch.look();
+    }
   }
 
   @Override
-  public void broken(Throwable why) {
-    parts.loop.execute(() -> {
-      // Each entry that could not be written says so.
-      if (log() != null && !isClosed) {
-        giveUp();
-      }
-      if (log() != null && !isClosed) {
-        beginAnew("This server can't write its log (" + why.getMessage() + ")");
-      }
-    });
+  public void onCheckMarker(String id) {
+    check.onMarker(id);
   }
 
-  /// Serves clients as the leader or as a follower, as soon as the log is there.
-  private void takeRole() {
-    if (log() == null || isClosed) {
-      return;
-    }
-    boolean isElected = self.equals(leader);
-    if (isElected != turns.isOn()) {
-      turns.on(isElected);
-    }
-    if (leader != null) {
-      LOG.info("{} leads the group", isElected ? "This server" : leader.address());
-    }
-    parts.engine.housekeeping().follow(!isElected);
-    parts.roleGate.leader(isElected ? null : leader == null ? "" : leader.address());
-    parts.loading.holdUp(false);
-    watch.look();
-  }
-
-  /// Leads no more. Nobody knows what becomes of the writes that clients wait for, so they are cut off. If the engine
-  /// is ahead of the log, it begins anew.
-  private void giveUp() {
-    turns.on(false);
-    isTimed = false;
-    leader = null;
-    parts.commits.giveUp();
-    copy.giveUpSaving(new IOException("this server leads no more"));
-    parts.engine.housekeeping().follow(true);
-    parts.roleGate.leader("");
-    // Whoever waits for a key, or watches one, would not hear of what the next leader does.
-    parts.blockedClients.unblockAll(List.copyOf(parts.clients.all()));
-    parts.engine.forgetWatched();
-    if (turns.isAhead()) {
-      beginAnew("This server has changes that the others may not have");
+  /// Followers see the message too, when they apply it.
+  private void onMessage(Integer database, Slice resp) {
+    if (leads()) {
+      session().onWrite(database, resp);
     }
   }
 
-  /// Hears all members but these, for those who want to see what a group does then.
+  /// Transfers the leadership, if this member has it, before the process stops.
+  ///
+  /// @return completes when the process may stop, whether or not the transfer succeeded
+  CompletableFuture<Void> retire() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Member successor = leads() ? successor() : null;
+    if (successor == null) {
+      done.complete(null);
+    } else {
+      transfer(successor)
+          .whenComplete((_, _) -> parts.loop.schedule(() -> done.complete(null), LINGER_MILLIS));
+    }
+    return done;
+  }
+
+  /// The reachable follower with the highest commit index, or null.
+  private @Nullable Member successor() {
+    try {
+      AgreedLog log = Objects.requireNonNull(log());
+      List<Member> alive = log.alive();
+      return log.state().followers().stream()
+          .filter(follower -> alive.contains(follower.member()))
+          .max(Comparator.comparingLong(follower -> follower.committed()))
+          .map(follower -> follower.member())
+          .orElse(null);
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  /// Drops Raft messages from these members, to simulate a network partition.
+  ///
+  /// Thread: any.
   void cut(List<Member> members) {
     open.cut(members);
   }
 
   @Override
   public Member self() {
-    return self;
+    return Objects.requireNonNull(self);
   }
 
   @Override
-  public Member leader() {
-    return leader;
+  public @Nullable Member leader() {
+    return driver == null ? null : session().leader();
   }
 
   @Override
   public boolean leads() {
-    return turns.isOn();
+    return driver != null && session().leads();
   }
 
   @Override
-  public AgreedLog log() {
-    return open.log();
+  public @Nullable AgreedLog log() {
+    RatisNode node = driver == null ? null : driver.node();
+    return node == null ? null : node.log();
   }
 
-  /// Hears of what clients publish.
+  @Override
+  public CompletableFuture<Member> transfer(Member target) {
+    if (isRestoring) {
+      return CompletableFuture.failedFuture(new IOException("RAFT RESTORE is in progress"));
+    }
+    LOG.info("Transferring the leadership to {}", target.address());
+    RaftSession session = session();
+    CompletableFuture<Member> result = session.transferTo(target);
+    parts.loop.schedule(
+        () -> {
+          if (!result.isDone()) {
+            session.cancelDrain();
+          }
+        },
+        DRAIN_MILLIS_MAX);
+    return result;
+  }
+
+  @Override
+  public void requestSnapshot() {
+    driver().compaction().request();
+    driver().poll();
+  }
+
+  @Override
+  public boolean isSnapshotInProgress() {
+    return driver().compaction().isInProgress();
+  }
+
+  @Override
+  public long snapshotIndex() {
+    RatisNode node = driver().node();
+    return node == null ? -1 : node.snapshotIndex();
+  }
+
+  @Override
+  public CompletableFuture<CheckResult> check(List<Member> members) {
+    return check.run(session(), self(), members);
+  }
+
+  @Override
+  public @Nullable String digest(String checkId) {
+    return check.digest(checkId);
+  }
+
+  @Override
+  public CompletableFuture<Long> restore(String fileName) {
+    var slots = shards.get(shard).slots();
+    RaftRestore restore =
+        new RaftRestore(parts, session(), fileName, key -> slots.has(Slots.of(key)));
+    isRestoring = true;
+    onRoleChanged();
+    return restore
+        .start()
+        .whenComplete((_, _) -> {
+          isRestoring = false;
+          onRoleChanged();
+        });
+  }
+
+  /// Receives what clients publish.
   PublishListener messages() {
     return messages;
   }
 
   @Override
   public void forward(Client client) {
-    Member to = leader;
+    Member to = leader();
     boolean isTrusted = client.mayDoAll();
     client.leaveTo(channel -> pipes.open(channel, to, isTrusted));
   }
@@ -307,18 +368,22 @@ final class RaftMode implements Leadership, RaftService, AutoCloseable {
     return shards.all();
   }
 
-  /// Leaves the group for now. The engine's thread still runs meanwhile, and the log needs it.
+  /// Closes the log. The engine's thread must still be running, because Ratis waits for it.
   ///
   /// Thread: any but the engine's.
   @Override
   public void close() {
-    var last = new CompletableFuture<AgreedLogs>();
+    var logs = new CompletableFuture<@Nullable AgreedLogs>();
     parts.loop.execute(() -> {
       isClosed = true;
       watch.close();
-      turns.on(false);
-      last.complete(open.take());
+      if (driver != null) {
+        session().close();
+        snapshotFiles.cancel();
+      }
+      AgreedLogs last = open.take();
+      parts.diskThread.execute(() -> logs.complete(last));
     });
-    OpenLog.close(last.join());
+    OpenLog.close(logs.join());
   }
 }

@@ -3,12 +3,10 @@ package dev.rediscover.server;
 import dev.rediscover.admin.RaftService;
 import dev.rediscover.admin.RaftShard;
 import dev.rediscover.consensus.LeaderSpread;
-import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.LogState;
 import dev.rediscover.consensus.ReadWay;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,26 +27,18 @@ final class RaftWatch {
 
   private final ServerParts parts;
   private final RaftService group;
-  private final Leadership role;
+  private final Runnable poll;
   private final RaftShards shards;
   private final int shard;
-  private final BooleanSupplier hasRoom;
   private boolean isClosed;
   private long handedOverAt;
 
   /// @param shard the number of this server's group among all
-  /// @param hasRoom whether the log can grow
-  RaftWatch(
-      ServerParts parts,
-      RaftService group,
-      Leadership role,
-      RaftShards shards,
-      int shard,
-      BooleanSupplier hasRoom) {
-    this.hasRoom = hasRoom;
+  /// @param poll checks the disk and the role of the Raft node
+  RaftWatch(ServerParts parts, RaftService group, Runnable poll, RaftShards shards, int shard) {
     this.parts = parts;
     this.group = group;
-    this.role = role;
+    this.poll = poll;
     this.shards = shards;
     this.shard = shard;
   }
@@ -61,7 +51,11 @@ final class RaftWatch {
   private void goOn() {
     if (!isClosed) {
       parts.loop.schedule(this::goOn, PAUSE_MILLIS);
-      look();
+      if (group.log() != null) {
+        poll.run();
+        spread();
+        look();
+      }
     }
   }
 
@@ -69,17 +63,8 @@ final class RaftWatch {
     if (group.log() == null) {
       return;
     }
-    if (!hasRoom.getAsBoolean()) {
-      role.broken(new IOException("its disk is nearly full"));
-      return;
-    }
     try {
       LogState state = group.log().state();
-      if (state.leads() && !group.leads()) {
-        // It had given up because of a failure that was none of the group's.
-        role.lead();
-      }
-      spread();
       RaftShard before = shards.get(shard);
       shards.set(
           shard,
@@ -112,7 +97,7 @@ final class RaftWatch {
     LeaderSpread.Move move = shards.nextMove();
     if (move != null && move.group() == shard) {
       handedOverAt = now;
-      group.log().handOver(ShardSettings.members(List.of(move.to()), shard).getFirst());
+      group.transfer(ShardSettings.members(List.of(move.to()), shard).getFirst());
     }
   }
 

@@ -150,6 +150,7 @@ public final class Server implements AutoCloseable {
       admin.open();
       LOG.info("Listening on port {}, PID: {}", port(), ProcessHandle.current().pid());
       if (raft.isWanted()) {
+        StandaloneData.protect(parts.config);
         // All that it has is in the log that the group agrees on.
         loaded.complete(null);
       } else {
@@ -194,9 +195,24 @@ public final class Server implements AutoCloseable {
   void terminate() {
     LOG.warn("Received SIGTERM scheduling shutdown...");
     turns.execute(() -> {
-      LastHandover first = new LastHandover(cluster, parts);
-      shutdown.schedule(parts.config.general.shutdownOnSigterm.get(), first);
+      ShutdownMode mode = parts.config.general.shutdownOnSigterm.get();
+      Runnable stop = () -> shutdown.schedule(mode, new LastHandover(cluster, parts));
+      if (raft.isWanted() && !mode.now()) {
+        retire().whenCompleteAsync((_, _) -> stop.run(), turns::execute);
+      } else {
+        stop.run();
+      }
     });
+  }
+
+  /// Transfers the leadership of every Raft group that this process leads.
+  private CompletableFuture<Void> retire() {
+    CompletableFuture<Void> all = raft.retire();
+    for (Server other : others) {
+      var retired = CompletableFuture.supplyAsync(other.raft::retire, other.turns::execute);
+      all = CompletableFuture.allOf(all, retired.thenCompose(done -> done));
+    }
+    return all;
   }
 
   /// As [#terminate()], for SIGINT. Whoever sends it again does not want to wait.

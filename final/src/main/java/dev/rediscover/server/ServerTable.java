@@ -30,6 +30,7 @@ import dev.rediscover.command.KeyCommands;
 import dev.rediscover.command.Rows;
 import dev.rediscover.command.StringCommands;
 import dev.rediscover.connection.Client;
+import dev.rediscover.connection.PendingReplies;
 import dev.rediscover.manual.Manual;
 import dev.rediscover.pubsub.PubSubCommands;
 import dev.rediscover.rdb.DumpCommands;
@@ -101,7 +102,7 @@ final class ServerTable {
     ReplicationCommands.addTo(table, replication);
     ReplicaCommands.addTo(table, replication);
     if (raft.isWanted()) {
-      RaftCommands.addTo(table, raft);
+      RaftCommands.addTo(table, raft, new PendingReplies(parts.loop, parts.outputGuard));
       RaftClusterCommands.addTo(table, raft);
     } else {
       ClusterCommands.addTo(table, cluster, parts.config);

@@ -16,6 +16,6 @@
 /// | slots that move at once | [SlotMoves], [OutgoingSlots], [SlotLink], [IncomingSlots], [ComingSlots], [LeftKeys] |
 /// | who has how many slots | [Rebalancing] |
 /// | keys that move one by one | [Migrations], [TargetSockets] |
-/// | a group that agrees on every write | [RaftMode], [AgreedTurns], [AgreedCopy], [OpenLog], [RaftWatch] |
+/// | Raft mode | [RaftMode], [RaftSession], [RaftDriver], [OpenLog], [RaftWatch] |
 /// | many such groups | [RaftShards], [ShardRoutes], [ShardSettings] |
 package dev.rediscover.server;

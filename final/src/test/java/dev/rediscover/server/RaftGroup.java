@@ -48,11 +48,19 @@ final class RaftGroup implements AutoCloseable {
     }
   }
 
+  /// A client port that is free, together with its Raft port.
+  static int freePort() {
+    return new SplittableRandom()
+        .ints(PORT_MIN, PORT_MAX)
+        .filter(RaftGroup::areFree)
+        .findFirst()
+        .orElseThrow();
+  }
+
   private void choosePort() {
-    SplittableRandom random = new SplittableRandom();
-    int port = random.nextInt(PORT_MIN, PORT_MAX);
-    while (collides(port) || !areFree(port)) {
-      port = random.nextInt(PORT_MIN, PORT_MAX);
+    int port = freePort();
+    while (collides(port)) {
+      port = freePort();
     }
     ports.add(port);
     servers.add(null);
