@@ -47,11 +47,16 @@ const points = (module, id) => testsOf(module).points.get(id) ?? 1;
 
 /** The contents beside every page; `made` are the pages that the book adds. */
 export function sidebar(made) {
-  const begin = ['README.md', 'START-HERE.md', 'vibing-history/context-history.md', 'vibing-history/collaboration-strategy.md']
+  const begin = ['README.md', 'START-HERE.md', 'docs/learner-tools.md', 'vibing-history/context-history.md',
+    'vibing-history/collaboration-strategy.md'].map(path => byPath.get(path)).filter(Boolean);
+  const internals = ['docs/architecture.md', 'docs/design-decisions.md', 'book/redis-source.md', 'docs/testing.md', 'CONTRIBUTING.md']
     .map(path => byPath.get(path)).filter(Boolean);
-  const server = ['ARCHITECTURE.md', 'PERFORMANCE.md', 'book/redis-source.md'].map(path => byPath.get(path)).filter(Boolean);
+  const teaching = ['docs/grading.md', 'docs/authoring.md'].map(path => byPath.get(path)).filter(Boolean);
+  // Every other page under docs/ belongs to the server's manual, so a new one needs no entry here.
+  const manual = pages.filter(page => page.path.startsWith('docs/') && ![...begin, ...internals, ...teaching].includes(page))
+    .sort((a, b) => a.title.localeCompare(b.title, 'en'));
   const survivors = byPath.get('coursekit/survivors.md');
-  const shown = new Set([...begin, ...server, ...drills, survivors, byPath.get('exercises/README.md'),
+  const shown = new Set([...begin, ...manual, ...internals, ...teaching, ...drills, survivors, byPath.get('exercises/README.md'),
     ...weeks.flatMap(({page, days, more}) => [page, ...days, ...more])]);
   const rest = pages.filter(page => !shown.has(page));
   return [
@@ -66,7 +71,9 @@ export function sidebar(made) {
       ],
     })),
     {text: 'Interview drills', collapsed: true, items: [byPath.get('exercises/README.md'), ...drills].filter(Boolean).map(item)},
-    {text: 'The server', collapsed: true, items: server.map(item)},
+    {text: 'Server manual', collapsed: true, items: manual.map(item)},
+    {text: 'Internals', collapsed: true, items: internals.map(item)},
+    {text: 'Teaching', collapsed: true, items: teaching.map(item)},
     {text: 'How the course is proved', collapsed: true, items: [...made.kills, survivors && item(survivors)].filter(Boolean)},
     {text: 'More', collapsed: true, items: rest.map(item)},
   ];

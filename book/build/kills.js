@@ -81,7 +81,7 @@ ${rows.join('\n')}
 
 Where whole clusters run in the simulator, a wrong solution also has its *seeds to kill*: how many runs it takes on average until one breaks a rule. A dash means that none of 300 did, so a test of its own has to.
 
-A wrong solution that its test doesn't find out fails the build. So none of these survives. Which ones do survive, and why, is on a page of its own: [what the tests do not prove](../coursekit/survivors.md).
+A wrong solution that its test doesn't find out fails the build. So none of these survives. Which ones do survive, and why, is on a page of its own: [surviving mutants](../coursekit/survivors.md).
 `};
 }
 

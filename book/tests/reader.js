@@ -35,7 +35,7 @@ const PHONE = {width: 360, height: 740};
 const DESK = {width: 1440, height: 900};
 const PAGES = ['/', '/START-HERE.html', ...modules.map(module => withoutAnchor(module.exercises[0].link)), '/kill-matrix/',
   '/kill-matrix/week01.html', '/kill-matrix/runs/', `/${runs[0].file}`, '/board.html', '/book/redis-source.html', '/code/LICENSE.html',
-  '/vibing-history/action-history.html', '/exercises/system-design.html'];
+  '/docs/commands.html', '/docs/design-decisions.html', '/exercises/system-design.html'];
 
 /** Opens a page, lets a test use it, and expects that the browser had nothing to complain about. */
 async function visit(path, options, use) {

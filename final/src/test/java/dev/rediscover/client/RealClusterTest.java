@@ -43,7 +43,7 @@ class RealClusterTest extends ClusterRules {
   /// The page tells how to use the client: its example compiles, and prints what the page says.
   @Test
   void exampleOfThePage_doesWhatThePageSays(@TempDir Path folder) throws Exception {
-    String page = Files.readString(Path.of("../week05-sharding/client.md"));
+    String page = Files.readString(Path.of("../docs/java-client.md"));
     String[] blocks = page.split("```(java)?\n");
     Path source = Files.writeString(folder.resolve("Example.java"), blocks[1]);
     int result =

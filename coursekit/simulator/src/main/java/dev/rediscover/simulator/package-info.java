@@ -7,7 +7,7 @@
 ///        └── of the first that breaks: Shrinker ──> Trace ──> Page, BrokenInvariant
 /// ```
 ///
-/// How a scenario is written stands in `coursekit/README.md`. The same seed gives the same run, event
+/// How a scenario is written stands in `docs/testing.md`. The same seed gives the same run, event
 /// for event; each run's hash says so.
 ///
 /// What is not simulated: threads and the memory model of the JVM, real disks and sockets, and time

@@ -1,4 +1,4 @@
 /// The kill matrix: wrong solutions, each with the test that must find it out.
 ///
-/// The form of the lists is in `coursekit/README.md`.
+/// The form of the lists is in `docs/authoring.md`.
 package dev.rediscover.workshop.mutant;

@@ -152,13 +152,13 @@ class RoomsTest {
   @Test
   void architecture_hasThisTable() throws IOException {
     Map<String, Integer> told = new TreeMap<>();
-    for (String line : Files.readAllLines(Repository.root().resolve("ARCHITECTURE.md"))) {
+    for (String line : Files.readAllLines(Repository.root().resolve("docs/architecture.md"))) {
       Matcher row = ROW.matcher(line);
       if (row.matches()) {
         told.put(row.group(2), Integer.valueOf(row.group(1)));
       }
     }
-    assertThat(told).as("the packages of ARCHITECTURE.md").isEqualTo(new TreeMap<>(ROOMS));
+    assertThat(told).as("the packages of docs/architecture.md").isEqualTo(new TreeMap<>(ROOMS));
   }
 
   @Test
@@ -166,7 +166,7 @@ class RoomsTest {
     Set<String> known = new TreeSet<>();
     classes.forEach(type -> known.add(type.getSimpleName()));
     Set<String> unknown = new TreeSet<>();
-    String page = Files.readString(Repository.root().resolve("ARCHITECTURE.md"));
+    String page = Files.readString(Repository.root().resolve("docs/architecture.md"));
     Matcher name = Pattern.compile("`([A-Z][a-z]\\w+)(?:\\.(\\w+))?`").matcher(page);
     while (name.find()) {
       String type = name.group(1);
@@ -178,7 +178,7 @@ class RoomsTest {
         unknown.add(name.group());
       }
     }
-    assertThat(unknown).as("names in ARCHITECTURE.md that the code has not").isEmpty();
+    assertThat(unknown).as("names in docs/architecture.md that the code has not").isEmpty();
   }
 
   /// Whether a class has a method, a field or a nested class of that name.
