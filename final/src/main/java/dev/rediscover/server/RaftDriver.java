@@ -88,6 +88,11 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
     return node != null;
   }
 
+  /// Whether Ratis has closed the node by itself.
+  boolean hasStopped() {
+    return node != null && !node.isRunning();
+  }
+
   void onOpened(RatisNode opened, long lastIndex) {
     node = opened;
     replayEnd = lastIndex;
@@ -101,7 +106,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
       return;
     }
     if (!open.isRunning()) {
-      session.restart("the Raft node stopped after an error");
+      session.restart("the Raft node stopped: it failed, or was removed from the group");
       return;
     }
     sample(open, session::onStatus);

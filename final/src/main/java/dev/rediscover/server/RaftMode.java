@@ -39,6 +39,9 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
   /// The delay between attempts to reopen the log, for example while the disk is full.
   private static final long REOPEN_MILLIS = 1_000;
 
+  /// The same after Ratis has stopped the node, which a removed member sees again and again.
+  private static final long STOPPED_MILLIS = 5_000;
+
   private static final long DRAIN_MILLIS_MAX = 5_000;
 
   /// How long a leader that was told to stop keeps redirecting clients to its successor.
@@ -159,15 +162,19 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
     LOG.warn("Reloading the data from the Raft snapshot and log, because {}", reason);
     snapshotFiles.cancel();
     // A log that is still opening is reopened by onOpened.
-    if (driver().wasOpened()) {
+    if (driver().hasStopped()) {
+      parts.loop.schedule(this::reopen, STOPPED_MILLIS);
+    } else if (driver().wasOpened()) {
       reopen();
     }
   }
 
   /// Waits for the disk thread first, which may be publishing a snapshot of the old session.
   private void reopen() {
-    parts.diskThread.execute(
-        () -> parts.loop.execute(() -> open.close(() -> open(this::retryOpen))));
+    if (!isClosed) {
+      parts.diskThread.execute(
+          () -> parts.loop.execute(() -> open.close(() -> open(this::retryOpen))));
+    }
   }
 
   private void retryOpen(String why) {

@@ -130,7 +130,7 @@ final class RaftSnapshotFiles {
               parts.engine.databases(),
               parts.formats,
               RdbLoad.KEEP_ALL),
-          done::accept);
+          done);
     } catch (IOException unreadable) {
       done.accept(unreadable);
     }

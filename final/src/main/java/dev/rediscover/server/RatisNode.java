@@ -48,7 +48,7 @@ final class RatisNode {
     return log;
   }
 
-  /// False after Ratis has closed the node because of an error.
+  /// False after Ratis has closed the node because of an error or its removal from the group.
   boolean isRunning() {
     return division.getInfo().isAlive();
   }

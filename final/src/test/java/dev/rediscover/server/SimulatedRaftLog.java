@@ -14,6 +14,7 @@ import java.util.TreeMap;
 /// The data is a list of writes. A write is the line `id@n`, where `n` is the number of writes
 /// that its leader had when it executed it, so a write computed from outdated data is detected.
 final class SimulatedRaftLog {
+  @SuppressWarnings("ArrayRecordComponent")
   record Entry(Place at, byte[] chunk) {}
 
   private final List<Entry> entries = new ArrayList<>();

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -29,6 +30,7 @@ final class SimulatedRaftMember {
   /// @param committedBefore how many writes were committed when the command arrived
   private record Reply(long round, List<String> seen, int committedBefore) {}
 
+  @SuppressWarnings("ArrayRecordComponent")
   private record Proposal(byte[] chunk, boolean isInItsTerm, Consumer<Boolean> done) {}
 
   private record Snapshot(int index, List<String> data) {}
@@ -80,7 +82,7 @@ final class SimulatedRaftMember {
       tasks.add(() -> {
         Object before = session.leadership();
         receiver.accept(status);
-        if (session.leadership() != before) {
+        if (!Objects.equals(session.leadership(), before)) {
           sessionTerm = status.term();
         }
       });
