@@ -32,7 +32,8 @@ final class CommandReference {
       - The [RAFT commands](#raft-mode) exist only in Raft mode.
 
       In the syntax, brackets enclose optional arguments, a vertical bar separates alternatives, \
-      and an ellipsis marks repetition.
+      angle brackets group a required choice, and an ellipsis marks repetition. As in Redis 7.0, \
+      no syntax is given for DEBUG, REPLCONF and the COMMAND GETKEYS subcommands.
 
       The page is generated from the server's command table. To update it, run `%s`.
       """
