@@ -76,7 +76,7 @@ final class ClusterBus implements ClusterNodeService, BusSockets.Events, AutoClo
       disk =
           new MapOnDisk(
               new NodesFile(
-                  config.general.dir.get().resolve(config.cluster.clusterConfigFile.get())),
+                  () -> config.general.dir.get().resolve(config.cluster.clusterConfigFile.get())),
               death);
       if (NodesText.isOfReplica(disk.read())) {
         replication.followsByMap();

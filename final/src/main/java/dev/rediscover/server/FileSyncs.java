@@ -74,6 +74,18 @@ final class FileSyncs {
     this.parts = parts;
     this.stream = stream;
     parts.snapshots.whenSaved(this::saved);
+    parts.snapshots.yieldTo(this::blocksReplacement);
+  }
+
+  /// Windows cannot rename over an open file, so background saves wait until it has been sent.
+  private boolean blocksReplacement() {
+    return syncs.values().stream().anyMatch(sync -> sync.state == State.SENDS)
+        && !parts
+            .snapshots
+            .lastFile()
+            .getFileSystem()
+            .supportedFileAttributeViews()
+            .contains("posix");
   }
 
   /// Says whose replicas they are.
@@ -137,7 +149,7 @@ final class FileSyncs {
       failed(State.SAVES, "the snapshot could not be saved");
       return;
     }
-    Path file = parts.config.general.dir.get().resolve(parts.config.snapshots.dbfilename.get());
+    Path file = parts.snapshots.lastFile();
     try {
       long length = Files.size(file);
       for (Map.Entry<Integer, Sync> entry : List.copyOf(syncs.entrySet())) {

@@ -11,6 +11,7 @@ import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.replication.WriteStream;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
+import dev.rediscover.storage.ReplayLimits;
 import io.netty.channel.EventLoop;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,8 @@ final class Following
 
   /// So many bytes of the stream are kept during a pause. The rest stays in the socket, and with the primary.
   private static final int HELD_BYTES_MAX = 1 << 20;
+
+  private static final long REFUSED_RETRY_MILLIS = 10_000;
 
   private final String host;
   private final int port;
@@ -51,6 +54,9 @@ final class Following
 
   /// When the link was known to be up last; 0 if it never was.
   private long upMillis;
+
+  /// The link does not reconnect before this time.
+  private long notBeforeMillis;
 
   private boolean isOver;
 
@@ -145,7 +151,9 @@ final class Following
         received(stream);
       }
     }
-    link.tick(nowMillis);
+    if (nowMillis >= notBeforeMillis) {
+      link.tick(nowMillis);
+    }
   }
 
   /// Goes on loading, if a snapshot is being loaded.
@@ -235,6 +243,7 @@ final class Following
 
   @Override
   public void apply(List<Words> commands) {
+    requireDatabases(commands);
     applied.write(commands, connection.client().database());
     for (Words command : commands) {
       Outcome outcome = parts.engine.apply(command, connection.client(), reply);
@@ -245,6 +254,17 @@ final class Following
             new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip());
       }
       reply.clear();
+    }
+  }
+
+  /// Ends the link before a write goes to the wrong database. The offset stays before this entry.
+  private void requireDatabases(List<Words> commands) {
+    for (Words command : commands) {
+      String missing = ReplayLimits.missingDatabase(command, parts.engine.databases().count());
+      if (missing != null) {
+        notBeforeMillis = now() + REFUSED_RETRY_MILLIS;
+        throw new IllegalArgumentException(missing);
+      }
     }
   }
 

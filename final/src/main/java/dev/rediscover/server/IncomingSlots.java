@@ -32,9 +32,17 @@ final class IncomingSlots implements SlotImportEffects {
     this.parts = parts;
     this.cluster = cluster;
     keys = KeysSeen.of(parts.engine);
-    client.peer(Client.Peer.SOURCE);
+    setPeer(Client.Peer.SOURCE);
     machine.begin();
     move.is("snapshot", now());
+  }
+
+  /// The limits for clients do not apply to keys that the source has accepted.
+  private void setPeer(Client.Peer peer) {
+    client.peer(peer);
+    if (client.isAuthenticated()) {
+      parts.inputLimits.admit(client);
+    }
   }
 
   private long now() {
@@ -75,7 +83,7 @@ final class IncomingSlots implements SlotImportEffects {
   void drop(String why) {
     if (machine.isComing()) {
       machine.closed();
-      client.peer(Client.Peer.USER);
+      setPeer(Client.Peer.USER);
       move.is("failed", why, now());
     }
   }
@@ -115,7 +123,7 @@ final class IncomingSlots implements SlotImportEffects {
   @Override
   public void take() {
     cluster.membership().operate(now(), it -> it.take(move.slots, epoch));
-    client.peer(Client.Peer.USER);
+    setPeer(Client.Peer.USER);
     move.is("success", now());
   }
 }

@@ -40,15 +40,17 @@ public final class Main {
       if (!config.withoutEffect().isEmpty()) {
         LOG.warn("Without an effect here: {}", String.join(", ", config.withoutEffect()));
       }
+      ShutdownSignals signals = new ShutdownSignals();
+      boolean handlesSignals = signals.install();
+      if (Boolean.getBoolean(SharedDataDirectory.PROPERTY)) {
+        SharedDataDirectory.assignNames(config);
+      }
       Server server = Server.start(config);
-      boolean handlesSignals = Signals.handle("TERM", server::terminate);
-      Signals.handle("INT", server::interrupt);
-      Signals.handle("HUP", server::terminate);
-      ProcessExit.started(handlesSignals, () -> end(server, config));
-      // Scripts send signals as soon as this file exists, so the handlers come first.
+      ProcessExit.started(handlesSignals, () -> end(server));
       PidFile.write(config);
       Orders.follow(server);
       LOG.info("Ready to accept connections on port {}", server.port());
+      signals.deliverTo(server);
     } catch (IOException | IllegalArgumentException cannotStart) {
       LOG.error(cannotStart.getMessage());
       if (!config.general.logfile.get().isEmpty()) {
@@ -70,10 +72,10 @@ public final class Main {
   /// Saves and closes the server after SIGTERM, Ctrl-C or SHUTDOWN.
   ///
   /// @return whether everything that had to be saved was saved
-  private static boolean end(Server server, Config config) {
+  private static boolean end(Server server) {
     server.saveAtEnd();
     server.close();
-    PidFile.delete(config);
+    PidFile.delete();
     return !server.parts().finalSave.hasFailed();
   }
 

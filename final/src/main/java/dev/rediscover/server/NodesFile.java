@@ -1,14 +1,14 @@
 package dev.rediscover.server;
 
 import dev.rediscover.config.WholeFile;
+import dev.rediscover.storage.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The file in which a node of a cluster keeps its map, `nodes.conf`. It is written aside, synced and renamed, so
 /// there is always a whole one.
@@ -18,38 +18,54 @@ import java.nio.file.StandardOpenOption;
 ///
 /// Thread: engine.
 final class NodesFile implements AutoCloseable {
-  private final Path path;
-  private final FileChannel lockFile;
+  private static final Logger LOG = LoggerFactory.getLogger(NodesFile.class);
+
+  private final Supplier<Path> configured;
+  private Path path;
+  private LockFile lock;
 
   /// @throws IOException if it can't be locked: the message is one sentence for the user
   NodesFile(Path path) throws IOException {
-    this.path = path;
-    Path beside = beside(".lock");
+    this(() -> path);
+  }
+
+  /// @param configured where the file is to be; it moves there with the next write
+  NodesFile(Supplier<Path> configured) throws IOException {
+    this.configured = configured;
+    path = configured.get();
+    lock = lock(path);
+  }
+
+  private static LockFile lock(Path path) throws IOException {
+    Path beside = path.resolveSibling(path.getFileName() + ".lock");
+    LockFile lock;
     try {
-      lockFile = FileChannel.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      lock = LockFile.tryAcquire(beside);
     } catch (IOException failed) {
       throw new IOException("can't open " + beside + ": " + failed.getMessage(), failed);
     }
-    if (!isLocked()) {
-      lockFile.close();
+    if (lock == null) {
       throw new IOException(
           path
               + " is in use by another node of a cluster. Give each node a file or a folder of its"
               + " own (cluster-config-file, dir)");
     }
+    return lock;
   }
 
-  private boolean isLocked() throws IOException {
-    try {
-      FileLock lock = lockFile.tryLock();
-      return lock != null;
-    } catch (OverlappingFileLockException ofThisProcess) {
-      return false;
+  /// Follows CONFIG SET dir, as Redis does.
+  private void moveIfConfigured() {
+    Path wanted = configured.get();
+    if (!wanted.equals(path)) {
+      try {
+        LockFile old = lock;
+        lock = lock(wanted);
+        path = wanted;
+        old.close();
+      } catch (IOException unusable) {
+        LOG.warn("The cluster configuration stays in {}: {}", path, unusable.getMessage());
+      }
     }
-  }
-
-  private Path beside(String end) {
-    return path.resolveSibling(path.getFileName() + end);
   }
 
   /// What was written last, or "" if nothing ever was.
@@ -59,6 +75,7 @@ final class NodesFile implements AutoCloseable {
 
   /// Returns when it is safe.
   void write(String text) throws IOException {
+    moveIfConfigured();
     WholeFile.write(path, text.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -70,6 +87,6 @@ final class NodesFile implements AutoCloseable {
   /// Lets another node have it.
   @Override
   public void close() throws IOException {
-    lockFile.close();
+    lock.close();
   }
 }

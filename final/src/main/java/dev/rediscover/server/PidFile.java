@@ -11,23 +11,27 @@ import org.slf4j.LoggerFactory;
 final class PidFile {
   private static final Logger LOG = LoggerFactory.getLogger(PidFile.class);
 
+  private static volatile Path written;
+
   private PidFile() {}
 
   /// Writes it, if the settings want one.
   static void write(Config config) {
     if (!config.general.pidfile.get().isEmpty()) {
+      // Pinned, so that the same file is deleted after CONFIG SET dir.
+      written = path(config);
       try {
-        Files.writeString(path(config), ProcessHandle.current().pid() + "\n");
+        Files.writeString(written, ProcessHandle.current().pid() + "\n");
       } catch (IOException unwritable) {
         LOG.warn("The file of the process' number can't be written: {}", unwritable.getMessage());
       }
     }
   }
 
-  static void delete(Config config) {
-    if (!config.general.pidfile.get().isEmpty()) {
+  static void delete() {
+    if (written != null) {
       try {
-        Files.deleteIfExists(path(config));
+        Files.deleteIfExists(written);
       } catch (IOException notOurs) {
         LOG.warn("The file of the process' number can't be deleted: {}", notOurs.getMessage());
       }

@@ -5,6 +5,7 @@ import dev.rediscover.command.Databases;
 import dev.rediscover.persistence.RdbException;
 import dev.rediscover.replication.SnapshotInbox;
 import dev.rediscover.storage.Pace;
+import dev.rediscover.store.StoreException;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,7 +135,7 @@ final class PrimarySnapshot {
         return Progress.WHOLE;
       }
       return mustWait() ? Progress.WAITS : Progress.MORE;
-    } catch (RdbException damaged) {
+    } catch (RdbException | StoreException damaged) {
       LOG.warn("The primary's snapshot can't be loaded: {}", damaged.getMessage());
       giveUp();
       return Progress.FAILED;

@@ -194,7 +194,10 @@ final class Shutdown implements NodeEnd {
     replication.replicas().abandonSnapshot();
     parts.engine.beginBatch();
     boolean hasPoints = !parts.config.snapshots.save.get().points().isEmpty();
-    parts.finalSave.write(newMode.saves() || hasPoints && !newMode.savesNot(), newMode.force());
+    parts.finalSave.write(
+        newMode.saves() || hasPoints && !newMode.savesNot(),
+        newMode.force(),
+        newMode.force() || newMode.savesNot());
     isOver = true;
     mode = null;
     parts.pause.begin(Pause.Kind.ALL, Long.MAX_VALUE);

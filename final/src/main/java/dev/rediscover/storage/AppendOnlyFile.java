@@ -58,6 +58,12 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
   private State state = State.OFF;
   private boolean isClosed;
 
+  /// Whether the files were opened at start-up and are still being loaded.
+  private boolean isOpening;
+
+  /// The latest rewrite, if it takes the log to another folder; else null.
+  private AofMove move;
+
   /// @param format of values that are not byte strings
   /// @param version what a base says about who wrote it
   /// @param diskThread runs what it gets in one thread, in order
@@ -95,6 +101,12 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
   /// Follows the settings, now and whenever they change.
   public void settings(LogSettings now) {
     boolean deletes = settings != null && settings.keepsHistory() && !now.keepsHistory();
+    if (state == State.ON
+        && !isClosed
+        && !now.path().equals(settings.path())
+        && files.isElsewhere(now)) {
+      LOG.warn("The AOF stays in {} until BGREWRITEAOF moves it to {}", files.path(), now.path());
+    }
     settings = now;
     output.settings(now);
     if (deletes && !rewrites.isRunning()) {
@@ -107,6 +119,7 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
   /// @return what there is to load, or null if there is nothing
   /// @throws IOException if the node must not start; the message says why
   public DataLoad open() throws IOException {
+    isOpening = true;
     return files.open(settings);
   }
 
@@ -119,6 +132,7 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
     LogFile last = files.openLast(loaded);
     sizes.loaded(loaded, last);
     output.begin(last);
+    isOpening = false;
     state = State.ON;
     if (!settings.keepsHistory()) {
       files.deleteHistory();
@@ -132,6 +146,7 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
   public void start(Consumer<IOException> begun) throws IOException {
     if (state == State.OFF) {
       files.check(settings);
+      isOpening = false;
       whenBegun = begun;
       state = State.BEGINS;
       // One that is under way has no increment behind it.
@@ -174,9 +189,26 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
     return state != State.OFF;
   }
 
-  /// Whether its first base is being written.
+  /// Whether its first base is being written, or is due to be.
   public boolean isBeginning() {
-    return state == State.BEGINS && rewrites.isRunning();
+    return state == State.BEGINS && (rewrites.isRunning() || rewrites.isScheduled());
+  }
+
+  /// Why a restart would not find every acknowledged write in the AOF, or null if it would.
+  String whyIncomplete() {
+    if (state != State.ON || isClosed) {
+      return null;
+    }
+    return isLost() ? "its files in " + files.path() + " are gone" : output.refusal();
+  }
+
+  /// Whether the manifest is gone, so that a restart would load the RDB file instead.
+  boolean isAbsent() {
+    return state == State.ON && !isClosed && files.isLost(false);
+  }
+
+  private boolean isLost() {
+    return files.isLost(!rewrites.isRunning());
   }
 
   /// Makes the log short again, in the background, as soon as no other snapshot is under way.
@@ -196,6 +228,9 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
   public void cron() {
     output.endTurn();
     rewriteIfDue();
+    if (!rewrites.isRunning() && !isOpening) {
+      files.releaseUnused(isKept() || output.isOn());
+    }
   }
 
   private void rewriteIfDue() {
@@ -203,7 +238,8 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
       return;
     }
     AppendLog log = state == State.ON ? output.log() : null;
-    if (isBusy.getAsBoolean() || log != null && log.isSwitching()) {
+    boolean leavesBadDisk = log != null && log.refusesWrites() && files.isElsewhere(settings);
+    if (isBusy.getAsBoolean() || log != null && log.isSwitching() && !leavesBadDisk) {
       // A rewrite that failed may have left a file whose last entries wait for room.
       return;
     }
@@ -215,15 +251,32 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
     if (grown) {
       LOG.info("Starting automatic rewriting of AOF on {}% growth", sizes.growthPercent());
     }
-    boolean begins = state == State.BEGINS;
     LogSettings now = settings;
+    if (log != null && (leavesBadDisk || isLost()) && canUse(now)) {
+      LOG.warn("The AOF in {} cannot be continued, so a new one is created", files.path());
+      output.end();
+      sizes.clear();
+      state = State.BEGINS;
+      log = null;
+    }
+    RewriteRun.Opening opening = files.rewrite(now, log, state == State.BEGINS);
+    move = opening instanceof AofMove toOtherFolder ? toOtherFolder : null;
     BaseForm form = files.form(now, engine.nowMillis() / 1000);
     Pace pace = new Pace(keyDelayMicros);
     RewriteRun run =
         new RewriteRun(
             engine, loop, format, version, diskThread, form, now.syncsOften(), pace, this);
     rewrites.begins(run, engine.nowMillis());
-    run.begin(() -> files.rewrite(now, log, begins));
+    run.begin(opening);
+  }
+
+  private boolean canUse(LogSettings now) {
+    try {
+      files.lock(now);
+      return true;
+    } catch (IOException unusable) {
+      return false;
+    }
   }
 
   private boolean hasGrown() {
@@ -235,6 +288,11 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
 
   @Override
   public void begins(LogRewrite rewrite) {
+    if (move != null) {
+      output.log().switchTo(move.increment());
+      sizes.add(move.increment());
+      return;
+    }
     if (state == State.BEGINS) {
       output.begin(rewrite.increment());
     }
@@ -247,6 +305,10 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
   public void published(long baseBytes) {
     rewrites.ended(engine.nowMillis(), true);
     sizes.rewritten(baseBytes);
+    if (move != null) {
+      output.log().rewritten();
+      files.moved(move);
+    }
     if (!settings.keepsHistory()) {
       files.deleteHistory();
     }
@@ -299,6 +361,7 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
     rewrites.cancel();
     isClosed = true;
     output.close();
+    files.close();
   }
 
   /// What INFO tells of it.

@@ -30,6 +30,13 @@ public final class FinalSave {
   /// @param force whether the process ends even if it can't be written
   /// @throws IOException if the process must not end: something would be lost
   public void write(boolean saves, boolean force) throws IOException {
+    write(saves, force, force);
+  }
+
+  /// As [#write(boolean, boolean)].
+  ///
+  /// @param acceptsLoss whether the process exits even if the AOF lacks acknowledged writes
+  public void write(boolean saves, boolean force, boolean acceptsLoss) throws IOException {
     hasFailed = false;
     if (log.isBeginning()) {
       if (!force) {
@@ -39,6 +46,18 @@ public final class FinalSave {
       hasFailed = true;
     }
     log.settle();
+    // Without a manifest, a restart loads the snapshot that is about to be written.
+    String incomplete = saves && log.isAbsent() ? null : log.whyIncomplete();
+    if (incomplete != null) {
+      if (!acceptsLoss) {
+        throw new IOException(
+            "The AOF lacks acknowledged writes, can't exit: "
+                + incomplete
+                + ". Fix the disk and run BGREWRITEAOF, or use SHUTDOWN FORCE");
+      }
+      LOG.warn("The AOF lacks acknowledged writes. Exit anyway: {}", incomplete);
+      hasFailed = true;
+    }
     try {
       snapshots.end((saves || snapshots.hasFlushed()) && !isLoading.getAsBoolean());
     } catch (IOException failed) {
@@ -51,7 +70,7 @@ public final class FinalSave {
     }
   }
 
-  /// Whether the last [#write] let the process exit although it could not save everything.
+  /// Whether the last write let the process exit although it could not save everything.
   public boolean hasFailed() {
     return hasFailed;
   }

@@ -27,10 +27,10 @@ final class LogFiles {
   private final ValueFormat format;
   private final Disk disk;
   private final Executor diskThread;
-  private LogFolder folder;
+  private final AofLocks locks;
 
-  /// Where that is.
-  private Path path;
+  /// Where the log is, or null.
+  private AofDirectory current;
 
   /// @param format of values that are not byte strings
   /// @param diskThread runs what it gets in one thread, in order
@@ -39,13 +39,19 @@ final class LogFiles {
     this.format = format;
     this.disk = disk;
     this.diskThread = diskThread;
+    this.locks = new AofLocks(disk, diskThread);
   }
 
-  /// Makes sure that there is a folder.
+  /// Makes sure that there is a folder, and locks it.
   ///
-  /// @throws IOException if there can't be one
+  /// @throws IOException if there can't be one, or another server uses it
   void check(LogSettings settings) throws IOException {
-    disk.folder(settings.path());
+    current = locks.acquire(settings);
+  }
+
+  /// As [#check], but the log stays where it is.
+  void lock(LogSettings settings) throws IOException {
+    locks.acquire(settings);
   }
 
   /// Opens the folder when the node starts. A log of one file, as Redis had it until 6, is taken over.
@@ -53,10 +59,9 @@ final class LogFiles {
   /// @return what there is to load, or null if there is nothing
   /// @throws IOException if the node must not start; the message says why
   LogFilesLoad open(LogSettings settings) throws IOException {
-    Directory directory = disk.folder(settings.path());
-    folder = new LogFolder(directory, settings.name());
-    path = settings.path();
-    if (directory instanceof FileDirectory files
+    check(settings);
+    LogFolder folder = current.folder();
+    if (current.directory() instanceof FileDirectory files
         && folder.adopt(settings.folder().resolve(settings.name()), files)) {
       LOG.info("{} is the base of the append only file now", settings.name());
     }
@@ -65,14 +70,15 @@ final class LogFiles {
 
   /// Opens the last file, to go on behind what was loaded.
   LogFile openLast(List<LogFolder.Loaded> loaded) throws IOException {
-    return folder.openLast(loaded);
+    return current.folder().openLast(loaded);
   }
 
   /// What the folder holds now, to be loaded again.
   ///
   /// @throws IOException if there is nothing, or it can't be read
   LogFilesLoad reload(LogSettings settings) throws IOException {
-    LogFolder now = new LogFolder(disk.folder(settings.path()), settings.name());
+    Directory directory = current == null ? disk.folder(settings.path()) : current.directory();
+    LogFolder now = new LogFolder(directory, settings.name());
     if (now.manifest().isEmpty()) {
       throw new IOException("there is none");
     }
@@ -84,22 +90,62 @@ final class LogFiles {
         engine, from.begin(settings.keepsTorn()), from.size(), format, diskThread);
   }
 
-  /// Makes a rewrite of what the folder holds.
-  ///
-  /// Thread: disk.
+  /// Prepares a rewrite in the folder that the settings name. If that folder cannot be used, the
+  /// rewrite fails when it opens.
   ///
   /// @param log whose entries go on behind the new base, or null if none is kept yet
   /// @param beginsLog whether one begins with the base
-  LogRewrite rewrite(LogSettings settings, AppendLog log, boolean beginsLog) throws IOException {
-    if (folder == null || log == null && !path.equals(settings.path())) {
-      // A log that is kept stays where it is, whatever becomes of `dir`: its files belong together.
-      folder = new LogFolder(disk.folder(settings.path()), settings.name());
-      path = settings.path();
+  RewriteRun.Opening rewrite(LogSettings settings, AppendLog log, boolean beginsLog) {
+    AofDirectory target;
+    try {
+      target = locks.acquire(settings);
+    } catch (IOException unusable) {
+      return () -> {
+        throw unusable;
+      };
     }
     String base = settings.asSnapshot() ? RdbBase.FORMAT : CommandBase.FORMAT;
-    return log == null
-        ? new LogRewrite(folder, beginsLog, base)
-        : new LogRewrite(folder, log, base);
+    if (log == null) {
+      current = target;
+      return () -> new LogRewrite(target.folder(), beginsLog, base);
+    }
+    return target == current
+        ? () -> new LogRewrite(target.folder(), log, base)
+        : new AofMove(current, target, base);
+  }
+
+  /// The log has moved to another folder.
+  void moved(AofMove move) {
+    current = move.target();
+  }
+
+  /// Whether the settings name another folder than the one that the log is in.
+  boolean isElsewhere(LogSettings settings) {
+    return !current.isAt(settings.path());
+  }
+
+  /// Where the log is.
+  Path path() {
+    return current.path();
+  }
+
+  /// See [AofDirectory#isLost(boolean)].
+  boolean isLost(boolean checksParts) {
+    return current.isLost(checksParts);
+  }
+
+  /// Releases the locks that are no longer needed. No rewrite may be under way.
+  ///
+  /// @param isKept whether a log is kept
+  void releaseUnused(boolean isKept) {
+    current = isKept ? current : null;
+    locks.releaseExcept(current);
+  }
+
+  /// Releases all locks.
+  void close() {
+    current = null;
+    locks.close();
   }
 
   /// What a new base is to hold.
@@ -117,9 +163,14 @@ final class LogFiles {
 
   /// Deletes the files that are of no use any more, soon. No rewrite may be under way.
   void deleteHistory() {
+    AofDirectory directory = current;
+    if (directory == null) {
+      return;
+    }
     diskThread.execute(() -> {
       try {
-        if (folder != null && !folder.manifest().history().isEmpty()) {
+        LogFolder folder = directory.folder();
+        if (!folder.manifest().history().isEmpty()) {
           LogRewrite.deleteHistory(folder);
         }
       } catch (IOException stays) {

@@ -186,6 +186,10 @@ final class LogFilesLoad implements DataLoad, LogReplay.Target {
 
   @Override
   public void apply(Words words) throws IOException {
+    String missing = ReplayLimits.missingDatabase(words, engine.databases().count());
+    if (missing != null) {
+      throw new IOException(files.name() + " can't be loaded: " + missing);
+    }
     if (prepared == null && !words.word(0).equalsIgnoreCase("SELECT")) {
       prepare();
     }

@@ -32,6 +32,7 @@ final class RewriteRun {
   /// The disk thread's until it is open.
   private LogRewrite rewrite;
 
+  private Opening opening;
   private DataFile base;
   private ChunkFile chunks;
   private SnapshotWalk walk;
@@ -57,6 +58,17 @@ final class RewriteRun {
   /// Thread: disk.
   interface Opening {
     LogRewrite open() throws IOException;
+
+    /// Called when the rewrite has created its files.
+    default void opened(LogRewrite rewrite) throws IOException {}
+
+    /// Makes the new base part of the AOF.
+    default void publish(LogRewrite rewrite) throws IOException {
+      rewrite.publish();
+    }
+
+    /// Called when the rewrite has failed or was cancelled.
+    default void abandon() {}
   }
 
   /// Something that the disk does.
@@ -91,11 +103,13 @@ final class RewriteRun {
   }
 
   /// Begins.
-  void begin(Opening opening) {
+  void begin(Opening newOpening) {
+    opening = newOpening;
     onDisk(
         () -> {
           rewrite = opening.open();
           rewrite.open();
+          opening.opened(rewrite);
         },
         this::opened);
   }
@@ -159,7 +173,7 @@ final class RewriteRun {
       return;
     }
     if (rewrite.mayPublish()) {
-      onDisk(rewrite::publish, this::published);
+      onDisk(() -> opening.publish(rewrite), this::published);
     } else {
       loop.schedule(this::publish, POLL_MILLIS);
     }
@@ -179,6 +193,7 @@ final class RewriteRun {
     }
     diskThread.execute(() -> {
       form.close();
+      opening.abandon();
       if (rewrite != null) {
         rewrite.abandon();
       }

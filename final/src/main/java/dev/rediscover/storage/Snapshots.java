@@ -1,12 +1,15 @@
 package dev.rediscover.storage;
 
 import dev.rediscover.engine.Engine;
+import dev.rediscover.persistence.Directory;
+import dev.rediscover.persistence.FileDirectory;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.persistence.SnapshotRun;
 import dev.rediscover.persistence.ValueFormat;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -23,8 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Snapshots implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
-  /// The file's name until it is whole.
-  private static final String TEMPORARY = "temp-" + ProcessHandle.current().pid() + ".rdb";
+  private static final String TEMPORARY = "temp-" + ProcessHandle.current().pid();
 
   /// How long after the start [SnapshotWarmUp] comes. It takes most of a second of a core, and so does
   /// compiling what the node is asked for first: a full sync, say.
@@ -52,6 +54,21 @@ public final class Snapshots implements AutoCloseable {
   private boolean hasFlushed;
 
   private boolean isEnded;
+  private Guard guard;
+
+  /// Where the latest snapshot was written, whatever the settings say by now.
+  private volatile Path lastFile;
+
+  /// Keeps other servers away from the file.
+  public interface Guard {
+    /// Called before each snapshot. It may change the settings to name a file that is free.
+    ///
+    /// @throws IOException if the snapshot must not be written
+    void claim() throws IOException;
+
+    /// No more snapshots will be written.
+    void release();
+  }
 
   /// @param format of values that are not byte strings
   /// @param version what a snapshot says about who wrote it
@@ -72,6 +89,16 @@ public final class Snapshots implements AutoCloseable {
     this.disk = disk;
     this.diskThread = diskThread;
     this.history = new SaveHistory(engine);
+  }
+
+  /// Sets what keeps other servers away from the file.
+  public void setGuard(Guard newGuard) {
+    guard = newGuard;
+  }
+
+  /// The file of the latest snapshot, or null if none was begun.
+  public Path lastFile() {
+    return lastFile;
   }
 
   /// How they went so far.
@@ -178,10 +205,22 @@ public final class Snapshots implements AutoCloseable {
     if (!Files.isDirectory(now.folder())) {
       throw new IOException("There is no folder " + now.folder());
     }
-    file =
-        new SnapshotFile(
-            disk.folder(now.folder()), TEMPORARY, now.name(), diskThread, now.syncsOften());
+    if (guard != null) {
+      guard.claim();
+      now = settings.get();
+    }
+    Directory folder = disk.folder(now.folder());
+    lastFile =
+        (folder instanceof FileDirectory real ? real.path() : now.folder()).resolve(now.name());
+    String temporary = temporaryName(now.name());
+    file = new SnapshotFile(folder, temporary, now.name(), diskThread, now.syncsOften());
     return now;
+  }
+
+  /// The file's name until it is complete. The process ID alone is not unique: servers may share a
+  /// JVM, or each be process 1 of a container.
+  private static String temporaryName(String name) {
+    return TEMPORARY + (name.equals("dump.rdb") ? ".rdb" : "-" + name);
   }
 
   private RdbInfo info() {
@@ -236,10 +275,15 @@ public final class Snapshots implements AutoCloseable {
   ///
   /// Thread: any.
   public void deleteTemporary() {
+    Path last = lastFile;
+    if (last == null) {
+      return;
+    }
+    Path temporary = last.resolveSibling(temporaryName(last.getFileName().toString()));
     try {
-      Files.deleteIfExists(settings.get().folder().resolve(TEMPORARY));
+      Files.deleteIfExists(temporary);
     } catch (IOException stays) {
-      LOG.warn("{} stays: {}", TEMPORARY, stays.getMessage());
+      LOG.warn("{} stays: {}", temporary, stays.getMessage());
     }
   }
 
@@ -294,6 +338,13 @@ public final class Snapshots implements AutoCloseable {
       save();
     }
     isEnded = true;
+    releaseFile();
+  }
+
+  private void releaseFile() {
+    if (guard != null) {
+      guard.release();
+    }
   }
 
   /// Nothing has changed since the data were loaded just now.
@@ -320,5 +371,6 @@ public final class Snapshots implements AutoCloseable {
   @Override
   public void close() {
     cancel();
+    releaseFile();
   }
 }

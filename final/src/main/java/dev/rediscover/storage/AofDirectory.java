@@ -1,0 +1,116 @@
+package dev.rediscover.storage;
+
+import dev.rediscover.persistence.Directory;
+import dev.rediscover.persistence.FileDirectory;
+import dev.rediscover.persistence.LogFolder;
+import dev.rediscover.persistence.LogPart;
+import dev.rediscover.persistence.Manifest;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A directory with a multi-part AOF (`appenddirname`), locked against other servers.
+///
+/// Thread: engine, except for [#folder()].
+@NullMarked
+final class AofDirectory implements AutoCloseable {
+  private final Path path;
+  private final String name;
+  private final Directory directory;
+
+  /// Null on a simulated disk.
+  private @Nullable LockFile lock;
+
+  private @Nullable LogFolder folder;
+
+  /// @param path where the settings say that the directory is
+  /// @param name the prefix of the file names: `appendfilename`
+  AofDirectory(Path path, String name, Directory directory) {
+    this.path = path;
+    this.name = name;
+    this.directory = directory;
+  }
+
+  /// Takes the lock, or takes it again if its file was deleted.
+  ///
+  /// @throws IOException if another server holds it
+  void lock() throws IOException {
+    if (!(directory instanceof FileDirectory files) || (lock != null && lock.isValid())) {
+      return;
+    }
+    close();
+    // The lock file is outside, so that the directory holds nothing but the AOF, as in Redis.
+    Path real = files.path().toRealPath();
+    try {
+      lock = LockFile.tryAcquire(real.resolveSibling(real.getFileName() + "." + name + ".lock"));
+    } catch (FileSystemException parentIsReadOnly) {
+      lock = LockFile.tryAcquire(real.resolve(name + ".lock"));
+    }
+    if (lock == null) {
+      throw new IOException(
+          "The append only file in %s is in use by another server. Give each server its own dir"
+                  .formatted(path)
+              + " or appenddirname");
+    }
+  }
+
+  /// Whether `other` leads to this directory, directly or through a link.
+  boolean isAt(Path other) {
+    try {
+      return Files.isSameFile(path, other);
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  Path path() {
+    return path;
+  }
+
+  Directory directory() {
+    return directory;
+  }
+
+  /// Whether a restart would miss the AOF because it was deleted or moved away.
+  ///
+  /// @param checksParts whether to look for every file, which is unreliable during a rewrite
+  boolean isLost(boolean checksParts) {
+    if (!(directory instanceof FileDirectory files)) {
+      return false;
+    }
+    if (!files.exists(name + ".manifest")) {
+      return true;
+    }
+    try {
+      return checksParts
+          && !Manifest.load(files, name).parts().stream()
+              .map(LogPart::name)
+              .allMatch(files::exists);
+    } catch (IOException unreadable) {
+      // A lack of file descriptors, for example, says nothing about the files.
+      return false;
+    }
+  }
+
+  /// The files of the AOF.
+  ///
+  /// Thread: disk, once the server has started.
+  LogFolder folder() throws IOException {
+    if (folder == null || (!folder.manifest().isEmpty() && isLost(false))) {
+      folder = new LogFolder(directory, name);
+    }
+    return folder;
+  }
+
+  /// Releases the lock.
+  @Override
+  public void close() {
+    if (lock != null) {
+      lock.close();
+      lock = null;
+    }
+  }
+}
