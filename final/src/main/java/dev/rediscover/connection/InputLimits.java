@@ -3,7 +3,7 @@ package dev.rediscover.connection;
 import dev.rediscover.command.Databases;
 import dev.rediscover.config.Config;
 import dev.rediscover.resp.RespLimits;
-import dev.rediscover.store.Keyspace;
+import dev.rediscover.storage.ReplayLimits;
 
 /// How much clients may send: those that have said the password, if there is one, and strangers.
 ///
@@ -11,14 +11,12 @@ import dev.rediscover.store.Keyspace;
 public final class InputLimits {
   private final Config config;
   private final Clients clients;
-  private final Databases databases;
   private RespLimits limits = RespLimits.DEFAULT;
 
   /// Follows the settings, now and whenever they change.
   public InputLimits(Config config, Clients clients, Databases databases) {
     this.config = config;
     this.clients = clients;
-    this.databases = databases;
     config.clients.protoMaxBulkLen.whenSet(bytes -> update());
     config.clients.clientQueryBufferLimit.whenSet(bytes -> update());
   }
@@ -32,11 +30,6 @@ public final class InputLimits {
             (int) Math.min(config.clients.protoMaxBulkLen.get(), RespLimits.ANY_MAX),
             (int) Math.min(config.clients.clientQueryBufferLimit.get(), RespLimits.ANY_MAX),
             false);
-    int stringBytesMax =
-        (int) Math.min(config.clients.protoMaxBulkLen.get(), Keyspace.STRING_BYTES_MAX);
-    for (int i = 0; i < databases.count(); i++) {
-      databases.get(i).limitStrings(stringBytesMax);
-    }
     for (Client client : clients.all()) {
       if (client.isAuthenticated()) {
         admit(client);
@@ -46,7 +39,7 @@ public final class InputLimits {
 
   /// A client that has said its password, or needs none.
   public void admit(Client client) {
-    client.authenticated(true, limits);
+    client.authenticated(true, client.peer() == Client.Peer.SOURCE ? ReplayLimits.RESP : limits);
   }
 
   /// A stranger.

@@ -4,10 +4,10 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Command;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.WriteLog;
-import dev.rediscover.resp.RespLimits;
 import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.Words;
 import dev.rediscover.sharding.Slots;
+import dev.rediscover.storage.ReplayLimits;
 import java.util.List;
 
 /// Hears of every write while slots leave this node, and tells those whose slot it is in.
@@ -18,7 +18,7 @@ final class LeavingWrites implements WriteLog {
 
   private final CommandTable table;
   private final List<OutgoingSlots> leaving;
-  private final RespReader reader = new RespReader(RespLimits.DEFAULT);
+  private final RespReader reader = new RespReader(ReplayLimits.RESP);
   private final Words words = new Words();
   private int slot;
 

@@ -38,6 +38,7 @@ public final class Server implements AutoCloseable {
   private final Shutdown shutdown;
   private final AdminWiring admin;
   private final ClientPorts ports;
+  private final SnapshotLock snapshotLock;
   private BeforeSleep sockets;
 
   /// Those of the same process that have other shards.
@@ -63,6 +64,8 @@ public final class Server implements AutoCloseable {
     admin = new AdminWiring(parts, info, cluster, raft);
     MigrateCommand.addTo(parts.table, migrations);
     ports = new ClientPorts(loop, parts);
+    snapshotLock = new SnapshotLock(config, ports::port);
+    parts.snapshots.setGuard(snapshotLock);
   }
 
   /// All who had sent something have been served: what they are to get leaves, before anybody sleeps.
@@ -155,7 +158,9 @@ public final class Server implements AutoCloseable {
         loaded.complete(null);
       } else {
         parts.startup.begin(
-            parts.snapshotSettings(), parts.config.appendOnly.appendonly.get(), loaded::complete);
+            snapshotLock.open(parts.snapshotSettings()),
+            parts.config.appendOnly.appendonly.get(),
+            loaded::complete);
       }
       Cron.start(parts, replication, shutdown, loop.next());
       return null;

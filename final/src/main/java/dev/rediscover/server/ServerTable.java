@@ -69,6 +69,7 @@ final class ServerTable {
     ConnectionCommands.addTo(table);
     CommandCommand.addTo(table, new Manual()::page);
     BitmapCommands.addTo(table);
+    StringGrowthLimit.addTo(table, parts.config);
     PubSubCommands.addTo(
         table, parts.channels, raft.isWanted() ? raft.messages() : cluster::published);
     HashCommands.addTo(table, parts.compactLimits);
