@@ -100,6 +100,10 @@ public final class FileDirectory implements Directory {
   }
 
   private static void sync(Path folder) throws IOException {
+    if (!folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      // Windows does not let Java open a directory, so there is no way to sync one.
+      return;
+    }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }

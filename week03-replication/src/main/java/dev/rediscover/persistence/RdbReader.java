@@ -2,7 +2,7 @@ package dev.rediscover.persistence;
 
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.store.Keyspace;
+import dev.rediscover.resp.RespLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
@@ -204,7 +204,8 @@ public final class RdbReader {
   }
 
   private void requireString(long length) {
-    if (length > Keyspace.STRING_BYTES_MAX) {
+    // Not the limit of a string value: an element of a collection may be as long as any argument.
+    if (length > RespLimits.ANY_MAX) {
       throw damaged("a string of " + length + " bytes, more than a key can hold");
     }
   }

@@ -17,7 +17,11 @@ import java.util.function.Consumer;
 ///
 /// Thread: engine.
 final class StreamReader {
-  private final RespReader reader = new RespReader(RespLimits.DEFAULT);
+  /// The primary has accepted these writes, so the limits for clients do not apply.
+  private static final RespLimits LIMITS =
+      new RespLimits(64 << 10, Integer.MAX_VALUE, RespLimits.ANY_MAX, RespLimits.ANY_MAX, false);
+
+  private final RespReader reader = new RespReader(LIMITS);
   private final Words words = new Words();
   private final List<Words> queued = new ArrayList<>();
   private boolean inTransaction;
@@ -34,16 +38,20 @@ final class StreamReader {
   void take(Slice bytes, Consumer<List<Words>> entries, Consumer<Slice> applied) {
     reader.feed(bytes.array(), bytes.offset(), bytes.offset() + bytes.length());
     int done = 0;
-    while (reader.next(words)) {
-      if (isWhole(entries)) {
-        done = bytes.length() - reader.pendingBytes();
+    try {
+      while (reader.next(words)) {
+        if (isWhole(entries)) {
+          done = bytes.length() - reader.pendingBytes();
+        }
       }
-    }
-    reader.release();
-    if (done > 0) {
-      applied.accept(Slice.of(waiting.toByteArray()));
-      applied.accept(Slice.of(bytes.array(), bytes.offset(), done));
-      waiting = new ByteArrayOutputStream();
+      reader.release();
+    } finally {
+      // Entries before a failure count too, or a partial resync would apply them twice.
+      if (done > 0) {
+        applied.accept(Slice.of(waiting.toByteArray()));
+        applied.accept(Slice.of(bytes.array(), bytes.offset(), done));
+        waiting = new ByteArrayOutputStream();
+      }
     }
     waiting.write(bytes.array(), bytes.offset() + done, bytes.length() - done);
   }
