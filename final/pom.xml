@@ -106,6 +106,11 @@
       <artifactId>snakeyaml</artifactId>
       <version>2.7</version>
     </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <version>2.14.0</version>
+    </dependency>
     <!-- Lua 5.1, and its native libraries for Linux, macOS and Windows. -->
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
@@ -118,6 +123,12 @@
       <version>${luajava.version}</version>
       <classifier>natives-desktop</classifier>
       <scope>runtime</scope>
+    </dependency>
+    <!-- luajava's loader: it names the native library of each platform. -->
+    <dependency>
+      <groupId>com.badlogicgames.gdx</groupId>
+      <artifactId>gdx-jnigen-loader</artifactId>
+      <version>2.5.2</version>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>

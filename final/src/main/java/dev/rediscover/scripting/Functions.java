@@ -49,6 +49,9 @@ public final class Functions {
 
   private LuaMachine machine;
 
+  /// Whether libraries were stored uncompiled because Lua was unavailable.
+  private boolean hasUncompiled;
+
   /// When the loading of a library is given up, or [#NO_END].
   private long loadEndNanos = NO_END;
 
@@ -77,7 +80,8 @@ public final class Functions {
   /// a new one, and what functions kept for themselves goes with it.
   private void follow() {
     boolean isWornOut = machine != null && machine.isWornOut() && runner.running() == null;
-    if (codes == databases.libraries() && !isWornOut) {
+    boolean canCompileNow = hasUncompiled && LuaNativeLibrary.isAvailable();
+    if (codes == databases.libraries() && !isWornOut && !canCompileNow) {
       return;
     }
     clear();
@@ -92,6 +96,7 @@ public final class Functions {
   }
 
   private void clear() {
+    hasUncompiled = false;
     libraries.clear();
     functions.clear();
     if (machine != null) {
@@ -128,13 +133,18 @@ public final class Functions {
   private FunctionLibrary made(Slice code, boolean isLimited) {
     LibraryHeader header = LibraryHeader.of(code);
     FunctionLibrary library = new FunctionLibrary(header.name(), code.copy());
+    if (!isLimited && !LuaNativeLibrary.isAvailable()) {
+      // It comes from a snapshot, the AOF or the primary, so it must not be lost.
+      hasUncompiled = true;
+      return library;
+    }
     if (machine == null) {
       machine = new LuaMachine(lua.all(), version, this::interruption);
     }
     LuaStack stack = machine.stack();
     Slice body =
         Slice.of(code.array(), code.offset() + header.length(), code.length() - header.length());
-    if (!stack.compile(body, "@user_function")) {
+    if (!LuaCompiler.compile(stack, body, "@user_function")) {
       String reason = Slice.of(stack.bytes(-1)).toString();
       stack.size(0);
       throw new RespError("ERR Error compiling function: " + reason);
@@ -253,6 +263,7 @@ public final class Functions {
 
   /// FCALL and FCALL_RO.
   void run(Call call, RespWriter reply, boolean onlyReads, boolean isInCluster) {
+    LuaNativeLibrary.require();
     FunctionLibrary.Function function = find(call.word(1));
     if (function == null) {
       throw new RespError("ERR Function not found");

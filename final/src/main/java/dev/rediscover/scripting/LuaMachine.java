@@ -61,10 +61,11 @@ final class LuaMachine implements AutoCloseable {
 
   /// @param version of Redis, as scripts are told
   /// @param interruption asked again and again while a script runs: why it's to end, or null
-  /// @throws UnsatisfiedLinkError if there is no interpreter for this system
+  /// @throws dev.rediscover.resp.RespError if the native library cannot be loaded
   LuaMachine(List<LuaLibrary> libraries, String version, Supplier<String> interruption) {
     this.interruption = interruption;
-    lua = open();
+    LuaNativeLibrary.require();
+    lua = new Lua51();
     natives = (Lua51Natives) lua.getLuaNatives();
     stack = new LuaStack(natives, lua.getPointer(), text);
     for (String library : List.of("table", "string", "math", "debug")) {
@@ -80,27 +81,15 @@ final class LuaMachine implements AutoCloseable {
     stack.push(version);
     push("tick", this::tick);
     stack.push((double) STEPS);
-    if (!stack.call(4, 4, 0)) {
+    push("loadstring", LuaRewriter::rewriteArgument);
+    stack.push((double) LuaCompiler.MAX_SOURCE_BYTES);
+    if (!stack.call(6, 4, 0)) {
       throw new IllegalStateException(new String(stack.bytes(-1)));
     }
     loading = stack.keep();
     insistence = stack.keep();
     handler = stack.keep();
     globals = stack.keep();
-  }
-
-  private static Lua51 open() {
-    try {
-      return new Lua51();
-    } catch (LinkageError missing) {
-      LOG.warn("Lua can't be loaded", missing);
-      throw new UnsatisfiedLinkError(
-          "scripts can't run here: there is no Lua for %s on %s, or it can't be written to %s"
-              .formatted(
-                  System.getProperty("os.name"),
-                  System.getProperty("os.arch"),
-                  System.getProperty("java.io.tmpdir")));
-    }
   }
 
   private static Slice sandbox() {

@@ -104,7 +104,7 @@ public final class Scripts {
   private void compile(Script script) {
     LuaStack lua = machine().stack();
     Slice code = Slice.of(script.code.array(), script.from, script.code.length() - script.from);
-    if (!lua.compile(code, "@user_script")) {
+    if (!LuaCompiler.compile(lua, code, "@user_script")) {
       String reason = Slice.of(lua.bytes(-1)).toString();
       lua.size(0);
       throw new RespError("ERR Error compiling script (new function): " + reason);

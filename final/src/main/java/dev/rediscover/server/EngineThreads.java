@@ -4,13 +4,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 
 /// Makes the thread of the event loop, which Lua runs on, too: that needs more of a stack than Java does. Two hundred
-/// nested `string.gsub` take 2 MB.
+/// nested `string.gsub` take 2 MB, and the deepest pattern that `sandbox.lua` allows takes 16 MB on x86-64.
 ///
 /// Only what is used of it is memory.
 ///
 /// Thread: any.
 final class EngineThreads extends DefaultThreadFactory {
-  private static final long STACK_BYTES = 16 << 20;
+  private static final long STACK_BYTES = 64 << 20;
 
   EngineThreads() {
     super("engine");

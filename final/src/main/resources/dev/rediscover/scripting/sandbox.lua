@@ -7,15 +7,20 @@
 -- instructions. Returns the table of globals, a handler that notes where an error came from, and a function that lets
 -- no script go on. The last one is for libraries of functions: while they're loaded they see only what they need to say
 -- which functions they have.
+--
+-- The last two arguments are LuaRewriter and the size limit of a chunk. This file is not rewritten, so a function here
+-- that uses `...` must have at most one fixed parameter.
 
-local libraries, version, tick, steps = ...
+local libraries, version, tick, steps, rewrite, MAX_SOURCE_BYTES = ...
 
 local G = _G
 local debug, string, coroutine = debug, string, coroutine
 local error, next, pairs, type, tostring, select = error, next, pairs, type, tostring, select
 local pcall, rawget, rawset = pcall, rawget, rawset
 local getmetatable, setmetatable = getmetatable, setmetatable
-local load, loadstring = load, loadstring
+local loadstring, tonumber, unpack = loadstring, tonumber, unpack
+local byte, concat, modf, sub = string.byte, table.concat, math.modf, string.sub
+local find, gmatch, gsub, match = string.find, string.gmatch, string.gsub, string.match
 
 local MODIFIED = "Attempt to modify a readonly table"
 
@@ -49,7 +54,7 @@ end
 local globals = {
   _VERSION = _VERSION, assert = assert, collectgarbage = collectgarbage, error = error, gcinfo = gcinfo,
   ipairs = ipairs, rawequal = rawequal, select = select, tonumber = tonumber, tostring = tostring, type = type,
-  unpack = unpack, xpcall = xpcall,
+  xpcall = xpcall,
 }
 
 -- The table that a function wants as its first argument: the real one, if that's a face.
@@ -67,7 +72,12 @@ function globals.next(...)
 end
 
 function globals.pairs(...)
-  return pairs((checked("pairs", select("#", ...), ...)))
+  local t = ...
+  if checked("pairs", select("#", ...), t) ~= t then
+    -- The real pairs would hand the writable table to the script.
+    return globals.next, t, nil
+  end
+  return pairs(t)
 end
 
 function globals.rawget(t, key)
@@ -85,11 +95,16 @@ function globals.getmetatable(value)
   return getmetatable(value)
 end
 
+-- A C function starts its error message with its caller's position. Returns the rest if that is in this file.
+local function withoutOwnPosition(why)
+  return type(why) == "string" and match(why, "^sandbox:%d+: (.*)")
+end
+
 -- Errors of commands are tables. Scripts from before that was so look for a text.
 local function outcome(ok, ...)
   if not ok then
     local why = ...
-    local text = type(why) == "table" and why.err
+    local text = type(why) == "table" and why.err or withoutOwnPosition(why)
     if type(text) == "string" or type(text) == "number" then
       return false, text
     end
@@ -104,27 +119,182 @@ end
 -- Lua doesn't check compiled code, which could read and write anywhere in the process. With a blank before it, it's
 -- taken for a text, and refused.
 local function asText(code)
-  if type(code) == "string" and string.byte(code) == 27 then
+  if type(code) == "string" and byte(code) == 27 then
     return " " .. code
   end
   return code
 end
 
-function globals.loadstring(code, name)
-  return loadstring(asText(code), name or code)
+-- The same checks as in LuaCompiler.
+local function compile(code, name)
+  if #code > MAX_SOURCE_BYTES then
+    return nil, "chunk is too large"
+  end
+  -- Lua cuts the name at a NUL. This variable protects that very string from the collector (CVE-2025-49844).
+  name = match(name, "^%Z*")
+  local compiled, why = loadstring(asText(code), name)
+  if not compiled then
+    return nil, why
+  end
+  local ok, rewritten = pcall(rewrite, code)
+  if not ok then
+    return nil, rewritten
+  elseif rewritten then
+    return loadstring(rewritten, name)
+  end
+  return compiled
 end
 
-function globals.load(read, name)
-  local begun = false
-  return load(function()
-    local piece = read()
-    if not begun then
-      begun = piece ~= ""
-      piece = asText(piece)
-    end
-    return piece
-  end, name)
+local function stringArgument(name, position, value)
+  if type(value) ~= "string" and type(value) ~= "number" then
+    error("bad argument #" .. position .. " to '" .. name .. "' (string expected, got " .. type(value) .. ")", 3)
+  end
+  return value .. ""
 end
+
+function globals.loadstring(code, name)
+  code = stringArgument("loadstring", 1, code)
+  return compile(code, stringArgument("loadstring", 2, name or code))
+end
+
+-- The syntax error in the start of a chunk, if no further text could repair it.
+local function definiteError(start, name)
+  local _, why = compile(match(start, "^.*[%s(),;{}]") or "", name)
+  return why and not find(why, "'<eof>'$") and why
+end
+
+-- Reads the whole chunk first, because a reader that runs during parsing can make the collector free the parser's
+-- objects (CVE-2025-49844). An endless reader is stopped by a syntax error or by the size limit.
+function globals.load(read, name)
+  name = stringArgument("load", 2, name or "=(load)")
+  if type(read) ~= "function" then
+    error("bad argument #1 to 'load' (function expected, got " .. type(read) .. ")", 2)
+  end
+  local pieces, size, nextCheck = {}, 0, 4096
+  while size <= MAX_SOURCE_BYTES do
+    local ok, piece = pcall(read)
+    if not ok then
+      return nil, piece
+    elseif piece == nil or piece == "" then
+      return compile(concat(pieces), name)
+    elseif type(piece) ~= "string" and type(piece) ~= "number" then
+      return nil, "reader function must return a string"
+    end
+    pieces[#pieces + 1] = piece
+    size = size + #(piece .. "")
+    if size >= nextCheck and size <= MAX_SOURCE_BYTES then
+      pieces, nextCheck = {concat(pieces)}, 2 * size
+      local why = definiteError(pieces[1], name)
+      if why then
+        return nil, why
+      end
+    end
+  end
+  return nil, "chunk is too large"
+end
+
+-- LUAI_MAXCSTACK: a C function cannot return more values.
+local MAX_RESULTS = 8000
+
+-- Converts a number as luaL_checkint does on x86-64.
+local function toInt(number)
+  if number > -2 ^ 63 and number < 2 ^ 63 then
+    return (modf(number) % 2 ^ 32 + 2 ^ 31) % 2 ^ 32 - 2 ^ 31
+  end
+  return 0
+end
+
+-- Lua's unpack computes the size of the range in an int, which can overflow (CVE-2025-46817). It only gets ranges far
+-- from the limits of an int, or arguments that it rejects before that computation.
+function globals.unpack(...)
+  local t, i, j = ...
+  if i == nil and j == nil or type(t) ~= "table" then
+    return unpack(...)
+  end
+  local first, last = tonumber(i == nil and 1 or i), tonumber(j == nil and #t or j)
+  if not first or not last then
+    return unpack(...)
+  elseif first > -2 ^ 29 and first < 2 ^ 29 and last > -2 ^ 29 and last < 2 ^ 29 then
+    return unpack(t, first, last)
+  end
+  first, last = toInt(first), toInt(last)
+  if last - first >= MAX_RESULTS then
+    error("too many results to unpack", 2)
+  end
+  local values = {}
+  for index = first, last do
+    values[index - first + 1] = rawget(t, index)
+  end
+  return unpack(values, 1, last < first and 0 or last - first + 1)
+end
+
+-- Lua's pattern matcher recurses in C, without a limit, once for each item with ?, *, + or -. EngineThreads sizes the
+-- stack for this many. Such an item takes at least two bytes, so short patterns need no check.
+local MAX_QUANTIFIERS = 250000
+local SHORT_PATTERN = 2 * MAX_QUANTIFIERS
+
+-- The position after the set that opens at this position.
+local function afterSet(pattern, at)
+  at = at + (sub(pattern, at + 1, at + 1) == "^" and 2 or 1)
+  repeat
+    at = at + (sub(pattern, at, at) == "%" and 2 or 1)
+  until at > #pattern or sub(pattern, at, at) == "]"
+  return at + 1
+end
+
+-- Counts every quantifier character that is not escaped, in a set, or an argument of %b.
+local function checkPattern(pattern)
+  local count = 0
+  local at = find(pattern, "[%%[?*+-]")
+  while at do
+    local symbol = sub(pattern, at, at)
+    if symbol == "%" then
+      at = at + (sub(pattern, at + 1, at + 1) == "b" and 4 or 2)
+    elseif symbol == "[" then
+      at = afterSet(pattern, at)
+    elseif count < MAX_QUANTIFIERS then
+      at, count = at + 1, count + 1
+    else
+      error("pattern too complex", 3)
+    end
+    at = find(pattern, "[%%[?*+-]", at)
+  end
+end
+
+-- Four separate functions, because Lua's error messages name the variable that a C function was called through.
+function string.find(...)
+  local _, pattern, _, plain = ...
+  if type(pattern) == "string" and #pattern > SHORT_PATTERN and not plain then
+    checkPattern(pattern)
+  end
+  return find(...)
+end
+
+function string.match(...)
+  local _, pattern = ...
+  if type(pattern) == "string" and #pattern > SHORT_PATTERN then
+    checkPattern(pattern)
+  end
+  return match(...)
+end
+
+function string.gmatch(...)
+  local _, pattern = ...
+  if type(pattern) == "string" and #pattern > SHORT_PATTERN then
+    checkPattern(pattern)
+  end
+  return gmatch(...)
+end
+
+function string.gsub(...)
+  local _, pattern = ...
+  if type(pattern) == "string" and #pattern > SHORT_PATTERN then
+    checkPattern(pattern)
+  end
+  return gsub(...)
+end
+
+string.gfind = string.gmatch
 
 -- A coroutine has a hook of its own.
 local function watched(name, body)
@@ -198,7 +368,10 @@ local function missing(_, name)
   end
 end
 
-setmetatable(globals, {__index = missing})
+-- Globals for rewritten code, which pairs(_G) does not list.
+local hidden = setmetatable({__select = select}, {__index = missing})
+
+setmetatable(globals, {__index = hidden})
 
 local function loads(yes)
   debug.getmetatable(G).__index = yes and atload or globals
@@ -210,7 +383,17 @@ if atload then
       atload[name] = value
     end
   end
-  atload = setmetatable({redis = face({}, setmetatable(atload, {__index = missing}))}, {__index = missing})
+  atload = setmetatable({redis = face({}, setmetatable(atload, {__index = missing}))}, {__index = hidden})
+end
+
+-- Rewords the error of a wrapped C function as if the script at this place had called it directly.
+local function relocated(message, place, isMethod)
+  local position, name, reason = match(message, "^bad argument #(%d+) to ('.-') (.*)")
+  if position and isMethod then
+    message = position == "1" and "calling " .. name .. " on bad self " .. reason
+      or "bad argument #" .. position - 1 .. " to " .. name .. " " .. reason
+  end
+  return place and place.currentline > 0 and place.short_src .. ":" .. place.currentline .. ": " .. message or message
 end
 
 -- Notes the line of the script: not that of a function of ours, nor of one in C, which the script has called.
@@ -225,10 +408,14 @@ local function whence(why)
     level = level + 1
     place = debug.getinfo(level, "Sl")
   end
+  local message = withoutOwnPosition(why)
+  if message then
+    why = relocated(message, place, debug.getinfo(level - 1, "n").namewhat == "method")
+  end
   if type(why) ~= "table" then
     why = {err = "ERR " .. tostring(why)}
   end
-  if place then
+  if place and not behind[why] then
     rawset(why, "source", place.source)
     rawset(why, "line", place.currentline)
   end

@@ -1,0 +1,127 @@
+package dev.rediscover.scripting;
+
+import com.badlogic.gdx.utils.SharedLibraryLoader;
+import dev.rediscover.resp.RespError;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import party.iroiro.luajava.lua51.Lua51;
+
+/// Loads Lua's native library from a private temporary directory.
+///
+/// Left alone, luajava unpacks it to a predictable path and trusts any file there that has the
+/// right CRC-32, so another local user could replace it. This class unpacks it into a new directory
+/// with a random name and mode 0700, loads it, and deletes it. After a failure the next call tries
+/// again.
+///
+/// Thread: any.
+@NullMarked
+final class LuaNativeLibrary {
+  private static final Logger LOG = LoggerFactory.getLogger(LuaNativeLibrary.class);
+  private static final String NAME = "lua51";
+
+  /// luajava insists on finding the file in `<java.io.tmpdir>/libgdx<user.name>/<CRC-32>`.
+  private static final String PREFIX = "libgdx";
+
+  private static boolean loaded;
+  private static boolean warned;
+
+  private LuaNativeLibrary() {}
+
+  /// Loads the library unless it is loaded already.
+  ///
+  /// @throws RespError if it cannot be loaded
+  static void require() {
+    String error = tryLoad();
+    if (error != null) {
+      throw new RespError("ERR " + error);
+    }
+  }
+
+  /// Like [#require()], but returns false instead of throwing.
+  static boolean isAvailable() {
+    return tryLoad() == null;
+  }
+
+  private static synchronized @Nullable String tryLoad() {
+    if (loaded) {
+      return null;
+    }
+    String temporary = System.getProperty("java.io.tmpdir");
+    try {
+      loadFrom(Files.createTempDirectory(Path.of(temporary).toAbsolutePath(), PREFIX + "-"));
+      loaded = true;
+      return null;
+    } catch (IOException | LinkageError | RuntimeException failure) {
+      String error =
+          ("Scripting is unavailable: cannot load the Lua library from the temporary directory %s"
+                  + " (%s). The directory must be writable and not mounted noexec; the JVM option"
+                  + " -Djava.io.tmpdir selects another one.")
+              .formatted(temporary, failure);
+      if (!warned) {
+        warned = true;
+        LOG.warn("{}", error);
+      }
+      return error;
+    }
+  }
+
+  @SuppressWarnings("restricted") // The server runs with native access enabled.
+  private static void loadFrom(Path directory) throws IOException {
+    try {
+      SharedLibraryLoader loader = new SharedLibraryLoader();
+      String fileName = loader.mapLibraryName(NAME);
+      byte[] library = read(fileName);
+      Path parent = directory.resolve(loader.crc(new ByteArrayInputStream(library)));
+      Path file = Files.write(Files.createDirectory(parent).resolve(fileName), library);
+      if (!SharedLibraryLoader.isLoaded(NAME)) {
+        System.load(file.toString());
+        SharedLibraryLoader.setLoaded(NAME);
+      }
+      bind(directory);
+    } finally {
+      delete(directory.toFile());
+    }
+  }
+
+  private static byte[] read(String fileName) throws IOException {
+    try (InputStream resource = Lua51.class.getResourceAsStream("/" + fileName)) {
+      if (resource == null) {
+        throw new IOException(fileName + " is not bundled for this platform");
+      }
+      return resource.readAllBytes();
+    }
+  }
+
+  /// Runs luajava's one-time initialization. It has no option for the path, so `user.name` points
+  /// it to the directory meanwhile. Changing `java.io.tmpdir` would misdirect other threads' files.
+  private static void bind(Path directory) {
+    String user = System.getProperty("user.name", "");
+    System.setProperty("user.name", directory.toFile().getName().substring(PREFIX.length()));
+    try {
+      new Lua51().close();
+    } finally {
+      System.setProperty("user.name", user);
+    }
+  }
+
+  /// Windows refuses to delete a loaded library, which then stays behind.
+  private static void delete(File file) {
+    File[] children = file.listFiles();
+    if (children != null) {
+      for (File child : children) {
+        delete(child);
+      }
+    }
+    if (!file.delete()) {
+      LOG.debug("Cannot delete {}", file);
+    }
+  }
+}
