@@ -18,7 +18,13 @@ public final class StreamProgress {
       return 0;
     }
     int toLast = id.compareTo(stream.last());
-    if (toLast == 0 || stream.length() == 0 && toLast < 0) {
+    if (stream.length() == 0 && toLast <= 0) {
+      return stream.added();
+    }
+    if (!id.equals(StreamId.MIN) && id.isBefore(stream.lastDeleted())) {
+      return StreamGroup.UNKNOWN;
+    }
+    if (toLast == 0) {
       return stream.added();
     }
     boolean hasGaps =
@@ -34,14 +40,16 @@ public final class StreamProgress {
   private static boolean hasGapsFrom(StreamValue stream, StreamId id) {
     return stream.length() > 0
         && !stream.lastDeleted().equals(StreamId.MIN)
-        && !stream.first().isAfter(stream.lastDeleted())
         && !id.isAfter(stream.lastDeleted());
   }
 
   /// A group gets the entry that follows on all that it was given.
   public static void advance(StreamValue stream, StreamGroup group, StreamId id) {
     long read = group.read();
-    if (read != StreamGroup.UNKNOWN && !hasGapsFrom(stream, id)) {
+    // Trimming leaves no tombstone, so a group before the first entry may have missed entries.
+    boolean mayHaveMissed =
+        group.last().isBefore(stream.first()) || hasGapsFrom(stream, group.last());
+    if (read != StreamGroup.UNKNOWN && !mayHaveMissed) {
       read++;
     } else if (stream.added() != 0) {
       read = upTo(stream, id);
@@ -51,8 +59,11 @@ public final class StreamProgress {
 
   /// How many entries a group has still to get, if that can be said.
   public static OptionalLong lag(StreamValue stream, StreamGroup group) {
-    if (stream.added() == 0) {
+    if (stream.added() == 0 || stream.length() == 0) {
       return OptionalLong.of(0);
+    }
+    if (group.last().isBefore(stream.first()) && stream.lastDeleted().isBefore(stream.first())) {
+      return OptionalLong.of(stream.length());
     }
     boolean isCounted = group.read() != StreamGroup.UNKNOWN && !hasGapsFrom(stream, group.last());
     long read = isCounted ? group.read() : upTo(stream, group.last());

@@ -116,7 +116,7 @@ final class StreamGroupCommands {
     StreamId named = isLast ? null : StreamIds.of(call, 4);
     StreamValue stream = key.streamOrNew();
     StreamId last = isLast ? stream.last() : named;
-    if (stream.addGroup(call.word(3), last, options.read()) == null) {
+    if (stream.addGroup(call.word(3), last, Math.min(options.read(), stream.added())) == null) {
       throw new RespError("BUSYGROUP Consumer Group name already exists");
     }
     key.changed(1);
@@ -128,7 +128,7 @@ final class StreamGroupCommands {
     StreamKey key = stream(call);
     StreamGroup group = group(call, key);
     StreamId last = call.is(4, "$") ? key.stream().last() : StreamIds.edge(call.word(4), 0);
-    group.reached(last, options.read());
+    group.reached(last, Math.min(options.read(), key.stream().added()));
     key.changed(1);
     reply.ok();
   }

@@ -3,13 +3,23 @@ package dev.rediscover.types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /// Commands on groups that share a stream. Two keys and few entries, so that the groups of several commands meet.
 final class GroupCommandMaker extends CommandMaker {
   private int last = 1;
 
+  /// Whether entries are deleted and read counters set. Redis 7.0 then reports a wrong `lag` and
+  /// `entries-read`, so these two fields are not compared; StreamLagTest covers them.
+  private final boolean disturbsCounters;
+
   GroupCommandMaker(Random random) {
+    this(random, true);
+  }
+
+  GroupCommandMaker(Random random, boolean disturbsCounters) {
     super(random);
+    this.disturbsCounters = disturbsCounters;
   }
 
   @Override
@@ -19,6 +29,15 @@ final class GroupCommandMaker extends CommandMaker {
 
   @Override
   String[] next() {
+    String[] command = any();
+    while (!disturbsCounters
+        && Stream.of(command).anyMatch(List.of("XDEL", "XTRIM", "ENTRIESREAD")::contains)) {
+      command = any();
+    }
+    return command;
+  }
+
+  private String[] any() {
     return spoiled(
         switch (random.nextInt(30)) {
           case 0, 1, 2, 3, 4 -> line("XADD", key(), ++last + "-0", "f", "" + last);
@@ -133,7 +152,7 @@ final class GroupCommandMaker extends CommandMaker {
     return switch (command[0]) {
       case "XPENDING" -> reply.replaceAll(":\\d+\r\n(:\\d+\r\n)", "idle $1");
       case "XINFO" ->
-          reply
+          (disturbsCounters ? reply.replaceAll("(lag|entries-read)\r\n.*", "$1") : reply)
               .replaceAll("(idle|radix-tree-nodes)\r\n:\\d+", "$1")
               .replaceAll(":(1\\d{12}|1000000)\r\n", "time ");
       default -> reply;

@@ -62,6 +62,7 @@ final class TypesDifferentialTest {
         new Type("bitmap", BitmapCommandMaker::new),
         new Type("geo", GeoCommandMaker::new),
         new Type("group", GroupCommandMaker::new),
+        new Type("group counters", random -> new GroupCommandMaker(random, false)),
         new Type("hash", HashCommandMaker::new),
         new Type("hyperloglog", HyperLogLogCommandMaker::new),
         new Type("list", ListCommandMaker::new),
