@@ -5,6 +5,7 @@ import dev.rediscover.admin.ClusterText;
 import dev.rediscover.admin.Info;
 import dev.rediscover.admin.RaftClusterText;
 import dev.rediscover.config.Config;
+import dev.rediscover.ops.SlowLog;
 import dev.rediscover.web.Access;
 import dev.rediscover.web.AdminPort;
 import dev.rediscover.web.ClusterApi;
@@ -89,7 +90,18 @@ final class AdminWiring implements AutoCloseable {
     for (String section : info.names()) {
       text.append(ask(() -> info.text(List.of(section))));
     }
+    text.append(ask(this::slowLogFields));
     return NodeReport.of(text.toString(), ask(this::state), ask(this::nodes));
+  }
+
+  /// The slow log's metrics, in the format of INFO, which has no such fields.
+  private String slowLogFields() {
+    List<SlowLog.Entry> newest = parts.slowLog.newest(1);
+    return "slowlog_length:%s\r\nslowlog_last_id:%s\r\nslowlog_last_usec:%s\r\n"
+        .formatted(
+            parts.slowLog.size(),
+            newest.isEmpty() ? 0 : newest.getFirst().id(),
+            newest.isEmpty() ? 0 : newest.getFirst().micros());
   }
 
   private String state() {

@@ -18,6 +18,7 @@ final class MetricNames {
       connected_clients                connected_clients
       blocked_clients                  blocked_clients
       maxclients                       max_clients
+      maxclients                       config_maxclients
       tracking_clients                 tracking_clients
       clients_in_timeout_table         clients_in_timeout_table
       client_recent_max_output_buffer  client_recent_max_output_buffer_bytes
@@ -29,6 +30,11 @@ final class MetricNames {
       used_memory_startup              memory_used_startup_bytes
       used_memory_dataset              memory_used_dataset_bytes
       maxmemory                        memory_max_bytes
+      maxmemory                        config_maxmemory
+      total_system_memory              total_system_memory_bytes
+      used_memory_lua                  memory_used_lua_bytes
+      used_memory_scripts              memory_used_scripts_bytes
+      number_of_cached_scripts         number_of_cached_scripts
       allocator_active                 allocator_active_bytes
       allocator_allocated              allocator_allocated_bytes
       allocator_resident               allocator_resident_bytes

@@ -73,17 +73,18 @@ public final class Metrics implements AutoCloseable {
     private final SummarySnapshot.Builder latencies =
         SummarySnapshot.builder()
             .name("redis_latency_percentiles_usec")
-            .help("how long calls take");
+            .help("Command latency percentiles in microseconds");
 
     Answer(NodeReport report) {
       this.report = report;
     }
 
     String text() {
-      gauge("up", report == null ? 0 : 1, "whether the node answers", Tags.empty());
+      gauge("up", report == null ? 0 : 1, "1 if the event loop responds, otherwise 0", Tags.empty());
       if (report != null) {
         addRows();
         addInstance();
+        addPauses();
         report.info().forEach(this::addLine);
         addPrimary();
         SummarySnapshot summary = latencies.build();
@@ -109,7 +110,7 @@ public final class Metrics implements AutoCloseable {
       for (MetricNames.Row row : MetricNames.ROWS) {
         String text = report.info().getOrDefault(row.field(), report.cluster().get(row.field()));
         if (text != null) {
-          String help = row.field() + " of INFO";
+          String help = "INFO field " + row.field();
           if (row.onlyGrows()) {
             counter(row.name(), number(text), help, Tags.empty());
           } else {
@@ -140,13 +141,35 @@ public final class Metrics implements AutoCloseable {
       Tags tags =
           tags("role", "redis_version", "redis_build_id", "redis_mode", "os", "maxmemory_policy")
               .and(tags("tcp_port", "run_id", "process_id", "master_replid"));
-      gauge("instance_info", 1, "what kind of node this is", tags);
+      gauge("instance_info", 1, "Role, version and identity of the server", tags);
       double startedAt = number(report.info().getOrDefault("server_time_usec", "0")) / MICROS;
       double uptime = number(report.info().getOrDefault("uptime_in_seconds", "0"));
       gauge(
-          "start_time_seconds", Math.floor(startedAt - uptime), "since when it runs", Tags.empty());
+          "start_time_seconds", Math.floor(startedAt - uptime), "Start time as a Unix timestamp", Tags.empty());
       if (!report.info().containsKey("db0")) {
         addDatabase("db0", Map.of("keys", 0.0, "expires", 0.0, "avg_ttl", 0.0));
+      }
+    }
+
+    private void addPauses() {
+      addScaled(
+          "latest_fork_usec",
+          "latest_fork_seconds",
+          MICROS,
+          "Longest pause of the event loop caused by the latest snapshot");
+      addScaled("slowlog_length", "slowlog_length", 1, "Number of entries in the slow log");
+      addScaled("slowlog_last_id", "slowlog_last_id", 1, "ID of the newest slow log entry");
+      addScaled(
+          "slowlog_last_usec",
+          "last_slow_execution_duration_seconds",
+          MICROS,
+          "Duration of the newest slow log entry");
+    }
+
+    private void addScaled(String field, String name, double divisor, String help) {
+      Long value = report.number(field);
+      if (value != null) {
+        gauge(name, value / divisor, help, Tags.empty());
       }
     }
 
@@ -154,12 +177,12 @@ public final class Metrics implements AutoCloseable {
       if (report.isReplica()) {
         Tags tags = tags("master_host", "master_port");
         boolean isUp = "up".equals(report.info().get("master_link_status"));
-        gauge("master_link_up", isUp ? 1 : 0, "whether the link to the primary works", tags);
+        gauge("master_link_up", isUp ? 1 : 0, "1 if the link to the primary is up", tags);
         for (String field :
             new String[] {
               "master_last_io_seconds_ago", "master_sync_in_progress", "slave_repl_offset"
             }) {
-          gauge(field, number(report.info().getOrDefault(field, "0")), field + " of INFO", tags);
+          gauge(field, number(report.info().getOrDefault(field, "0")), "INFO field " + field, tags);
         }
       }
     }
@@ -171,7 +194,7 @@ public final class Metrics implements AutoCloseable {
         addCommand(field.substring(name), values(text));
       } else if (field.startsWith("errorstat_")) {
         Tags tags = Tags.of("err", field.substring(name));
-        counter("errors_total", values(text).get("count"), "errors by their first word", tags);
+        counter("errors_total", values(text).get("count"), "Error replies by error code", tags);
       } else if (field.startsWith(LATENCY)) {
         addLatency(field.substring(LATENCY.length()), values(text));
       } else if (field.matches("db\\d+")) {
@@ -194,21 +217,21 @@ public final class Metrics implements AutoCloseable {
 
     private void addCommand(String command, Map<String, Double> values) {
       Tags tags = Tags.of("cmd", command);
-      counter("commands_total", values.get("calls"), "calls of a command", tags);
+      counter("commands_total", values.get("calls"), "Calls per command", tags);
       counter(
           "commands_duration_seconds_total",
           values.get("usec") / MICROS,
-          "time that a command took, all calls together",
+          "Total execution time per command",
           tags);
       counter(
           "commands_rejected_calls_total",
           values.get("rejected_calls"),
-          "calls that did not run",
+          "Calls rejected before execution",
           tags);
       counter(
           "commands_failed_calls_total",
           values.get("failed_calls"),
-          "calls that ran into an error",
+          "Calls that failed during execution",
           tags);
     }
 
@@ -232,9 +255,9 @@ public final class Metrics implements AutoCloseable {
 
     private void addDatabase(String name, Map<String, Double> values) {
       Tags tags = Tags.of("db", name);
-      gauge("db_keys", values.get("keys"), "keys of a database", tags);
-      gauge("db_keys_expiring", values.get("expires"), "keys with a deadline", tags);
-      gauge("db_avg_ttl_seconds", values.get("avg_ttl") / 1000, "time that those have left", tags);
+      gauge("db_keys", values.get("keys"), "Number of keys per database", tags);
+      gauge("db_keys_expiring", values.get("expires"), "Number of keys with a TTL", tags);
+      gauge("db_avg_ttl_seconds", values.get("avg_ttl") / 1000, "Average remaining TTL", tags);
     }
 
     private static Map<String, String> words(String text) {
@@ -248,11 +271,11 @@ public final class Metrics implements AutoCloseable {
     private void addFollower(String text) {
       Map<String, String> words = words(text);
       Tags tags = Tags.of("follower", words.get("address"));
-      gauge("raft_follower_lag_entries", number(words.get("lag")), "what it lacks", tags);
+      gauge("raft_follower_lag_entries", number(words.get("lag")), "Raft log entries not yet replicated to the follower", tags);
       gauge(
           "raft_follower_silent_milliseconds",
           number(words.get("silent_ms")),
-          "since it has answered",
+          "Time since the follower last responded",
           tags);
     }
 
@@ -264,10 +287,10 @@ public final class Metrics implements AutoCloseable {
       gauge(
           "connected_slave_offset_bytes",
           number(words.get("offset")),
-          "how far a replica is",
+          "Replication offset acknowledged by the replica",
           tags);
       gauge(
-          "connected_slave_lag_seconds", number(words.get("lag")), "since when it is silent", tags);
+          "connected_slave_lag_seconds", number(words.get("lag")), "Time since the last acknowledgement from the replica", tags);
     }
   }
 }
