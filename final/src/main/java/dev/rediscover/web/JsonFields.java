@@ -1,14 +1,16 @@
 package dev.rediscover.web;
 
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Reads the objects that the page sends: flat ones, of strings and numbers.
 public final class JsonFields {
-  private static final Pattern FIELD =
-      Pattern.compile("\\s*\"(\\w+)\"\\s*:\\s*(?:\"([^\"\\\\]*)\"|(-?\\d+)|null)\\s*(,|$)");
+  private static final String EXPECTED = "expected a flat JSON object, such as {\"slot\": 12}";
 
   private JsonFields() {}
 
@@ -16,23 +18,24 @@ public final class JsonFields {
   ///
   /// @throws IllegalArgumentException if the text is something else
   public static Map<String, String> of(String json) {
-    String text = json.strip();
-    if (!text.startsWith("{") || !text.endsWith("}")) {
-      throw new IllegalArgumentException("a JSON object is wanted, such as {\"node\": \"<id>\"}");
-    }
-    String inside = text.substring(1, text.length() - 1).strip();
     Map<String, String> fields = new HashMap<>();
-    Matcher field = FIELD.matcher(inside);
-    int at = 0;
-    while (at < inside.length()) {
-      if (!field.find(at) || field.start() != at) {
-        throw new IllegalArgumentException("a flat JSON object is wanted, such as {\"slot\": 12}");
+    try (JsonReader reader = new JsonReader(new StringReader(json))) {
+      reader.setStrictness(Strictness.STRICT);
+      reader.beginObject();
+      while (reader.hasNext()) {
+        String name = reader.nextName();
+        if (reader.peek() == JsonToken.NULL) {
+          reader.nextNull();
+        } else {
+          fields.put(name, reader.nextString());
+        }
       }
-      String value = field.group(2) == null ? field.group(3) : field.group(2);
-      if (value != null) {
-        fields.put(field.group(1), value);
+      reader.endObject();
+      if (reader.peek() != JsonToken.END_DOCUMENT) {
+        throw new IllegalArgumentException(EXPECTED);
       }
-      at = field.end();
+    } catch (IOException | IllegalStateException malformed) {
+      throw new IllegalArgumentException(EXPECTED, malformed);
     }
     return fields;
   }

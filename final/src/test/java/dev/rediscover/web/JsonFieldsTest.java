@@ -15,6 +15,7 @@ class JsonFieldsTest {
     assertThat(JsonFields.of(" { \"slot\" : 12 , \"to\":\"ab\", \"none\": null } "))
         .isEqualTo(Map.of("slot", "12", "to", "ab"));
     assertThat(JsonFields.of("{}")).isEmpty();
+    assertThat(JsonFields.of("{\"a\":\"\\u0041\"}")).isEqualTo(Map.of("a", "A"));
   }
 
   @ParameterizedTest
@@ -26,7 +27,8 @@ class JsonFieldsTest {
         "{\"a\":{}}",
         "{\"a\":1 \"b\":2}",
         "{a:1}",
-        "{\"a\":\"\\u0041\"}"
+        "{\"a\":true}",
+        "{} {}"
       })
   void anythingElse_isRefused(String text) {
     assertThatThrownBy(() -> JsonFields.of(text)).isInstanceOf(IllegalArgumentException.class);
