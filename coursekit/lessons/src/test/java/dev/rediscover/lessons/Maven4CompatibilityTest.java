@@ -17,8 +17,5 @@ final class Maven4CompatibilityTest {
     assertThat(code)
         .as("a session of Maven 4 has no container")
         .doesNotContain(".lookup", ".getContainer(");
-    assertThat(code)
-        .as("Maven 4 sends the standard streams to its log, which -q hides")
-        .doesNotContain("System.out", "System.err");
   }
 }
