@@ -2,12 +2,15 @@ package dev.rediscover.web;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.Quantile;
 import io.prometheus.metrics.model.snapshots.Quantiles;
@@ -69,6 +72,10 @@ public final class Metrics implements AutoCloseable {
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final NodeReport report;
 
+    /// A gauge loses the suffix `_info`, and an info metric cannot share a registry with its namesake.
+    private final PrometheusMeterRegistry infos =
+        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
     /// A summary whose quantiles come from elsewhere is nothing that Micrometer knows.
     private final SummarySnapshot.Builder latencies =
         SummarySnapshot.builder()
@@ -80,7 +87,8 @@ public final class Metrics implements AutoCloseable {
     }
 
     String text() {
-      gauge("up", report == null ? 0 : 1, "1 if the event loop responds, otherwise 0", Tags.empty());
+      gauge(
+          "up", report == null ? 0 : 1, "1 if the event loop responds, otherwise 0", Tags.empty());
       if (report != null) {
         addRows();
         addInstance();
@@ -90,7 +98,8 @@ public final class Metrics implements AutoCloseable {
         SummarySnapshot summary = latencies.build();
         registry.getPrometheusRegistry().register(() -> summary);
       }
-      String text = registry.scrape();
+      String text = registry.scrape() + infos.scrape();
+      infos.close();
       registry.close();
       return text;
     }
@@ -141,11 +150,25 @@ public final class Metrics implements AutoCloseable {
       Tags tags =
           tags("role", "redis_version", "redis_build_id", "redis_mode", "os", "maxmemory_policy")
               .and(tags("tcp_port", "run_id", "process_id", "master_replid"));
-      gauge("instance_info", 1, "Role, version and identity of the server", tags);
+      gauge("instance", 1, "Same as redis_instance_info", tags);
+      Labels labels = Labels.EMPTY;
+      for (Tag tag : tags) {
+        labels = labels.add(tag.getKey(), tag.getValue());
+      }
+      InfoSnapshot instance =
+          InfoSnapshot.builder()
+              .name("redis_instance")
+              .help("Role, version and identity of the server")
+              .dataPoint(new InfoDataPointSnapshot(labels))
+              .build();
+      infos.getPrometheusRegistry().register(() -> instance);
       double startedAt = number(report.info().getOrDefault("server_time_usec", "0")) / MICROS;
       double uptime = number(report.info().getOrDefault("uptime_in_seconds", "0"));
       gauge(
-          "start_time_seconds", Math.floor(startedAt - uptime), "Start time as a Unix timestamp", Tags.empty());
+          "start_time_seconds",
+          Math.floor(startedAt - uptime),
+          "Start time as a Unix timestamp",
+          Tags.empty());
       if (!report.info().containsKey("db0")) {
         addDatabase("db0", Map.of("keys", 0.0, "expires", 0.0, "avg_ttl", 0.0));
       }
@@ -271,7 +294,11 @@ public final class Metrics implements AutoCloseable {
     private void addFollower(String text) {
       Map<String, String> words = words(text);
       Tags tags = Tags.of("follower", words.get("address"));
-      gauge("raft_follower_lag_entries", number(words.get("lag")), "Raft log entries not yet replicated to the follower", tags);
+      gauge(
+          "raft_follower_lag_entries",
+          number(words.get("lag")),
+          "Raft log entries not yet replicated to the follower",
+          tags);
       gauge(
           "raft_follower_silent_milliseconds",
           number(words.get("silent_ms")),
@@ -290,7 +317,10 @@ public final class Metrics implements AutoCloseable {
           "Replication offset acknowledged by the replica",
           tags);
       gauge(
-          "connected_slave_lag_seconds", number(words.get("lag")), "Time since the last acknowledgement from the replica", tags);
+          "connected_slave_lag_seconds",
+          number(words.get("lag")),
+          "Time since the last acknowledgement from the replica",
+          tags);
     }
   }
 }

@@ -41,6 +41,7 @@ final class AlertMetricsTest {
         wire.ask("PING");
       }
       String metrics = HttpAnswer.get(port, "/metrics").body();
+      assertThat(metrics).containsPattern("\nredis_instance_info\\{.*role=\"master\".*} 1");
       assertThat(value(metrics, "config_maxclients")).isEqualTo(77);
       assertThat(value(metrics, "config_maxmemory")).isEqualTo(50 << 20);
       assertThat(value(metrics, "slowlog_length")).isEqualTo(3);
