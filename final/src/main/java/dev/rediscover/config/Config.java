@@ -30,6 +30,7 @@ public final class Config {
   public final MonitoringConfig monitoring = new MonitoringConfig();
   public final ClusterConfig cluster = new ClusterConfig();
   public final RaftConfig raft = new RaftConfig();
+  public final RaftAuthConfig raftAuth = new RaftAuthConfig();
 
   private final List<Setting<?>> all =
       Stream.of(
@@ -45,7 +46,8 @@ public final class Config {
               encodings.settings,
               monitoring.settings,
               cluster.settings,
-              raft.settings)
+              raft.settings,
+              raftAuth.settings)
           .flatMap(group -> group.settings().stream())
           .toList();
 

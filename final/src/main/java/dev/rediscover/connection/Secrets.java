@@ -13,6 +13,7 @@ public final class Secrets {
           "REQUIREPASS",
           "MASTERUSER",
           "MASTERAUTH",
+          "RAFT-SECRET",
           "TLS-KEY-FILE-PASS",
           "TLS-CLIENT-KEY-FILE-PASS");
 

@@ -44,6 +44,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     root.setLevel(Level.INFO);
     loggers.getLogger(RATIS).setLevel(Level.ERROR);
     loggers.getLogger(RATIS_MESSAGES).setLevel(Level.OFF);
+    // For an IPv6 member, Ratis logs an error and then registers the name in quotes.
+    loggers.getLogger(RATIS + ".util.JmxRegister").setLevel(Level.OFF);
     RATIS_SOCKETS.setLevel(java.util.logging.Level.SEVERE);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

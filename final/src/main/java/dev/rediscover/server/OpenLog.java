@@ -8,6 +8,7 @@ import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.storage.EngineLoop;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +31,7 @@ final class OpenLog {
   private final Cuts cuts = new Cuts();
   private AgreedLogs logs;
   private AgreedLog log;
+  private boolean hasWarned;
 
   OpenLog(ServerParts parts) {
     this.config = parts.config;
@@ -77,21 +79,54 @@ final class OpenLog {
             config.raft.raftElectionTimeout.get().intValue(),
             encryption.ofMember());
     List<Member> members = config.raft.raftJoin.get() ? List.of() : config.raft.raftMembers.get();
+    var secret =
+        new RaftSecret(config.raftAuth.raftSecret.get(), config.raftAuth.raftSecretRequired.get());
+    if (!hasWarned) {
+      hasWarned = true;
+      RaftAddresses.warnings(self, config).forEach(LOG::warn);
+    }
     inBackground(() -> {
+      RaftFolder locked = null;
+      AgreedLogs started = null;
       try {
+        locked = RaftFolder.lock(folder);
+        RaftAddresses.checkRaftPort(self);
+        locked.recover();
+        var transport = new RaftTransport(settings, secret, locked, cuts);
         AgreedLogs all =
-            AgreedLogs.open(self, folder, settings, cuts, _ -> part, List.of(customizer));
+            AgreedLogs.open(
+                self, folder, settings, cuts, _ -> part, List.of(transport, customizer));
+        started = all;
         AgreedLog joined = all.join(0, members);
         long last = joined.last();
+        if (joined.members().equals(List.of(self))) {
+          // The only member has no leader to catch up with.
+          locked.caughtUp();
+        }
         loop.execute(() -> {
           logs = all;
           log = joined;
           opened.accept(last);
         });
       } catch (IOException | RuntimeException cannot) {
-        loop.execute(() -> failed.accept(cannot.getMessage()));
+        close(started);
+        if (locked != null) {
+          locked.close();
+        }
+        loop.execute(() -> failed.accept(reason(cannot)));
       }
     });
+  }
+
+  /// Ratis wraps the useful message in several exceptions.
+  private static String reason(Throwable failure) {
+    Throwable cause = failure.getCause();
+    String own = failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
+    if (cause == null) {
+      return own == null ? failure.toString() : own;
+    }
+    boolean onlyWraps = own == null || own.equals(cause.toString());
+    return onlyWraps ? reason(cause) : own + ": " + reason(cause);
   }
 
   /// @param closed runs when it is

@@ -89,11 +89,7 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
   ///
   /// @param port where this server listens
   void start(int port) throws IOException {
-    List<Member> members = parts.config.raft.raftMembers.get();
-    self = members.stream().filter(member -> member.port() == port).findFirst().orElse(null);
-    if (self == null) {
-      throw new IOException("none of raft-members has this server's port, " + port);
-    }
+    self = RaftAddresses.self(parts.config, port);
     parts.writeLogs.addMandatory(
         new WriteLog() {
           @Override

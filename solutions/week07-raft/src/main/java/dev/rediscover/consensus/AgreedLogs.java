@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -48,13 +49,23 @@ public final class AgreedLogs implements AutoCloseable {
     default StateMachine stateMachine(StateMachine original) {
       return original;
     }
+
+    /// Runs before each [AgreedLog#confirm()], which waits for the result and fails with it.
+    default CompletableFuture<Void> beforeRead(RaftServer.Division division) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    /// Runs after [AgreedLogs#close()].
+    default void closed() {}
   }
 
   private final RaftServer server;
   private final ClientId client = ClientId.randomId();
   private final LogSettings settings;
+  private final List<Customizer> customizers;
 
-  private AgreedLogs(RaftServer server, LogSettings settings) {
+  private AgreedLogs(RaftServer server, LogSettings settings, List<Customizer> customizers) {
+    this.customizers = customizers;
     this.server = server;
     this.settings = settings;
   }
@@ -119,7 +130,7 @@ public final class AgreedLogs implements AutoCloseable {
       server.close();
       throw failed;
     }
-    return new AgreedLogs(server, settings);
+    return new AgreedLogs(server, settings, List.copyOf(customizers));
   }
 
   private static RaftProperties properties(Member self, Path folder, LogSettings settings) {
@@ -182,7 +193,14 @@ public final class AgreedLogs implements AutoCloseable {
   }
 
   private AgreedLog log(RaftGroupId id) {
-    return new AgreedLog(server, id, settings);
+    return new AgreedLog(server, id, settings, this::beforeRead);
+  }
+
+  private CompletableFuture<Void> beforeRead(RaftServer.Division division) {
+    return CompletableFuture.allOf(
+        customizers.stream()
+            .map(customizer -> customizer.beforeRead(division))
+            .toArray(CompletableFuture[]::new));
   }
 
   /// Whether this server belongs to a group.
@@ -216,6 +234,10 @@ public final class AgreedLogs implements AutoCloseable {
   /// Ends this server's part in all groups.
   @Override
   public void close() throws IOException {
-    server.close();
+    try {
+      server.close();
+    } finally {
+      customizers.forEach(Customizer::closed);
+    }
   }
 }

@@ -1,0 +1,25 @@
+package dev.rediscover.config;
+
+import org.jspecify.annotations.NullMarked;
+
+/// Authentication between the members of a Raft group. Redis has none of these settings.
+///
+/// Thread: engine, once the server runs.
+@NullMarked
+public final class RaftAuthConfig {
+  final SettingGroup settings = new SettingGroup();
+
+  public final Setting<String> raftSecret =
+      settings.atStart(
+          "raft-secret",
+          SettingKind.text(),
+          "",
+          "shared secret that authenticates members on the Raft port");
+
+  public final Setting<Boolean> raftSecretRequired =
+      settings.atStart(
+          "raft-secret-required",
+          SettingKind.yesNo(),
+          "yes",
+          "refuse members without raft-secret; use no only during a rolling upgrade");
+}
