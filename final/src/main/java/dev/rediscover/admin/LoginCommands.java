@@ -20,6 +20,7 @@ import dev.rediscover.connection.Logins;
 import dev.rediscover.connection.PermissionGate;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.transaction.Transaction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -93,6 +94,7 @@ public final class LoginCommands {
       permissions.noteFailedLogin(call, client, user.toString());
       throw new RespError(WRONG_PASSWORD);
     }
+    client.onLogin(user, password);
   }
 
   /// `HELLO [version [AUTH user password] [SETNAME name]]`: all of it or, on an error, nothing.
@@ -111,6 +113,8 @@ public final class LoginCommands {
     Slice user = null;
     Slice password = null;
     Slice name = null;
+    boolean isRemote = false;
+    boolean isWatchLost = false;
     while (next < call.count()) {
       int more = call.count() - next - 1;
       if (call.is(next, "AUTH") && more >= 2) {
@@ -120,6 +124,12 @@ public final class LoginCommands {
       } else if (call.is(next, "SETNAME") && more >= 1) {
         name = call.word(next + 1);
         ClientNames.check(name);
+        next += 2;
+      } else if (isForwarded(call, next, "REMOTE")) {
+        isRemote = true;
+        next += 2;
+      } else if (isForwarded(call, next, "WATCH-LOST")) {
+        isWatchLost = true;
         next += 2;
       } else {
         throw new RespError("ERR Syntax error in HELLO option '" + call.word(next) + "'");
@@ -137,9 +147,21 @@ public final class LoginCommands {
     if (name != null) {
       client.rename(name.toString());
     }
+    if (isRemote) {
+      client.markRemote();
+    }
+    if (isWatchLost && client.transaction() == null) {
+      client.transaction(Transaction.withLostWatch());
+    }
     client.useProtocol(version);
     reply.protocol(version);
     greet(client, reply);
+  }
+
+  /// `FORWARDED fact`: a Raft follower describes the connection that it forwards. These options only
+  /// take something away from the connection, so any client may send them.
+  private static boolean isForwarded(Call call, int at, String fact) {
+    return at + 1 < call.count() && call.is(at, "FORWARDED") && call.is(at + 1, fact);
   }
 
   private void greet(Client client, RespWriter reply) {

@@ -74,7 +74,12 @@ public final class ReplicaCommands {
           node.getAck();
           return;
         }
-        case "rdb-only" -> call.integer(i + 1);
+        case "rdb-only" -> {
+          boolean isSnapshotOnly = call.integer(i + 1) != 0;
+          if (node.raftView() != null) {
+            client.raftState().setSnapshotOnly(isSnapshotOnly);
+          }
+        }
         case "rdb-filter-only" -> {
           if (!call.is(i + 1, "FUNCTIONS")) {
             throw new RespError("ERR Unsupported rdb-filter-only option: " + call.word(i + 1));

@@ -68,6 +68,10 @@ public final class ReplicationCommands {
   }
 
   private void role(Call call, RespWriter reply) {
+    if (node.raftView() != null) {
+      node.raftView().writeRole(reply);
+      return;
+    }
     if (node.follows()) {
       reply.array(5);
       reply.bulk("slave");
@@ -165,7 +169,7 @@ public final class ReplicationCommands {
   }
 
   private void await(Call call, RespWriter reply) {
-    if (node.follows()) {
+    if (node.isReplica()) {
       throw new RespError(
           "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if"
               + " a replica is configured to be writable (which is not the default) writes to"
@@ -176,7 +180,7 @@ public final class ReplicationCommands {
     if (millis < 0) {
       throw new RespError("ERR timeout is negative");
     }
-    int have = node.replicas().primary().acknowledged(node.stream().offset());
+    int have = node.acknowledged(Client.of(call.session()));
     if (have >= replicas || call.isNested()) {
       reply.integer(have);
       return;

@@ -27,6 +27,26 @@ public interface ReplicationNode {
     return followed() != null;
   }
 
+  /// Its role in a Raft group, or null outside Raft mode.
+  default RaftReplicationView raftView() {
+    return null;
+  }
+
+  /// Whether clients see it as a replica: it follows a primary, or is a Raft follower.
+  default boolean isReplica() {
+    return raftView() == null ? follows() : raftView().isReplica();
+  }
+
+  /// How many replicas are known to have a client's last write.
+  default int acknowledged(Client client) {
+    return replicas().primary().acknowledged(writeOffset(client));
+  }
+
+  /// Where a client's last write ends. A full resync since then may have shortened the stream.
+  default long writeOffset(Client client) {
+    return Math.min(client.writeOffset(), stream().offset());
+  }
+
   /// Its link to its primary, or null if it has none.
   default ReplicaLink link() {
     return follows() ? followed().link() : null;
@@ -53,7 +73,7 @@ public interface ReplicationNode {
   /// The primary asks how far this node is.
   void getAck();
 
-  /// Lets a client wait until replicas have all that was written so far.
+  /// Lets a client wait until replicas have its last write.
   ///
   /// @param timeoutMillis after which it is answered in any case; 0: never
   void await(Client client, Words command, int replicas, long timeoutMillis);

@@ -26,12 +26,16 @@ public final class ReplicationSection implements InfoSection {
 
   @Override
   public void write(InfoLines lines) {
+    if (node.raftView() != null) {
+      writeStream(lines, node.raftView().writeInfo(lines));
+      return;
+    }
     lines.line("role", node.follows() ? "slave" : "master");
     if (node.follows()) {
       writeLink(lines);
     }
     writeReplicas(lines);
-    writeStream(lines);
+    writeStream(lines, node.stream().backlog().end());
   }
 
   private void writeLink(InfoLines lines) {
@@ -99,7 +103,7 @@ public final class ReplicationSection implements InfoSection {
     }
   }
 
-  private void writeStream(InfoLines lines) {
+  private void writeStream(InfoLines lines, long offset) {
     History history = node.stream().history();
     Backlog backlog = node.stream().backlog();
     boolean on = node.stream().isOn();
@@ -107,7 +111,7 @@ public final class ReplicationSection implements InfoSection {
         .line("master_failover_state", node.failoverState())
         .line("master_replid", history.id())
         .line("master_replid2", history.secondId())
-        .line("master_repl_offset", backlog.end())
+        .line("master_repl_offset", offset)
         .line("second_repl_offset", history.secondEnd() < 0 ? -1 : history.secondEnd() + 1)
         .line("repl_backlog_active", on ? 1 : 0)
         .line("repl_backlog_size", config.replication.replBacklogSize.get())

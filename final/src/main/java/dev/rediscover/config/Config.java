@@ -30,6 +30,7 @@ public final class Config {
   public final MonitoringConfig monitoring = new MonitoringConfig();
   public final ClusterConfig cluster = new ClusterConfig();
   public final RaftConfig raft = new RaftConfig();
+  public final RaftClientConfig raftClients = new RaftClientConfig();
   public final RaftAuthConfig raftAuth = new RaftAuthConfig();
 
   private final List<Setting<?>> all =
@@ -47,6 +48,7 @@ public final class Config {
               monitoring.settings,
               cluster.settings,
               raft.settings,
+              raftClients.settings,
               raftAuth.settings)
           .flatMap(group -> group.settings().stream())
           .toList();

@@ -86,6 +86,10 @@ public final class AckWaiters {
     return true;
   }
 
+  boolean isWaiting(Client client) {
+    return find(client) != null;
+  }
+
   private Waiting find(Client client) {
     for (Waiting waiting : all) {
       if (waiting.client == client) {

@@ -103,6 +103,15 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
   /// Bytes of the words that it waits with for keys, or 0.
   private long waitingBytes;
 
+  /// Null until the connection runs a command on a Raft member.
+  private RaftClientState raftState;
+
+  /// Whether a Raft follower forwards this connection for a client on another machine.
+  private boolean isRemote;
+
+  /// The replication offset after this client's last write: Redis' `woff`.
+  private long writeOffset;
+
   /// @param waiters where its commands may wait for keys
   /// @param delivery sends a message to a client, among its replies if its command runs
   public Client(
@@ -256,6 +265,34 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
     keptFromEviction = false;
     asking = false;
     readOnly = false;
+    if (raftState != null) {
+      raftState.forgetLogin();
+    }
+  }
+
+  /// The connection's state in Raft mode.
+  public RaftClientState raftState() {
+    if (raftState == null) {
+      raftState = new RaftClientState();
+    }
+    return raftState;
+  }
+
+  /// Reports a successful login. Only a Raft member keeps the password, to repeat the login on the
+  /// leader if it forwards the connection.
+  public void onLogin(Slice userName, Slice password) {
+    if (raftState != null) {
+      raftState.setLogin(userName, password);
+    }
+  }
+
+  /// The replication offset that WAIT waits for.
+  public long writeOffset() {
+    return writeOffset;
+  }
+
+  void setWriteOffset(long offset) {
+    writeOffset = offset;
   }
 
   /// Whose rights it has, or null if it's a node that this one has connected to.
@@ -291,7 +328,16 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
 
   /// Whether the client may do what is guarded so.
   public boolean passes(AccessLevel guard) {
-    return guard == AccessLevel.YES || guard == AccessLevel.LOCAL && Addresses.isLocal(channel);
+    return guard == AccessLevel.YES || guard == AccessLevel.LOCAL && isLocal();
+  }
+
+  boolean isLocal() {
+    return !isRemote && Addresses.isLocal(channel);
+  }
+
+  /// Gives up, for good, the permissions of a client on this machine.
+  public void markRemote() {
+    isRemote = true;
   }
 
   /// Where it is in its life, and what it has to hold.
@@ -447,6 +493,26 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
     if (state.isPaused()) {
       resumeSoon();
     }
+  }
+
+  /// Holds a command, and leaves in the socket whatever the client sends next.
+  void holdWithoutReading(Words command) {
+    state.hold(command);
+    channel.config().setAutoRead(false);
+  }
+
+  /// Ends [#holdWithoutReading(Words)].
+  void resumeReading() {
+    resume();
+    // The socket is read again once nothing is held. A command that blocks counts as held, but
+    // its client must be read so that a disconnect is noticed.
+    channel
+        .eventLoop()
+        .execute(() -> {
+          if (state.isWaiting()) {
+            channel.config().setAutoRead(true);
+          }
+        });
   }
 
   private void resumeSoon() {

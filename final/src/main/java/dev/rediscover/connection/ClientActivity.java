@@ -9,6 +9,7 @@ public final class ClientActivity {
   private String lastCommand = "NULL";
   private int queryBytes;
   private long unreadBefore;
+  private long reads;
 
   ClientActivity(long nowMillis) {
     connectedMillis = nowMillis;
@@ -21,6 +22,12 @@ public final class ClientActivity {
   void received(long nowMillis, int queryBytes) {
     lastMillis = nowMillis;
     this.queryBytes = queryBytes;
+    reads++;
+  }
+
+  /// How many times bytes have arrived.
+  long reads() {
+    return reads;
   }
 
   /// Commands have run.

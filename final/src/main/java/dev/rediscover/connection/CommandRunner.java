@@ -91,11 +91,13 @@ public final class CommandRunner {
   /// Runs the command of a client again that has waited for something outside: to its end.
   void runToEnd(Words command, Client client, RespWriter reply) {
     long start = reply.mark();
+    long offset = commits.replicationOffset();
     try {
       engine.runAgain(command, client, reply, statistics::ranAgain);
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError | AssertionError bug) {
       answerBug(bug, client, reply, start);
     }
+    commits.noteWrites(client, offset);
     if (commits.areAwaited() && !client.state().isGone()) {
       commits.ended(client);
     }
@@ -105,6 +107,7 @@ public final class CommandRunner {
   /// @return whether the command is over; one that runs for the first time may have begun to wait
   private boolean run(Words command, Client client, Waiter waiter, RespWriter reply) {
     long start = reply.mark();
+    long offset = commits.replicationOffset();
     try {
       if (waiter != null) {
         return engine.serve(waiter, reply, statistics::ranAgain);
@@ -115,6 +118,8 @@ public final class CommandRunner {
       }
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError | AssertionError bug) {
       answerBug(bug, client, reply, start);
+    } finally {
+      commits.noteWrites(client, offset);
     }
     return true;
   }

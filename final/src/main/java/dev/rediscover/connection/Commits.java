@@ -5,6 +5,7 @@ import dev.rediscover.storage.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Lets clients wait for the disk: with `appendfsync always` nobody is told of a change before it is safe.
 ///
@@ -28,6 +29,8 @@ public final class Commits {
   /// What had been appended when the last command ended.
   private long appended;
 
+  private LongSupplier replicationOffset = () -> 0;
+
   public Commits(Durability log) {
     this.log = log;
   }
@@ -35,6 +38,25 @@ public final class Commits {
   /// Says what it waits for instead.
   public void waitFor(Durability other) {
     log = other;
+  }
+
+  /// Sets the source of the replication stream's offset.
+  public void setReplicationOffset(LongSupplier offset) {
+    replicationOffset = offset;
+  }
+
+  long replicationOffset() {
+    return replicationOffset.getAsLong();
+  }
+
+  /// Remembers for WAIT where a client's command has ended in the replication stream, if it wrote.
+  ///
+  /// @param before the offset before the command
+  void noteWrites(Client client, long before) {
+    long after = replicationOffset();
+    if (after != before) {
+      client.setWriteOffset(after);
+    }
   }
 
   /// Whether anybody has to wait.

@@ -47,6 +47,15 @@ public final class ReplyMode {
     return mode == Mode.ON || mode == Mode.SKIP_NEXT;
   }
 
+  boolean isOff() {
+    return mode == Mode.OFF;
+  }
+
+  /// Whether the running or held command gets no reply because of CLIENT REPLY SKIP.
+  boolean skips() {
+    return mode == Mode.SKIP || mode == Mode.SKIP_NEXT;
+  }
+
   /// CLIENT REPLY ON: from the command that runs on, but one that is to be skipped still is.
   public void on() {
     if (mode != Mode.SKIP_NEXT) {

@@ -1,14 +1,13 @@
 package dev.rediscover.connection;
 
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Command;
 import dev.rediscover.command.CommandFlag;
 import dev.rediscover.command.Gate;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
-import dev.rediscover.sharding.Slots;
 import dev.rediscover.transaction.Transaction;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -20,7 +19,7 @@ import java.util.function.Predicate;
 /// Thread: engine.
 public final class RoleGate implements Gate {
   private static final String LACKS_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
-  private static final String READ_ONLY = "READONLY You can't write against a read only replica.";
+  private static final String READ_ONLY = RaftGate.READ_ONLY;
 
   private boolean lacksReplicas;
   private boolean readOnly;
@@ -33,6 +32,21 @@ public final class RoleGate implements Gate {
   private String leader;
 
   private BooleanSupplier answersOld = () -> false;
+
+  /// Null outside Raft mode.
+  private RaftGate raft;
+
+  private Runnable onElected = () -> {};
+
+  /// Puts the server in Raft mode. It knows no leader until [#leader(String)] names one.
+  ///
+  /// @param elected runs when this member becomes the leader
+  public void setRaftGate(RaftGate gate, Runnable elected) {
+    raft = gate;
+    onElected = elected;
+    leader = "";
+    update();
+  }
 
   /// Writes are refused because too few replicas are in touch.
   public void lacksReplicas(boolean yes) {
@@ -73,8 +87,15 @@ public final class RoleGate implements Gate {
   ///
   /// @param address its `host:port`; "" if nobody leads now, null if this node does
   public void leader(String address) {
+    boolean isChanged = !Objects.equals(leader, address);
     leader = address;
     update();
+    if (isChanged && raft != null) {
+      raft.onLeaderChange(address);
+      if (address == null) {
+        onElected.run();
+      }
+    }
   }
 
   /// Says whether what this node has is new enough for clients that take what is old.
@@ -82,24 +103,30 @@ public final class RoleGate implements Gate {
     answersOld = answers;
   }
 
+  /// Whether this Raft member's data are recent enough for a stale read.
+  public boolean isWithinStaleBound() {
+    return answersOld.getAsBoolean();
+  }
+
   private void update() {
     restricts = lacksReplicas || readOnly || stale || loading || loadingBesides || leader != null;
+    restricts |= raft != null;
   }
 
   @Override
   public boolean pass(Call call, RespWriter reply) {
     if (restricts) {
+      if (raft != null && !raft.pass(call, leader, answersOld)) {
+        return false;
+      }
       check(call);
     }
     return true;
   }
 
   private void check(Call call) {
-    if (leader != null && (hasKeys(call.command()) || isMessage(call.command()))) {
-      sendToLeader(call);
-    }
     boolean writes = call.command().isWrite() || queued(call, Transaction::writes);
-    if (leader != null && writes) {
+    if (raft == null && leader != null && writes) {
       throw new RespError(READ_ONLY);
     }
     if (lacksReplicas && writes) {
@@ -127,6 +154,16 @@ public final class RoleGate implements Gate {
     }
   }
 
+  /// Refuses a command of a script that would change a Raft member outside the log.
+  void checkRaftForScript(Call call) {
+    if (raft != null) {
+      RaftGate.refuseBypass(call);
+      if (leader != null && call.command().is(CommandFlag.MAY_REPLICATE)) {
+        throw new RespError(READ_ONLY);
+      }
+    }
+  }
+
   /// Refuses a command of a script that would change something here.
   void checkWriteOfScript() {
     if (readOnly || leader != null) {
@@ -135,29 +172,6 @@ public final class RoleGate implements Gate {
     if (lacksReplicas) {
       throw new RespError(LACKS_REPLICAS);
     }
-  }
-
-  private static boolean hasKeys(Command command) {
-    return command.keys().onlyKey() + command.keys().parts().size() > 0;
-  }
-
-  /// Whether others are to hear of it, though it changes no key.
-  private static boolean isMessage(Command command) {
-    return command.is(CommandFlag.MAY_REPLICATE);
-  }
-
-  /// A client that has said READONLY takes what is here, unless that's too old.
-  private void sendToLeader(Call call) {
-    boolean takesOld = call.session() instanceof Client client && client.isReadOnly();
-    boolean onlyReads = !call.command().isWrite() && !isMessage(call.command());
-    if (takesOld && onlyReads && answersOld.getAsBoolean()) {
-      return;
-    }
-    if (leader.isEmpty()) {
-      throw new RespError("CLUSTERDOWN The group has no leader");
-    }
-    Slice key = call.word(Math.max(1, call.command().keys().onlyKey()));
-    throw new RespError("MOVED " + Slots.of(key) + " " + leader);
   }
 
   /// Whether a command, or one that EXEC is to run, lacks the flag that lets it pass.

@@ -31,6 +31,7 @@ public final class ScriptLimits implements ScriptRules {
   @Override
   public void checkData(Call call) {
     role.checkDataForScript(call.command());
+    role.checkRaftForScript(call);
   }
 
   @Override

@@ -15,21 +15,15 @@ import io.netty.channel.socket.DuplexChannel;
 /// Thread: engine, which is both sockets' event loop.
 final class Pipe extends ChannelInboundHandlerAdapter {
   private final DuplexChannel to;
-  private boolean dropsLine;
 
-  /// @param dropsLine whether the first line is not for the other end
-  Pipe(DuplexChannel to, boolean dropsLine) {
+  Pipe(DuplexChannel to) {
     this.to = to;
-    this.dropsLine = dropsLine;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
     try {
-      while (dropsLine && bytes.isReadable()) {
-        dropsLine = bytes.readByte() != '\n';
-      }
       if (bytes.isReadable()) {
         // The next read uses the same buffer.
         to.writeAndFlush(context.alloc().buffer(bytes.readableBytes()).writeBytes(bytes));

@@ -303,7 +303,8 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   /// Blocked clients and watched keys would miss the writes of the next leader.
   @Override
   public void onLeadershipEnded(@Nullable Member successor) {
-    if (successor != null) {
+    // Clients that rely on raft-forward cannot follow a redirect, so they reconnect instead.
+    if (successor != null && !parts.config.raftClients.raftForward.get()) {
       parts.blockedClients.redirectAll(successor.address(), List.copyOf(parts.clients.all()));
     }
     parts.blockedClients.unblockAll(List.copyOf(parts.clients.all()));

@@ -57,7 +57,6 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
   private final RaftConsistencyCheck check;
   private final RaftWatch watch;
   private final GroupMessages messages;
-  private final LeaderPipes pipes;
 
   private @Nullable Member self;
   private @Nullable RaftDriver driver;
@@ -78,7 +77,6 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
     this.check = new RaftConsistencyCheck(parts);
     this.watch = new RaftWatch(parts, this, this::poll, shards, shard);
     this.messages = new GroupMessages(parts, this::onMessage, shards, shard);
-    this.pipes = new LeaderPipes(parts);
   }
 
   boolean isWanted() {
@@ -210,7 +208,6 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
     parts.pause.holdForTransfer(holdsClients);
     if (!Objects.equals(leader, announcedLeader)) {
       announcedLeader = leader;
-      pipes.closeAll();
       if (leader != null) {
         stats.elected();
         LOG.info("{} leads the group", leads() ? "This server" : leader.address());
@@ -356,9 +353,7 @@ final class RaftMode implements RaftService, RaftDriver.Owner, AutoCloseable {
 
   @Override
   public void forward(Client client) {
-    Member to = leader();
-    boolean isTrusted = client.mayDoAll();
-    client.leaveTo(channel -> pipes.open(channel, to, isTrusted));
+    client.raftState().requestForwarding();
   }
 
   @Override

@@ -107,6 +107,9 @@ final class RaftSession implements Durability {
 
   private record Transfer(Member target, CompletableFuture<Member> result) {}
 
+  /// How long the last leader is still reported after the node has lost it.
+  private static final long LEADER_MEMORY_NANOS = 250_000_000;
+
   private final Member self;
   private final Effects effects;
   private final LongSupplier nanoClock;
@@ -125,6 +128,7 @@ final class RaftSession implements Durability {
   private boolean hasUnloggedChange;
 
   private boolean isWakeUpScheduled;
+  private long leaderSeenNanos;
 
   RaftSession(Member self, Effects effects, LongSupplier nanoClock) {
     this.self = self;
@@ -159,6 +163,9 @@ final class RaftSession implements Durability {
     Member before = otherLeader;
     if (status.leader() != null) {
       otherLeader = status.leader().equals(self) ? null : status.leader();
+      leaderSeenNanos = nanoClock.getAsLong();
+    } else if (nanoClock.getAsLong() - leaderSeenNanos > LEADER_MEMORY_NANOS) {
+      otherLeader = null;
     }
     if (state == State.RECOVERING) {
       moveTo(State.FOLLOWER);

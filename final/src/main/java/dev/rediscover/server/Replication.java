@@ -1,10 +1,12 @@
 package dev.rediscover.server;
 
 import dev.rediscover.admin.FailoverOptions;
+import dev.rediscover.admin.RaftReplicationView;
 import dev.rediscover.admin.ReplicationNode;
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.AckWaiters;
 import dev.rediscover.connection.Client;
+import dev.rediscover.connection.RaftWait;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.replication.WriteStream;
@@ -40,6 +42,11 @@ final class Replication implements ReplicationNode, FailoverNode, FollowingNode 
   private Following following;
   private boolean acksAreWanted;
 
+  /// Both are null outside Raft mode.
+  private RaftReplicationView raftView;
+
+  private RaftWait raftWait;
+
   /// @param whenFollowing does what is to be done when this node becomes a replica
   Replication(ServerParts parts, Runnable whenFollowing) {
     this.parts = parts;
@@ -58,13 +65,32 @@ final class Replication implements ReplicationNode, FailoverNode, FollowingNode 
     parts.startup.plugIn(place);
     parts.snapshots.pointBy(this::point);
     parts.writeLogs.add(new OwnStream(stream, () -> following == null));
+    parts.commits.setReplicationOffset(stream::offset);
     followSettings();
+  }
+
+  /// In Raft mode the group answers ROLE, INFO replication and WAIT.
+  void setRaft(RaftReplicationView view, RaftWait wait) {
+    raftView = view;
+    raftWait = wait;
+  }
+
+  @Override
+  public RaftReplicationView raftView() {
+    return raftView;
+  }
+
+  @Override
+  public int acknowledged(Client client) {
+    return raftWait == null ? ReplicationNode.super.acknowledged(client) : raftWait.guaranteed();
   }
 
   private void followSettings() {
     config.replication.replBacklogSize.whenSet(stream::backlogBytes);
+    // A Raft follower that evicted on its own would diverge from the log.
+    boolean mayEvict = config.raft.raftMembers.get().isEmpty();
     config.replication.replicaIgnoreMaxmemory.whenSet(
-        ignores -> parts.engine.housekeeping().evictsAsReplica(!ignores));
+        ignores -> parts.engine.housekeeping().evictsAsReplica(!ignores && mayEvict));
     LinkConfig.settings(config).forEach(setting -> setting.whenSet(_ -> updateSettings()));
     RoleRules.settings(config).forEach(setting -> setting.whenSet(_ -> updateGate()));
   }
@@ -278,7 +304,11 @@ final class Replication implements ReplicationNode, FailoverNode, FollowingNode 
 
   @Override
   public void await(Client client, Words command, int replicas, long timeoutMillis) {
-    Runnable timeIsUp = ackWaiters.await(client, command, replicas, stream.offset());
+    if (raftWait != null) {
+      raftWait.await(client, command, replicas, timeoutMillis);
+      return;
+    }
+    Runnable timeIsUp = ackWaiters.await(client, command, replicas, writeOffset(client));
     acksAreWanted = true;
     if (timeoutMillis > 0) {
       loop.schedule(timeIsUp, timeoutMillis, TimeUnit.MILLISECONDS);

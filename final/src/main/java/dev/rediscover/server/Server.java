@@ -59,6 +59,7 @@ public final class Server implements AutoCloseable {
     shutdown = new Shutdown(parts, replication, environment.exit());
     cluster = new ClusterBus(parts, replication, environment.death());
     raft = new RaftMode(parts, shards, shard, environment.death());
+    RaftClients.connect(parts, replication, raft);
     Info info = InfoSections.of(parts, replication, migrations, raft, shutdown);
     ServerTable.fill(parts, replication, cluster, raft, shutdown, info);
     admin = new AdminWiring(parts, info, cluster, raft);
@@ -115,6 +116,7 @@ public final class Server implements AutoCloseable {
 
   /// As [#start(Config)], on something else than this machine's clock and disk.
   static Server start(Config config, Environment environment) throws IOException {
+    RaftClients.check(config);
     RaftShards shards = new RaftShards(config.raft.raftShards.get().intValue());
     Server server = start(config, environment, shards, 0);
     try {

@@ -94,7 +94,7 @@ final class ServerTable {
         parts.permissions,
         client -> beginAnew(client, parts),
         parts.config.cluster.clusterEnabled.get(),
-        replication::follows);
+        replication::isReplica);
     AclCommands.addTo(table, parts.users, parts.logins, parts.aclFile, parts.denials);
     Rows client =
         ClientCommands.addTo(

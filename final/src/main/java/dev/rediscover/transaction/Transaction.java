@@ -34,6 +34,18 @@ public final class Transaction {
 
   Transaction() {}
 
+  /// The state of a connection whose watched key may have changed: its next EXEC does nothing.
+  public static Transaction withLostWatch() {
+    Transaction transaction = new Transaction();
+    transaction.stale = true;
+    return transaction;
+  }
+
+  /// Whether the connection watches a key.
+  public boolean isWatching() {
+    return !watches.isEmpty();
+  }
+
   /// Whether MULTI has been and EXEC has not.
   public boolean isOpen() {
     return open;
@@ -53,7 +65,7 @@ public final class Transaction {
   }
 
   /// Whether a command could not be queued: EXEC will end with an error.
-  boolean isRefused() {
+  public boolean isRefused() {
     return refused;
   }
 

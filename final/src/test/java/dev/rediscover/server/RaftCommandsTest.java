@@ -198,7 +198,7 @@ class RaftCommandsTest {
       assertThat(all.ask("ACL", "WHOAMI")).endsWith("node\r\n");
       assertThat(alice.ask("AUTH", "alice", "x")).isEqualTo(OK);
       assertThat(alice.ask("RAFT", "FORWARD")).isEqualTo(OK);
-      assertThat(alice.ask("ACL", "WHOAMI")).endsWith("default\r\n");
+      assertThat(alice.ask("RAFT", "LEADER")).startsWith("-WRONGPASS ");
     } finally {
       group.ask(follower, "CONFIG", "SET", "masteruser", "", "masterauth", "");
     }

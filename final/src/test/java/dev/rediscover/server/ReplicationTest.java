@@ -223,8 +223,10 @@ final class ReplicationTest {
     ask(primary, "ACL", "SETUSER", "default", "-psync", "-replconf");
     ask(replica, "CONFIG", "SET", "masteruser", "copier", "masterauth", "c");
     follow();
-    ask(primary, "SET", "k", "v");
-    assertThat(ask(primary, "WAIT", "1", "0")).isEqualTo(":1\r\n");
+    try (Wire writer = primary.connect()) {
+      writer.ask("SET", "k", "v");
+      assertThat(writer.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
+    }
     assertThat(ask(replica, "GET", "k")).endsWith("v\r\n");
     assertThat(ask(primary, "CLIENT", "LIST", "TYPE", "replica")).contains(" user=copier ");
     assertThat(ask(replica, "CLIENT", "LIST", "TYPE", "master")).contains(" user=(superuser) ");
