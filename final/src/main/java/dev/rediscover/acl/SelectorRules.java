@@ -27,6 +27,8 @@ final class SelectorRules {
       case "resetchannels" -> selector.allChannels(false);
       case "allcommands", "+@all" -> selector.commands().setAll(true);
       case "nocommands", "-@all" -> selector.commands().setAll(false);
+      // Valkey writes this into every user. All users have access to all databases here.
+      case "alldbs" -> {}
       default -> applyOther(selector, rule);
     }
   }

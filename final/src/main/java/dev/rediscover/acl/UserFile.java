@@ -26,10 +26,10 @@ final class UserFile {
 
   /// @throws RespError if a line means nothing
   List<User> read(String text) {
-    String[] lines = text.split("\n", -1);
+    String[] lines = text.split("\r\n|\r|\n", -1);
     for (int i = 0; i < lines.length; i++) {
       String line = lines[i].strip();
-      if (!line.isEmpty()) {
+      if (!line.isEmpty() && !line.startsWith("#")) {
         read(line.split(" ", -1), name + ":" + (i + 1));
       }
     }

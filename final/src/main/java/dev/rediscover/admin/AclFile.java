@@ -4,6 +4,7 @@ import dev.rediscover.acl.User;
 import dev.rediscover.acl.Users;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.config.Config;
+import dev.rediscover.config.ConfigText;
 import dev.rediscover.config.WholeFile;
 import dev.rediscover.resp.RespError;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class AclFile {
       throw new RespError(
           "ERR Error loading ACLs, opening file '" + name + "': " + reason(unreadable));
     }
-    return users.read(name, Slice.of(bytes).toString());
+    return users.read(name, Slice.of(ConfigText.withoutBom(bytes)).toString());
   }
 
   private static String reason(IOException unreadable) {

@@ -69,17 +69,23 @@ public final class ConfigCommands {
     ConfigCommands it = new ConfigCommands(config, users, isLoading, resetStatistics);
     Rows rows =
         new Rows(table, CommandGroup.SERVER)
-            .container("CONFIG", "2.0.0", "Commands about the server's settings.");
+            .container("CONFIG", "2.0.0", "A container for server configuration commands.");
     rows.add("GET", -3, NONE, it::get, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(N), N the settings", "Gives the values of settings.");
+        .doc(
+            "2.0.0",
+            "O(N), where N is the number of settings",
+            "Returns the values of configuration settings.");
     rows.add("HELP", 2, NONE, ConfigCommands::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
     rows.add("RESETSTAT", 2, NONE, it::resetStat, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(1)", "Sets what INFO counts back to 0.");
+        .doc("2.0.0", "O(1)", "Resets the statistics reported by INFO.");
     rows.add("REWRITE", 2, NONE, it::rewrite, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.8.0", "O(1)", "Writes the settings into the file that they came from.");
+        .doc("2.8.0", "O(1)", "Saves the current configuration to the configuration file.");
     rows.add("SET", -4, NONE, it::set, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(N), N the settings", "Changes settings.")
+        .doc(
+            "2.0.0",
+            "O(N), where N is the number of settings",
+            "Changes configuration settings at run time.")
         .tips("request_policy:all_nodes", "response_policy:all_succeeded");
   }
 
@@ -184,7 +190,7 @@ public final class ConfigCommands {
     try {
       setting.apply();
     } catch (IllegalArgumentException wrong) {
-      LOG.warn("{} is as it was, without effect: {}", setting.name(), wrong.getMessage());
+      LOG.warn("Restored {} but could not apply it again: {}", setting.name(), wrong.getMessage());
     }
   }
 
@@ -217,13 +223,13 @@ public final class ConfigCommands {
         reply,
         "CONFIG",
         "GET <pattern> ...",
-        "The settings whose names match.",
+        "Return the settings whose names match a glob pattern.",
         "RESETSTAT",
-        "Set what INFO counts back to 0.",
+        "Reset the statistics reported by INFO.",
         "REWRITE",
-        "Write the settings into the file that they came from.",
+        "Save the current configuration to the configuration file.",
         "SET <setting> <value> ...",
-        "Change settings: all of them or, if one can't be, none.");
+        "Change one or more settings atomically.");
   }
 
   private static RespError failed(String name, String why) {

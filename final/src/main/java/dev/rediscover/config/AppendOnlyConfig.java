@@ -12,7 +12,11 @@ public final class AppendOnlyConfig {
 
   public final Setting<Boolean> appendonly =
       settings
-          .anyTime("appendonly", SettingKind.yesNo(), "no", "keep a log of all changes")
+          .anyTime(
+              "appendonly",
+              SettingKind.yesNo(),
+              "no",
+              "log every write to the append-only file (AOF)")
           .staysWhileLoading();
 
   public final Setting<FsyncPolicy> appendfsync =
@@ -22,72 +26,75 @@ public final class AppendOnlyConfig {
               List.of(FsyncPolicy.EVERYSEC, FsyncPolicy.ALWAYS, FsyncPolicy.NO),
               policy -> policy.name().toLowerCase(Locale.ROOT)),
           "everysec",
-          "when the log waits for the disk");
+          "when to fsync the AOF");
 
   public final Setting<String> appenddirname =
       settings.atStart(
           "appenddirname",
           SettingKind.fileName("appenddirname"),
           "appendonlydir",
-          "the log's folder, in dir");
+          "directory of the AOF files, inside dir");
 
   public final Setting<String> appendfilename =
       settings.atStart(
           "appendfilename",
           SettingKind.fileName("appendfilename"),
           "appendonly.aof",
-          "the first part of the names of the log's files");
+          "base name of the AOF files");
 
   public final Setting<Boolean> aofLoadTruncated =
       settings.anyTime(
           "aof-load-truncated",
           SettingKind.yesNo(),
           "yes",
-          "start with a log that ends in the middle of a command");
+          "load an AOF whose last command is incomplete");
 
   public final Setting<Boolean> aofUseRdbPreamble =
       settings.anyTime(
           "aof-use-rdb-preamble",
           SettingKind.yesNo(),
           "yes",
-          "begin the log with a snapshot; no: with commands");
+          "write the AOF base file in RDB format instead of as commands");
 
   public final Setting<Boolean> aofTimestampEnabled =
       settings.anyTime(
-          "aof-timestamp-enabled", SettingKind.yesNo(), "no", "say in the log when it was");
+          "aof-timestamp-enabled",
+          SettingKind.yesNo(),
+          "no",
+          "add timestamp annotations to the AOF");
 
   public final Setting<Boolean> aofDisableAutoGc =
       settings.anyTime(
           "aof-disable-auto-gc",
           SettingKind.yesNo(),
           "no",
-          "keep files of the log that are of no use any more");
+          "keep obsolete AOF files after a rewrite");
 
   public final Setting<Long> autoAofRewritePercentage =
       settings.anyTime(
           "auto-aof-rewrite-percentage",
           SettingKind.number(0, Integer.MAX_VALUE),
           "100",
-          "how much the log may grow before it is made short; 0: any");
+          "AOF growth, in percent, that triggers a rewrite; 0 disables automatic rewrites");
 
   public final Setting<Long> autoAofRewriteMinSize =
       settings.anyTime(
           "auto-aof-rewrite-min-size",
           SettingKind.memory(),
           "64mb",
-          "below this size the log is left alone");
+          "minimum AOF size for an automatic rewrite");
 
   public final Setting<Boolean> noAppendfsyncOnRewrite =
       settings.anyTime(
           "no-appendfsync-on-rewrite",
           SettingKind.yesNo(),
           "no",
-          "let the log not wait for the disk while a snapshot is written");
+          "skip AOF fsyncs during a background save or rewrite");
 
   public final Setting<Boolean> aofRewriteIncrementalFsync =
       settings.anyTime(
           "aof-rewrite-incremental-fsync",
           SettingKind.yesNo(),
           "yes",
-          "give the disk the log's new base piece by piece");
+          "fsync the new AOF base file incrementally during a rewrite");
 }

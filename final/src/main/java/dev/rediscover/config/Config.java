@@ -1,13 +1,14 @@
 package dev.rediscover.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// All settings of the server. Names, defaults and meanings are those of `redis.conf`, and so are the
 /// subjects: `cluster-node-timeout` is `config.cluster.clusterNodeTimeout`.
@@ -33,35 +34,37 @@ public final class Config {
   public final RaftClientConfig raftClients = new RaftClientConfig();
   public final RaftAuthConfig raftAuth = new RaftAuthConfig();
 
-  private final List<Setting<?>> all =
-      Stream.of(
-              network.settings,
-              tls.settings,
-              general.settings,
-              snapshots.settings,
-              appendOnly.settings,
-              replication.settings,
-              security.settings,
-              clients.settings,
-              memory.settings,
-              encodings.settings,
-              monitoring.settings,
-              cluster.settings,
-              raft.settings,
-              raftClients.settings,
-              raftAuth.settings)
-          .flatMap(group -> group.settings().stream())
-          .toList();
-
+  private final Map<String, List<Setting<?>>> topics = new LinkedHashMap<>();
+  private final List<Setting<?>> all;
   private final List<Setting<?>> ignored = IgnoredSettings.all();
+  private final List<Setting<?>> unsupported = NewerSettings.unsupported();
   private final Map<String, Setting<?>> byName = new TreeMap<>();
-  private final List<List<String>> users = new ArrayList<>();
+  private final DeclaredUsers users = new DeclaredUsers();
+  private final List<List<String>> renamedCommands = new ArrayList<>();
+  private byte[] standardInput = new byte[0];
   private Path file;
 
   /// All settings with their defaults.
   public Config() {
+    topics.put("Network", network.settings.settings());
+    topics.put("TLS", tls.settings.settings());
+    topics.put("General", general.settings.settings());
+    topics.put("RDB snapshots", snapshots.settings.settings());
+    topics.put("Append-only file (AOF)", appendOnly.settings.settings());
+    topics.put("Replication", replication.settings.settings());
+    topics.put("Security", security.settings.settings());
+    topics.put("Clients", clients.settings.settings());
+    topics.put("Memory", memory.settings.settings());
+    topics.put("Encodings", encodings.settings.settings());
+    topics.put("Monitoring", monitoring.settings.settings());
+    topics.put("Cluster", cluster.settings.settings());
+    topics.put("Raft", raft.settings.settings());
+    topics.put("Raft clients", raftClients.settings.settings());
+    topics.put("Raft authentication", raftAuth.settings.settings());
+    all = topics.values().stream().flatMap(List::stream).toList();
     all.forEach(this::enter);
     ignored.forEach(this::enter);
+    unsupported.forEach(this::enter);
   }
 
   private void enter(Setting<?> setting) {
@@ -84,7 +87,35 @@ public final class Config {
 
   /// Users that are there from the start: for each the name, then the rules.
   public List<List<String>> users() {
+    return users.all();
+  }
+
+  /// The same users with the origin of each declaration.
+  public DeclaredUsers declaredUsers() {
     return users;
+  }
+
+  /// The `rename-command` directives in order: each is a command and its new name, which is empty
+  /// if the command is disabled. They are not settings, so CONFIG GET cannot reveal them.
+  public List<List<String>> renamedCommands() {
+    return renamedCommands;
+  }
+
+  /// The configuration that was read from standard input, or no bytes.
+  public byte[] standardInput() {
+    return standardInput.clone();
+  }
+
+  void setStandardInput(byte[] text) {
+    standardInput = text.clone();
+  }
+
+  /// Resolves a file named in the configuration. A relative path is looked up in the working
+  /// directory first and then, as Redis does, in `dir`.
+  public Path locate(String name) {
+    Path path = Path.of(name);
+    Path inDir = general.dir.get().resolve(path);
+    return !Files.exists(path) && Files.exists(inDir) ? inDir : path;
   }
 
   /// Declares a user: `user alice on >secret ~shop:* +@read`. It isn't a setting, since there may be many.
@@ -92,22 +123,37 @@ public final class Config {
   /// @param words the name, then the rules
   /// @throws IllegalArgumentException if there is no name, or a user of that name already
   public void addUser(List<String> words) {
-    if (words.isEmpty()) {
-      throw new IllegalArgumentException("wrong number of arguments");
-    }
-    if (users.stream().anyMatch(user -> user.getFirst().equals(words.getFirst()))) {
-      throw new IllegalArgumentException(
-          "Duplicate user found. A user can only be defined once in config files");
-    }
-    users.add(List.copyOf(words));
+    users.add(words, DeclaredUsers.Origin.DIRECT);
   }
 
   /// What was set and changes nothing, as `name value`: see [IgnoredSettings].
   public List<String> withoutEffect() {
-    return ignored.stream()
-        .filter(setting -> !setting.isDefault())
-        .map(setting -> setting.name() + " " + setting.text())
-        .toList();
+    List<Setting<?>> set = new ArrayList<>(ignored);
+    set.removeIf(setting -> setting.isDefault() && !setting.isGiven());
+    if (general.supervised.get().equals("upstart")) {
+      set.add(general.supervised);
+    }
+    return set.stream().map(Config::describe).toList();
+  }
+
+  private static String describe(Setting<?> setting) {
+    boolean showsValue = !setting.text().isEmpty() && !setting.name().equals("hash-seed");
+    return showsValue ? setting.name() + " " + setting.text() : setting.name();
+  }
+
+  /// The settings that have an effect, by the heading of their topic.
+  Map<String, List<Setting<?>>> topics() {
+    return topics;
+  }
+
+  /// The settings that are accepted but have no effect.
+  List<Setting<?>> ignored() {
+    return ignored;
+  }
+
+  /// The settings that accept only their default value.
+  List<Setting<?>> unsupported() {
+    return unsupported;
   }
 
   /// Every setting that does something, subject by subject.

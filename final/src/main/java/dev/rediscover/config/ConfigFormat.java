@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The two forms that a file of settings can have. Its name says which.
+/// The two forms that a file of settings can have. Its name or its content says which.
 enum ConfigFormat {
   /// `maxmemory: 1gb`, in files that end in `.yaml` or `.yml`.
-  YAML("(['\"]?)([a-z][a-z0-9_-]*)\\1\\s*:(\\s.*)?") {
+  YAML("(['\"]?)([A-Za-z][A-Za-z0-9_-]*)\\1\\s*:(\\s.*)?") {
     @Override
     boolean goesOn(String line) {
       return line.startsWith(" ") || line.startsWith("\t") || line.startsWith("-");
@@ -49,7 +49,7 @@ enum ConfigFormat {
   },
 
   /// `maxmemory 1gb`, as in `redis.conf`: in all others.
-  REDIS("(\\s*)([A-Za-z][A-Za-z0-9_-]*)\\s.*") {
+  REDIS("(\\s*)([A-Za-z][A-Za-z0-9_-]*)(\\s.*)?") {
     @Override
     boolean goesOn(String line) {
       return false;
@@ -58,7 +58,7 @@ enum ConfigFormat {
     @Override
     String line(String name, Setting<?> setting) {
       String text = setting.text();
-      char least = setting.kind().isOneWord() ? '!' : ' ';
+      char least = setting.kind().isOneWord() || !text.matches("\\S+( \\S+)*") ? '!' : ' ';
       boolean isPlain =
           !text.isEmpty()
               && text.chars().allMatch(c -> c >= least && c <= '~' && "\"'\\".indexOf(c) < 0);
@@ -81,7 +81,7 @@ enum ConfigFormat {
   private final Pattern named;
 
   ConfigFormat(String named) {
-    this.named = Pattern.compile(named);
+    this.named = Pattern.compile(named, Pattern.DOTALL);
   }
 
   /// As `redis.conf` has it.
@@ -108,9 +108,20 @@ enum ConfigFormat {
         .collect(Collectors.joining(" "));
   }
 
-  static ConfigFormat of(Path file) {
+  static ConfigFormat of(Path file, byte[] content) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return name.endsWith(".yaml") || name.endsWith(".yml") ? YAML : REDIS;
+    return name.endsWith(".yaml") || name.endsWith(".yml") ? YAML : ofContent(content);
+  }
+
+  /// Decides by the first line that is not a comment. No valid `redis.conf` starts like YAML.
+  static ConfigFormat ofContent(byte[] content) {
+    String first =
+        ConfigText.lines(content).stream()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .findFirst()
+            .orElse("");
+    return first.matches("(---|%YAML|\\{).*") || YAML.nameIn(first) != null ? YAML : REDIS;
   }
 
   /// The name of the setting that a line sets, or null.

@@ -12,7 +12,7 @@ public final class EncodingConfig {
               "hash-max-listpack-entries",
               SettingKind.number(),
               "512",
-              "fields a compact hash may have")
+              "maximum number of fields in a listpack-encoded hash")
           .alias("hash-max-ziplist-entries");
 
   public final Setting<Long> hashMaxListpackValue =
@@ -21,7 +21,7 @@ public final class EncodingConfig {
               "hash-max-listpack-value",
               SettingKind.memory(),
               "64",
-              "bytes a field or value of a compact hash may have")
+              "maximum field or value size in a listpack-encoded hash")
           .alias("hash-max-ziplist-value");
 
   public final Setting<Long> setMaxIntsetEntries =
@@ -29,7 +29,7 @@ public final class EncodingConfig {
           "set-max-intset-entries",
           SettingKind.number(),
           "512",
-          "members a compact set of numbers may have");
+          "maximum number of members in an intset-encoded set");
 
   public final Setting<Long> zsetMaxListpackEntries =
       settings
@@ -37,7 +37,7 @@ public final class EncodingConfig {
               "zset-max-listpack-entries",
               SettingKind.number(),
               "128",
-              "members a compact sorted set may have")
+              "maximum number of members in a listpack-encoded sorted set")
           .alias("zset-max-ziplist-entries");
 
   public final Setting<Long> zsetMaxListpackValue =
@@ -46,7 +46,7 @@ public final class EncodingConfig {
               "zset-max-listpack-value",
               SettingKind.memory(),
               "64",
-              "bytes a member of a compact sorted set may have")
+              "maximum member size in a listpack-encoded sorted set")
           .alias("zset-max-ziplist-value");
 
   public final Setting<Long> hllSparseMaxBytes =
@@ -54,7 +54,7 @@ public final class EncodingConfig {
           "hll-sparse-max-bytes",
           SettingKind.memory(),
           "3000",
-          "bytes a compact HyperLogLog may have");
+          "maximum size of a HyperLogLog in the sparse representation");
 
   public final Setting<Long> listMaxListpackSize =
       settings
@@ -62,7 +62,7 @@ public final class EncodingConfig {
               "list-max-listpack-size",
               SettingKind.number(Integer.MIN_VALUE, Integer.MAX_VALUE),
               "-2",
-              "elements a node of a list may have; -1 to -5: 4 to 64 KiB")
+              "maximum number of elements in a list node; -1 to -5 limit its size to 4 to 64 KiB")
           .alias("list-max-ziplist-size");
 
   public final Setting<Long> streamNodeMaxBytes =
@@ -70,12 +70,12 @@ public final class EncodingConfig {
           "stream-node-max-bytes",
           SettingKind.memory(),
           "4096",
-          "bytes a block of a stream may have; 0: any");
+          "maximum size of a stream node; 0 is no limit");
 
   public final Setting<Long> streamNodeMaxEntries =
       settings.anyTime(
           "stream-node-max-entries",
           SettingKind.number(),
           "100",
-          "entries a block of a stream may have; 0: any");
+          "maximum number of entries in a stream node; 0 is no limit");
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.config;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /// The process and its files, its log and its end: GENERAL and SHUTDOWN in `redis.conf`.
 ///
@@ -9,39 +10,60 @@ public final class GeneralConfig {
   private static final SettingKind<ShutdownMode> SHUTDOWN =
       new SettingKind<>(
           "save|nosave|now|force ...",
-          (text, before) -> ShutdownMode.parse(text),
+          // Valkey's `failover` is what a cluster primary always attempts on SIGTERM.
+          (text, before) -> ShutdownMode.parse(text.replaceAll("(?i)\\bfailover\\b", "default")),
           ShutdownMode::toString);
+
+  /// Accepts `nothing` (Redis 7.2), but lists the levels of Redis 7.0 in its error, as Redis 7.0 does.
+  private static SettingKind<LogLevel> logLevels() {
+    List<LogLevel> listed =
+        List.of(LogLevel.DEBUG, LogLevel.VERBOSE, LogLevel.NOTICE, LogLevel.WARNING);
+    SettingKind<LogLevel> kind = SettingKind.oneOf(listed, LogLevel::redisName);
+    return new SettingKind<>(
+        kind.label() + "|nothing",
+        (text, before) ->
+            text.equalsIgnoreCase("nothing") ? LogLevel.NOTHING : kind.parser().parse(text, before),
+        kind.formatter());
+  }
 
   final SettingGroup settings = new SettingGroup();
 
   public final Setting<Long> databases =
-      settings.atStart("databases", SettingKind.number(1, 10_000), "16", "numbered databases");
+      settings.atStart("databases", SettingKind.number(1, 10_000), "16", "number of databases");
 
   public final Setting<Path> dir =
-      settings
-          .ifAllowed("dir", SettingKind.folder(), "", "the folder of all files")
-          .staysWhileLoading();
+      settings.ifAllowed("dir", SettingKind.folder(), "", "data directory").staysWhileLoading();
 
   public final Setting<LogLevel> loglevel =
-      settings.anyTime(
-          "loglevel",
-          SettingKind.oneOf(LogLevel.class, LogLevel::redisName),
-          "notice",
-          "what is logged");
+      settings.anyTime("loglevel", logLevels(), "notice", "log verbosity");
 
   public final Setting<String> logfile =
       settings.atStart(
-          "logfile", SettingKind.text(), "", "the file of the log; none: it goes to the terminal");
+          "logfile", SettingKind.text(), "", "log file; empty logs to standard output");
 
   public final Setting<String> pidfile =
-      settings.atStart("pidfile", SettingKind.text(), "", "a file that holds the process' number");
+      settings.atStart("pidfile", SettingKind.text(), "", "file to write the process ID to");
+
+  public final Setting<Boolean> daemonize =
+      settings.atStart(
+          "daemonize",
+          SettingKind.yesNo(),
+          "no",
+          "run in the background; the start command returns once the server is ready");
+
+  public final Setting<String> supervised =
+      settings.atStart(
+          "supervised",
+          SettingKind.oneOf(List.of("upstart", "systemd", "auto", "no")),
+          "no",
+          "notify systemd of readiness and shutdown; upstart has no effect");
 
   public final Setting<Long> hz =
       settings.anyTime(
           "hz",
           SettingKind.numberBroughtWithin(0, Integer.MAX_VALUE, 1, 500),
           "10",
-          "background rounds a second, 1 to 500");
+          "frequency of background tasks per second, 1 to 500");
 
   public final Setting<Long> busyReplyThreshold =
       settings
@@ -49,7 +71,7 @@ public final class GeneralConfig {
               "busy-reply-threshold",
               SettingKind.number(),
               "5000",
-              "milliseconds that a script may run before others are answered with BUSY; 0: no end")
+              "milliseconds a script may run before other clients get BUSY; 0 is no limit")
           .alias("lua-time-limit");
 
   public final Setting<Long> shutdownTimeout =
@@ -57,11 +79,13 @@ public final class GeneralConfig {
           "shutdown-timeout",
           SettingKind.number(0, Integer.MAX_VALUE),
           "10",
-          "seconds that replicas have to catch up before the end");
+          "seconds to wait for lagging replicas during shutdown");
 
   public final Setting<ShutdownMode> shutdownOnSigterm =
-      settings.anyTime("shutdown-on-sigterm", SHUTDOWN, "default", "how SIGTERM ends the server");
+      settings.anyTime(
+          "shutdown-on-sigterm", SHUTDOWN, "default", "SHUTDOWN options used on SIGTERM");
 
   public final Setting<ShutdownMode> shutdownOnSigint =
-      settings.anyTime("shutdown-on-sigint", SHUTDOWN, "default", "how SIGINT ends the server");
+      settings.anyTime(
+          "shutdown-on-sigint", SHUTDOWN, "default", "SHUTDOWN options used on SIGINT");
 }

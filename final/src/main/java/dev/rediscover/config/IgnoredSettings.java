@@ -7,13 +7,12 @@ import java.util.List;
 /// Settings of Redis that clients, tools and test suites read or write, but that change nothing here:
 /// the layouts they tune don't exist, or what they defer takes no time. They are taken and given back.
 ///
-/// Those that would promise safety (which ciphers TLS may use) take no value but the one that promises
-/// nothing. What others say is told in the log, if it is not the default: [Config#withoutEffect()].
+/// The server names those that were set in one warning: [Config#withoutEffect()].
 final class IgnoredSettings {
-  private static final String HELP = "kept, without effect here";
+  private static final String HELP = "accepted, but has no effect";
 
   /// A name and the older one, the default, the values: `a..b` numbers, `a..b bytes`,
-  /// `a|b` words, `text`. `-` is the empty text; without a values column the default is the only one.
+  /// `a|b` words, `text`. `-` is the empty text.
   private static final String ANY_TIME =
       """
       active-defrag-cycle-max                                   25             1..99
@@ -43,10 +42,6 @@ final class IgnoredSettings {
       replica-ignore-disk-write-errors                          no             yes|no
       replica-lazy-flush,slave-lazy-flush                       no             yes|no
       sanitize-dump-payload                                     no             no|yes|clients
-      tls-ciphers                                               -
-      tls-ciphersuites                                          -
-      tls-dh-params-file                                        -              text
-      tls-prefer-server-ciphers                                 no             yes|no
       tls-session-cache-size                                    20480          0..
       tls-session-cache-timeout                                 300            0..
       tls-session-caching                                       yes            yes|no
@@ -55,13 +50,11 @@ final class IgnoredSettings {
   private static final String AT_START =
       """
       always-show-logo                                          no             yes|no
-      daemonize                                                 no             yes|no
       disable-thp                                               yes            yes|no
       enable-module-command                                     no             no|yes|local
-      io-threads                                                1              1..128
+      io-threads                                                1              1..256
       io-threads-do-reads                                       no             yes|no
       set-proc-title                                            yes            yes|no
-      supervised                                                no             no|upstart|systemd|auto
       syslog-enabled                                            no             yes|no
       syslog-facility                                           local0         text
       syslog-ident                                              redis          text
@@ -82,6 +75,7 @@ final class IgnoredSettings {
     ANY_TIME.lines().forEach(row -> all.add(setting(row, Change.ANY_TIME)));
     AT_START.lines().forEach(row -> all.add(setting(row, Change.AT_START)));
     HIDDEN.lines().forEach(row -> all.add(setting(row, Change.ANY_TIME).hidden()));
+    NewerSettings.IGNORED.lines().forEach(row -> all.add(setting(row, Change.ANY_TIME).hidden()));
     return all;
   }
 
@@ -89,7 +83,7 @@ final class IgnoredSettings {
     String[] columns = row.strip().split("\\s{2,}", 3);
     String[] names = columns[0].split(",");
     String value = columns[1].equals("-") ? "" : columns[1];
-    SettingKind<?> kind = columns.length == 3 ? kind(columns[2]) : SettingKind.only(value);
+    SettingKind<?> kind = kind(columns[2]);
     Setting<?> setting = new Setting<>(names[0], kind, value, change, HELP);
     return names.length == 2 ? setting.alias(names[1]) : setting;
   }

@@ -7,7 +7,8 @@ public enum LogLevel {
   DEBUG,
   VERBOSE,
   NOTICE,
-  WARNING;
+  WARNING,
+  NOTHING;
 
   String redisName() {
     return name().toLowerCase(Locale.ROOT);

@@ -26,42 +26,42 @@ public final class MemoryConfig {
           "maxmemory",
           SettingKind.unsignedMemory(),
           "0",
-          "bytes that keys and values may take; 0: no limit");
+          "memory limit for the dataset; 0 is no limit");
 
   public final Setting<EvictionPolicy> maxmemoryPolicy =
       settings.anyTime(
           "maxmemory-policy",
           SettingKind.oneOf(POLICIES, EvictionPolicy::redisName),
           "noeviction",
-          "what goes when memory is full");
+          "eviction policy applied at the memory limit");
 
   public final Setting<Long> maxmemorySamples =
       settings.anyTime(
           "maxmemory-samples",
           SettingKind.number(1, Integer.MAX_VALUE),
           "5",
-          "keys looked at to find one to evict");
+          "keys sampled for each eviction");
 
   public final Setting<Long> lfuLogFactor =
       settings.anyTime(
           "lfu-log-factor",
           SettingKind.number(0, Integer.MAX_VALUE),
           "10",
-          "how fast the LFU counter saturates");
+          "logarithmic factor of the LFU counter; higher values saturate more slowly");
 
   public final Setting<Long> lfuDecayTime =
       settings.anyTime(
           "lfu-decay-time",
           SettingKind.number(0, Integer.MAX_VALUE),
           "1",
-          "minutes after which the LFU counter loses one");
+          "minutes after which an LFU counter is decremented");
 
   public final Setting<Long> activeExpireEffort =
       settings.anyTime(
           "active-expire-effort",
           SettingKind.number(1, 10),
           "1",
-          "effort to find dead keys that nobody asks for");
+          "effort spent on reclaiming expired keys in the background, 1 to 10");
 
   /// `maxmemory` as a number that can be compared. What is too large for a `long` is no limit.
   public long maxBytes() {

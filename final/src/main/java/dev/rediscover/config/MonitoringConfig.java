@@ -17,37 +17,41 @@ public final class MonitoringConfig {
               (letters, before) -> NotificationFlags.parse(letters),
               NotificationFlags::toString),
           "",
-          "which events of keys are published: K E g $ l s h z x e n m, A for most");
+          "keyspace notification classes to publish: K E g $ l s h z x e t n m, or A for most");
 
   public final Setting<Long> slowlogLogSlowerThan =
-      settings.anyTime(
-          "slowlog-log-slower-than",
-          SettingKind.number(-1, Long.MAX_VALUE),
-          "10000",
-          "microseconds from which a command is noted; -1: none");
+      settings
+          .anyTime(
+              "slowlog-log-slower-than",
+              SettingKind.number(-1, Long.MAX_VALUE),
+              "10000",
+              "slow log threshold in microseconds; -1 disables the slow log")
+          .alias("commandlog-execution-slower-than");
 
   public final Setting<Long> slowlogMaxLen =
-      settings.anyTime(
-          "slowlog-max-len", SettingKind.number(), "128", "entries that the slow log keeps");
+      settings
+          .anyTime(
+              "slowlog-max-len", SettingKind.number(), "128", "maximum number of slow log entries")
+          .alias("commandlog-slow-execution-max-len");
 
   public final Setting<Long> latencyMonitorThreshold =
       settings.anyTime(
           "latency-monitor-threshold",
           SettingKind.number(),
           "0",
-          "milliseconds from which LATENCY notes what took so long; 0: nothing");
+          "latency monitor threshold in milliseconds; 0 disables the monitor");
 
   public final Setting<Boolean> latencyTracking =
       settings.anyTime(
           "latency-tracking",
           SettingKind.yesNo(),
           "yes",
-          "count how long commands take, for INFO latencystats");
+          "track per-command latency for INFO latencystats");
 
   public final Setting<Percentiles> latencyTrackingInfoPercentiles =
       settings.anyTime(
           "latency-tracking-info-percentiles",
           Percentiles.kind(),
           "50 99 99.9",
-          "percentiles that INFO latencystats shows");
+          "percentiles reported by INFO latencystats");
 }

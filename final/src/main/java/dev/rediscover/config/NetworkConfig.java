@@ -8,73 +8,87 @@ public final class NetworkConfig {
 
   public final Setting<Long> port =
       settings.anyTime(
-          "port", SettingKind.number(0, 65_535), "6379", "TCP port; 0 picks a free one");
+          "port",
+          SettingKind.number(0, 65_535),
+          "6379",
+          "TCP port; 0 disables it if tls-port or unixsocket is set, and otherwise picks a free port");
 
   public final Setting<String> bind =
       settings.anyTime(
           "bind",
           SettingKind.words("address ..."),
           "127.0.0.1 -::1",
-          "addresses to listen on; -a: if it is there");
+          "addresses to listen on; a leading - skips an unavailable address");
 
   public final Setting<Boolean> protectedMode =
       settings.anyTime(
           "protected-mode",
           SettingKind.yesNo(),
           "yes",
-          "refuse other machines while there is no password");
+          "accept only local clients while the default user has no password");
 
   public final Setting<Long> tcpBacklog =
       settings.atStart(
           "tcp-backlog",
           SettingKind.number(0, Integer.MAX_VALUE),
           "511",
-          "connections not yet accepted");
+          "length of the TCP accept queue");
 
   public final Setting<String> unixsocket =
-      settings.atStart(
-          "unixsocket", SettingKind.text(), "", "a file to listen on, besides the port");
+      settings.atStart("unixsocket", SettingKind.text(), "", "path of a Unix socket to listen on");
 
   public final Setting<String> unixsocketperm =
       settings.atStart(
-          "unixsocketperm", SettingKind.octal(0777), "0", "who may use that file: 700; 0: as is");
+          "unixsocketperm",
+          SettingKind.octal(0777),
+          "0",
+          "permissions of the Unix socket, such as 700; 0 uses the umask");
+
+  public final Setting<String> unixsocketgroup =
+      settings.atStart(
+          "unixsocketgroup", SettingKind.text(), "", "group that owns the Unix socket");
 
   public final Setting<Long> timeout =
       settings.anyTime(
           "timeout",
           SettingKind.number(0, Integer.MAX_VALUE),
           "0",
-          "seconds after which an idle client is cut; 0: never");
+          "seconds after which an idle client is disconnected; 0 disables the timeout");
 
   public final Setting<Long> tcpKeepalive =
       settings.anyTime(
           "tcp-keepalive",
           SettingKind.number(0, Integer.MAX_VALUE),
           "300",
-          "seconds between probes of silent peers; 0: none");
+          "TCP keepalive interval in seconds; 0 disables keepalive");
 
   public final Setting<String> bindSourceAddr =
       settings.anyTime(
-          "bind-source-addr", SettingKind.text(), "", "the address to connect to others from");
+          "bind-source-addr", SettingKind.text(), "", "local address for outgoing connections");
 
   public final Setting<Long> adminPort =
       settings.atStart(
           "admin-port",
           SettingKind.number(0, 65_535),
           "0",
-          "HTTP port for the page, /metrics and /health; 0: none");
+          "HTTP port for the web page, /metrics and /health; 0 disables it");
 
   public final Setting<String> adminBind =
       settings.atStart(
           "admin-bind",
           SettingKind.words("address ..."),
           "127.0.0.1 -::1",
-          "addresses of that port");
+          "addresses the admin port listens on");
 
   public final Setting<String> adminHosts =
       settings.anyTime(
           "admin-hosts",
           SettingKind.words("name ..."),
           "",
-          "names by which browsers may call this machine, besides localhost");
+          "host names the admin port accepts in addition to localhost");
+
+  /// Whether a file or a flag has set `port 0` next to a Unix socket, which disables plain TCP.
+  public boolean isUnixSocketOnly() {
+    return port.get() == 0 && port.isGiven() && !unixsocket.get().isEmpty();
+  }
 }

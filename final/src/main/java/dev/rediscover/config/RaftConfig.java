@@ -17,7 +17,7 @@ public final class RaftConfig {
               (text, before) -> Member.parse(text),
               members -> String.join(" ", members.stream().map(Member::address).toList())),
           "",
-          "client addresses of all members of the Raft group; enables Raft mode");
+          "addresses of all members of the Raft group, including this one; enables Raft mode");
 
   public final Setting<Long> raftEntriesKept =
       settings.atStart(
@@ -38,7 +38,7 @@ public final class RaftConfig {
           "raft-shards",
           SettingKind.number(1, 50),
           "1",
-          "number of Raft groups that share the slots; each uses the previous ports + 100");
+          "number of Raft groups that share the hash slots; each further group uses the ports + 100");
 
   public final Setting<Long> raftElectionTimeout =
       settings.atStart(
@@ -46,7 +46,7 @@ public final class RaftConfig {
           // A busy machine must not lose its leader.
           SettingKind.number(100, 60_000),
           "500",
-          "minimum milliseconds without a heartbeat before a follower starts an election");
+          "election timeout in milliseconds");
 
   public final Setting<Boolean> raftReadLease =
       settings.atStart(
@@ -67,5 +67,5 @@ public final class RaftConfig {
           "raft-join",
           SettingKind.yesNo(),
           "no",
-          "start without a group and wait for RAFT ADD on its leader");
+          "start outside the group and wait to be added with RAFT ADD");
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.config;
 
 import java.util.List;
+import java.util.Map;
 
 /// Both ends of a link between a primary and its replicas: REPLICATION in `redis.conf`.
 ///
@@ -11,19 +12,36 @@ public final class ReplicationConfig {
   public final Setting<String> replicaof =
       settings
           .atStart(
-              "replicaof", SettingKind.words("host port"), "", "the primary to follow: host port")
+              "replicaof",
+              new SettingKind<String>("host port", (text, before) -> primary(text), text -> text),
+              "",
+              "primary to replicate from")
           .alias("slaveof");
 
   public final Setting<String> masterauth =
-      settings.anyTime("masterauth", SettingKind.text(), "", "the password that the primary wants");
+      settings
+          .anyTime(
+              "masterauth",
+              SettingKind.text(),
+              "",
+              "password for authenticating to the primary and to other nodes")
+          .alias("primaryauth")
+          .secret();
 
   public final Setting<String> masteruser =
-      settings.anyTime(
-          "masteruser", SettingKind.text(), "", "the name to log in with at the primary");
+      settings
+          .anyTime(
+              "masteruser",
+              SettingKind.text(),
+              "",
+              "ACL user for authenticating to the primary and to other nodes")
+          .alias("primaryuser")
+          .secret();
 
   public final Setting<Boolean> replicaReadOnly =
       settings
-          .anyTime("replica-read-only", SettingKind.yesNo(), "yes", "refuse writes while a replica")
+          .anyTime(
+              "replica-read-only", SettingKind.yesNo(), "yes", "reject client writes on a replica")
           .alias("slave-read-only");
 
   public final Setting<Boolean> replicaServeStaleData =
@@ -32,7 +50,7 @@ public final class ReplicationConfig {
               "replica-serve-stale-data",
               SettingKind.yesNo(),
               "yes",
-              "answer while the link to the primary is down")
+              "serve possibly stale data while the link to the primary is down")
           .alias("slave-serve-stale-data");
 
   public final Setting<Boolean> replicaIgnoreMaxmemory =
@@ -41,7 +59,7 @@ public final class ReplicationConfig {
               "replica-ignore-maxmemory",
               SettingKind.yesNo(),
               "yes",
-              "leave it to the primary which keys go when memory is full")
+              "do not evict on a replica; apply the primary's evictions instead")
           .alias("slave-ignore-maxmemory");
 
   public final Setting<Long> replicaPriority =
@@ -50,16 +68,20 @@ public final class ReplicationConfig {
               "replica-priority",
               SettingKind.number(),
               "100",
-              "what Sentinel goes by; 0: never a primary")
+              "Sentinel promotion priority, lowest first; 0 prevents promotion")
           .alias("slave-priority");
 
   public final Setting<Boolean> replicaAnnounced =
       settings.anyTime(
-          "replica-announced", SettingKind.yesNo(), "yes", "whether Sentinel tells of it");
+          "replica-announced",
+          SettingKind.yesNo(),
+          "yes",
+          "let Sentinel report this replica to clients");
 
   public final Setting<String> replicaAnnounceIp =
       settings
-          .anyTime("replica-announce-ip", SettingKind.text(), "", "the address to tell the primary")
+          .anyTime(
+              "replica-announce-ip", SettingKind.text(), "", "IP address reported to the primary")
           .alias("slave-announce-ip");
 
   public final Setting<Long> replicaAnnouncePort =
@@ -68,7 +90,7 @@ public final class ReplicationConfig {
               "replica-announce-port",
               SettingKind.number(0, 65_535),
               "0",
-              "the port to tell the primary; 0: the port listened on")
+              "port reported to the primary; 0 uses the listening port")
           .alias("slave-announce-port");
 
   public final Setting<Long> replBacklogSize =
@@ -76,21 +98,21 @@ public final class ReplicationConfig {
           "repl-backlog-size",
           SettingKind.memory(1, Long.MAX_VALUE),
           "1mb",
-          "bytes of the stream kept for replicas that come back");
+          "size of the replication backlog used for partial resynchronization");
 
   public final Setting<Long> replBacklogTtl =
       settings.anyTime(
           "repl-backlog-ttl",
           SettingKind.number(),
           "3600",
-          "seconds without replicas after which the stream ends; 0: never");
+          "seconds without replicas after which the backlog is freed; 0 keeps it");
 
   public final Setting<Long> replTimeout =
       settings.anyTime(
           "repl-timeout",
           SettingKind.number(1, Integer.MAX_VALUE),
           "60",
-          "seconds of silence after which a link is cut");
+          "replication link timeout in seconds");
 
   public final Setting<Long> replPingReplicaPeriod =
       settings
@@ -106,22 +128,23 @@ public final class ReplicationConfig {
           "repl-diskless-sync-delay",
           SettingKind.number(),
           "5",
-          "seconds that a full sync waits for more replicas");
+          "seconds to wait for more replicas before a diskless full sync");
 
   public final Setting<Boolean> replDisklessSync =
       settings.anyTime(
           "repl-diskless-sync",
           SettingKind.yesNo(),
           "yes",
-          "make the snapshot for replicas while it is sent; no: save it first");
+          "stream the RDB snapshot to replicas without writing it to disk");
 
   public final Setting<String> replDisklessLoad =
       settings
           .anyTime(
               "repl-diskless-load",
-              SettingKind.oneOf(List.of("disabled", "on-empty-db", "swapdb")),
+              SettingKind.oneOf(List.of("disabled", "on-empty-db", "swapdb"))
+                  .withSynonyms(Map.of("flushdb", "disabled", "flush-before-load", "disabled")),
               "disabled",
-              "swapdb: serve the old data while the primary's are loaded beside them")
+              "how a replica loads a full sync; swapdb serves the old data until the load completes")
           .staysWhileLoading();
 
   public final Setting<Long> replDisklessSyncMaxReplicas =
@@ -129,14 +152,14 @@ public final class ReplicationConfig {
           "repl-diskless-sync-max-replicas",
           SettingKind.number(0, Integer.MAX_VALUE),
           "0",
-          "so many replicas that wait for a full sync are enough to begin it; 0: only time counts");
+          "start a diskless sync early once this many replicas wait; 0 waits for the full delay");
 
   public final Setting<Boolean> replDisableTcpNodelay =
       settings.anyTime(
           "repl-disable-tcp-nodelay",
           SettingKind.yesNo(),
           "no",
-          "fewer and larger packets to replicas, which come later");
+          "disable TCP_NODELAY on replica links, trading latency for fewer packets");
 
   public final Setting<Long> minReplicasToWrite =
       settings
@@ -144,7 +167,7 @@ public final class ReplicationConfig {
               "min-replicas-to-write",
               SettingKind.number(0, Integer.MAX_VALUE),
               "0",
-              "replicas in touch below which writes are refused")
+              "reject writes with fewer healthy replicas than this; 0 disables the check")
           .alias("min-slaves-to-write");
 
   public final Setting<Long> minReplicasMaxLag =
@@ -153,6 +176,18 @@ public final class ReplicationConfig {
               "min-replicas-max-lag",
               SettingKind.number(0, Integer.MAX_VALUE),
               "10",
-              "seconds of silence after which a replica is out of touch")
+              "maximum lag in seconds of a healthy replica")
           .alias("min-slaves-max-lag");
+
+  private static String primary(String text) {
+    String[] words = text.strip().split("\\s+");
+    if (text.isBlank() || String.join(" ", words).equalsIgnoreCase("no one")) {
+      return "";
+    } else if (words.length < 2) {
+      throw new IllegalArgumentException("wrong number of arguments");
+    } else if (!words[words.length - 1].matches("\\d{1,5}")) {
+      throw new IllegalArgumentException("Invalid master port");
+    }
+    return text;
+  }
 }

@@ -9,33 +9,42 @@ public final class SecurityConfig {
   final SettingGroup settings = new SettingGroup();
 
   public final Setting<String> requirepass =
-      settings.anyTime(
-          "requirepass", SettingKind.text(), "", "the password that clients must give");
+      settings
+          .anyTime("requirepass", SettingKind.text(), "", "password of the default user")
+          .secret();
 
   public final Setting<String> aclfile =
-      settings.atStart("aclfile", SettingKind.text(), "", "a file of users and their rights");
+      settings.atStart("aclfile", SettingKind.text(), "", "file of ACL users");
 
   public final Setting<String> aclPubsubDefault =
       settings.anyTime(
           "acl-pubsub-default",
           SettingKind.oneOf(List.of("allchannels", "resetchannels")),
           "resetchannels",
-          "which channels a new user may use: all or none");
+          "Pub/Sub channel permissions of new users");
 
   public final Setting<Long> acllogMaxLen =
-      settings.anyTime("acllog-max-len", SettingKind.number(), "128", "entries that ACL LOG keeps");
+      settings.anyTime(
+          "acllog-max-len", SettingKind.number(), "128", "maximum number of ACL LOG entries");
+
+  public final Setting<Boolean> hideUserDataFromLog =
+      settings.anyTime(
+          "hide-user-data-from-log",
+          SettingKind.yesNo(),
+          "no",
+          "redact key names and error replies in log messages");
 
   public final Setting<AccessLevel> enableDebugCommand =
       settings.atStart(
           "enable-debug-command",
           SettingKind.oneOf(AccessLevel.class, AccessLevel::redisName),
           "no",
-          "who may use DEBUG");
+          "allow DEBUG; local allows it for local clients only");
 
   public final Setting<AccessLevel> enableProtectedConfigs =
       settings.atStart(
           "enable-protected-configs",
           SettingKind.oneOf(AccessLevel.class, AccessLevel::redisName),
           "no",
-          "who may change protected settings");
+          "allow CONFIG SET of dir and dbfilename; local allows it for local clients only");
 }

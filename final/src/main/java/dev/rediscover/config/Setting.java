@@ -26,6 +26,7 @@ public final class Setting<T> {
   private final String start;
   private String alias;
   private boolean hidden;
+  private boolean secret;
   private boolean staysWhileLoading;
   private boolean isGiven;
   private T value;
@@ -50,6 +51,21 @@ public final class Setting<T> {
   Setting<T> hidden() {
     hidden = true;
     return this;
+  }
+
+  /// Marks it as a credential.
+  Setting<T> secret() {
+    secret = true;
+    return this;
+  }
+
+  boolean isSecret() {
+    return secret;
+  }
+
+  /// The default value as CONFIG GET shows it.
+  public String defaultText() {
+    return start;
   }
 
   /// Nobody may change it while data are loaded.

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -58,6 +59,17 @@ public record SettingKind<T>(String label, Parser<T> parser, Function<T, String>
   /// Whether the value is one word, whatever blanks it has.
   boolean isOneWord() {
     return this == TEXT;
+  }
+
+  /// The same kind, which also accepts the values that newer servers use for the same behavior.
+  ///
+  /// @param synonyms maps each such value, in lower case, to the one used here
+  SettingKind<T> withSynonyms(Map<String, String> synonyms) {
+    return new SettingKind<>(
+        label,
+        (text, before) ->
+            parser.parse(synonyms.getOrDefault(text.toLowerCase(Locale.ROOT), text), before),
+        formatter);
   }
 
   /// `yes` or `no`.
@@ -134,7 +146,7 @@ public record SettingKind<T>(String label, Parser<T> parser, Function<T, String>
   /// A folder that is there, as an absolute path.
   static SettingKind<Path> folder() {
     return new SettingKind<>(
-        "folder",
+        "directory",
         (text, before) -> {
           Path start = before == null ? Path.of("").toAbsolutePath() : before;
           Path folder = start.resolve(text).normalize();
@@ -197,20 +209,6 @@ public record SettingKind<T>(String label, Parser<T> parser, Function<T, String>
       throw new IllegalArgumentException("percentage argument must be less or equal to 100");
     }
     return Integer.parseInt(digits);
-  }
-
-  /// A text that can't be another one.
-  static SettingKind<String> only(String value) {
-    return new SettingKind<>(
-        "'" + value + "'",
-        (text, before) -> {
-          if (!text.equals(value)) {
-            String only = value.isEmpty() ? "empty" : "'" + value + "'";
-            throw new IllegalArgumentException("argument must be " + only + " here");
-          }
-          return text;
-        },
-        text -> text);
   }
 
   /// One of some words, which mean themselves.

@@ -23,7 +23,7 @@ public record ShutdownMode(boolean saves, boolean savesNot, boolean now, boolean
           "argument(s) must be one of the following: " + String.join(", ", WORDS));
     }
     if (words.contains("save") && words.contains("nosave")) {
-      throw new IllegalArgumentException("save and nosave exclude each other");
+      throw new IllegalArgumentException("save and nosave are mutually exclusive");
     }
     return new ShutdownMode(
         words.contains("save"),

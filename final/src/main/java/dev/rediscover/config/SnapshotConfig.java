@@ -10,7 +10,7 @@ public final class SnapshotConfig {
 
   public final Setting<String> dbfilename =
       settings.ifAllowed(
-          "dbfilename", SettingKind.fileName("dbfilename"), "dump.rdb", "the snapshot's file");
+          "dbfilename", SettingKind.fileName("dbfilename"), "dump.rdb", "name of the RDB file");
 
   public final Setting<SavePoints> save =
       settings.anyTime(
@@ -20,35 +20,42 @@ public final class SnapshotConfig {
               (text, before) -> SavePoints.parse(text),
               SavePoints::toString),
           SavePoints.DEFAULT,
-          "take a snapshot after so many seconds, if there were so many changes");
+          "save an RDB snapshot after this many seconds and changes; empty disables snapshots");
 
   public final Setting<Boolean> rdbChecksum =
-      settings.atStart("rdbchecksum", SettingKind.yesNo(), "yes", "a checksum at a snapshot's end");
+      settings.atStart(
+          "rdbchecksum",
+          SettingKind.yesNo(),
+          "yes",
+          "write a CRC64 checksum at the end of RDB files");
 
   public final Setting<Boolean> stopWritesOnBgsaveError =
       settings.anyTime(
           "stop-writes-on-bgsave-error",
           SettingKind.yesNo(),
           "yes",
-          "refuse writes while snapshots fail");
+          "reject writes after a background save has failed");
 
   public final Setting<Boolean> rdbCompression =
       settings.anyTime(
-          "rdbcompression", SettingKind.yesNo(), "yes", "pack strings in snapshots and DUMP");
+          "rdbcompression",
+          SettingKind.yesNo(),
+          "yes",
+          "compress strings in RDB files and DUMP payloads");
 
   public final Setting<Boolean> rdbSaveIncrementalFsync =
       settings.anyTime(
           "rdb-save-incremental-fsync",
           SettingKind.yesNo(),
           "yes",
-          "give the disk a snapshot piece by piece");
+          "fsync the RDB file incrementally while saving");
 
   public final Setting<Boolean> rdbDelSyncFiles =
       settings.anyTime(
           "rdb-del-sync-files",
           SettingKind.yesNo(),
           "no",
-          "delete a snapshot that was saved for replicas, if nothing else is to be saved");
+          "delete RDB files created for replication when persistence is off");
 
   public final Setting<Long> keyLoadDelay =
       settings
@@ -56,7 +63,7 @@ public final class SnapshotConfig {
               "key-load-delay",
               SettingKind.number(Integer.MIN_VALUE, Integer.MAX_VALUE),
               "0",
-              "microseconds to wait for each key that is loaded, for tests")
+              "delay in microseconds per loaded key, for tests")
           .hidden();
 
   public final Setting<Long> rdbKeySaveDelay =
@@ -65,6 +72,6 @@ public final class SnapshotConfig {
               "rdb-key-save-delay",
               SettingKind.number(Integer.MIN_VALUE, Integer.MAX_VALUE),
               "0",
-              "microseconds to wait for each key of a snapshot, for tests")
+              "delay in microseconds per saved key, for tests")
           .hidden();
 }

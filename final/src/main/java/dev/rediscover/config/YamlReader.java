@@ -1,72 +1,123 @@
 package dev.rediscover.config;
 
-import java.io.ByteArrayInputStream;
-import java.nio.file.Path;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Locale;
+import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /// Reads settings from YAML: `maxmemory: 1gb`, one setting a line; a list's words are joined by blanks.
 final class YamlReader {
   private YamlReader() {}
 
   /// @throws IllegalArgumentException if a line means nothing: the message is one sentence for the user
-  static void read(Path file, byte[] bytes, Config config) {
-    Object root = parse(file, bytes);
-    if (root == null) {
+  static void read(String file, byte[] bytes, Config config) {
+    String text = decode(file, bytes);
+    Node root = parse(file, text);
+    if (root == null || root.getTag().equals(Tag.NULL)) {
       return;
     }
-    if (!(root instanceof Map<?, ?> settings)) {
+    if (!(root instanceof MappingNode settings)) {
       throw new IllegalArgumentException(file + ": expected lines like `port: 6379`");
     }
-    settings.forEach((name, value) -> set(file, config, String.valueOf(name), value));
+    Set<String> seen = new HashSet<>();
+    for (NodeTuple entry : settings.getValue()) {
+      try {
+        String name = YamlValue.text(entry.getKeyNode()).toLowerCase(Locale.ROOT);
+        if (!seen.add(name)) {
+          throw new IllegalArgumentException("duplicate setting '" + name + "'");
+        }
+        set(config, name, entry.getValueNode(), text);
+      } catch (IllegalArgumentException wrong) {
+        int line = entry.getKeyNode().getStartMark().getLine() + 1;
+        throw new IllegalArgumentException(
+            file + ", line " + line + ": " + wrong.getMessage(), wrong);
+      }
+    }
   }
 
-  private static Object parse(Path file, byte[] bytes) {
-    LoaderOptions options = new LoaderOptions();
-    options.setAllowDuplicateKeys(false);
+  private static String decode(String file, byte[] bytes) {
     try {
-      return new Yaml(new SafeConstructor(options)).load(new ByteArrayInputStream(bytes));
+      ByteBuffer content = ByteBuffer.wrap(ConfigText.withoutBom(bytes));
+      return StandardCharsets.UTF_8.newDecoder().decode(content).toString();
+    } catch (CharacterCodingException malformed) {
+      throw new IllegalArgumentException(file + ": a YAML file must be in UTF-8", malformed);
+    }
+  }
+
+  private static Node parse(String file, String text) {
+    LoaderOptions options = new LoaderOptions();
+    options.setMergeOnCompose(true);
+    try {
+      return new Yaml(new SafeConstructor(options)).compose(new StringReader(text));
     } catch (MarkedYAMLException wrong) {
       int line = wrong.getProblemMark().getLine() + 1;
       throw new IllegalArgumentException(
-          file + ", line " + line + ": not YAML: " + wrong.getProblem(), wrong);
+          file + ", line " + line + ": invalid YAML: " + wrong.getProblem(), wrong);
     } catch (YAMLException unreadable) {
       // Its message may go on for lines: the first says what is wrong.
       String problem = String.valueOf(unreadable.getMessage()).lines().findFirst().orElse("");
-      throw new IllegalArgumentException(file + ": can't be read: " + problem, unreadable);
+      throw new IllegalArgumentException(file + ": invalid YAML: " + problem, unreadable);
     }
   }
 
-  private static void set(Path file, Config config, String name, Object value) {
-    if (name.equals(RedisConfReader.USER)) {
-      List<?> users = value instanceof List<?> many ? many : List.of(text(value));
-      users.forEach(user -> config.addUser(RedisConfReader.words(text(user))));
+  private static void set(Config config, String name, Node value, String text) {
+    if (RedisConfReader.isDirective(name)) {
+      directives(value).forEach(words -> new RedisConfReader(config).set(name, words));
       return;
     }
     Setting<?> setting = config.find(name);
     if (setting == null) {
-      throw new IllegalArgumentException(file + ": there is no setting '" + name + "'");
+      throw new IllegalArgumentException("unknown setting '" + name + "'");
     }
     try {
-      setting.set(List.of(text(value)));
+      if (setting.isSecret() && isCommentedOut(value, text)) {
+        throw new IllegalArgumentException("a value that starts with # must be in quotes");
+      }
+      YamlValue.assign(setting, value);
     } catch (IllegalArgumentException wrong) {
-      throw new IllegalArgumentException(file + ": " + name + ": " + wrong.getMessage(), wrong);
+      throw new IllegalArgumentException(name + ": " + wrong.getMessage(), wrong);
     }
   }
 
-  /// YAML reads a bare yes, no, 16 or nothing as more than text: back to the text that was meant.
-  private static String text(Object value) {
-    return switch (value) {
-      case null -> "";
-      case Boolean yes -> yes ? "yes" : "no";
-      case List<?> words -> words.stream().map(YamlReader::text).collect(Collectors.joining(" "));
-      default -> String.valueOf(value);
-    };
+  /// Detects `requirepass: #secret`, which YAML reads as no password and a comment.
+  private static boolean isCommentedOut(Node value, String text) {
+    String rest = text.substring(text.offsetByCodePoints(0, value.getEndMark().getIndex()));
+    return value.getTag().equals(Tag.NULL) && rest.matches("(?s)[ \\t]+#\\S.*");
+  }
+
+  /// The arguments of a repeatable directive, given as one line, a list of lines or a mapping from
+  /// the first argument to the others.
+  private static List<List<String>> directives(Node value) {
+    if (value instanceof MappingNode mapping) {
+      return mapping.getValue().stream().map(YamlReader::words).toList();
+    }
+    List<Node> lines = value instanceof SequenceNode list ? list.getValue() : List.of(value);
+    return lines.stream().map(YamlReader::words).toList();
+  }
+
+  private static List<String> words(NodeTuple entry) {
+    List<String> rest = words(entry.getValueNode());
+    List<String> words = new ArrayList<>(rest.isEmpty() ? List.of("") : rest);
+    words.addFirst(YamlValue.text(entry.getKeyNode()));
+    return words;
+  }
+
+  private static List<String> words(Node line) {
+    return RedisConfReader.wordsOfText(YamlValue.text(line));
   }
 }

@@ -14,6 +14,8 @@ public final class Secrets {
           "MASTERUSER",
           "MASTERAUTH",
           "RAFT-SECRET",
+          "PRIMARYUSER",
+          "PRIMARYAUTH",
           "TLS-KEY-FILE-PASS",
           "TLS-CLIENT-KEY-FILE-PASS");
 

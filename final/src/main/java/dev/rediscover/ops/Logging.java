@@ -67,13 +67,24 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
     config.general.loglevel.whenSet(level -> {
       boolean isForDebugging = level == LogLevel.DEBUG;
-      root.getLoggerContext().getLogger(RATIS).setLevel(isForDebugging ? Level.INFO : Level.ERROR);
+      root.getLoggerContext()
+          .getLogger(RATIS)
+          .setLevel(
+              isForDebugging ? Level.INFO : level == LogLevel.NOTHING ? Level.OFF : Level.ERROR);
       root.setLevel(
           switch (level) {
             case DEBUG -> Level.DEBUG;
             case VERBOSE, NOTICE -> Level.INFO;
             case WARNING -> Level.WARN;
+            case NOTHING -> Level.OFF;
           });
+    });
+    UserDataFilter redaction = new UserDataFilter();
+    config.security.hideUserDataFromLog.whenSet(hides -> {
+      root.getLoggerContext().getTurboFilterList().remove(redaction);
+      if (hides) {
+        root.getLoggerContext().addTurboFilter(redaction);
+      }
     });
     if (!config.general.logfile.get().isEmpty()) {
       Path file = config.general.dir.get().resolve(config.general.logfile.get());

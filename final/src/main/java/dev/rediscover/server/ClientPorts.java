@@ -78,7 +78,7 @@ final class ClientPorts {
     parts.encryption.begin();
     open();
     if (config.tls.tlsPort.get() > 0) {
-      LOG.info("Listening on port {} for clients that encrypt", encrypted.port());
+      LOG.info("Listening on port {} for TLS connections", encrypted.port());
     }
     config.network.port.whenSet(
         _ -> openAgain("Unable to listen on this port. Check server logs."));
@@ -89,7 +89,7 @@ final class ClientPorts {
   private void open() throws IOException {
     Config config = parts.config;
     int tlsPort = config.tls.tlsPort.get().intValue();
-    if (config.network.port.get() > 0 || tlsPort == 0) {
+    if (config.network.port.get() > 0 || tlsPort == 0 && !config.network.isUnixSocketOnly()) {
       plain.listen(config.network.bind.get(), config.network.port.get().intValue());
     } else {
       plain.closeAll();

@@ -3,7 +3,7 @@ package dev.rediscover.server;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ConfigFile;
 import dev.rediscover.config.RedisConfReader;
-import dev.rediscover.config.Setting;
+import dev.rediscover.config.SettingsHelp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -11,9 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
+import java.util.stream.IntStream;
 
 /// Reads `[FILE] [-] [--port 7000 --maxmemory 1gb …]`, as `redis-server` does: a file of settings, more of
 /// them from standard input, and a flag for each setting of [Config]. What comes later wins.
@@ -22,7 +20,6 @@ import picocli.CommandLine.Model.OptionSpec;
 /// have both in one word, `"--save 900 1"`, which is the same.
 final class CommandLineFlags {
   private static final String FILE = "config";
-  private static final String USER = "user";
   private static final String HINT = "; ./serve --help lists the flags";
 
   private final Config config;
@@ -43,17 +40,24 @@ final class CommandLineFlags {
   ///     one sentence for the user
   static boolean apply(String[] arguments, Config config, InputStream input, PrintWriter out) {
     List<String> words = List.of(arguments);
-    if (words.contains("--help") || words.equals(List.of("-h"))) {
-      new CommandLine(spec(config)).usage(out);
+    if (words.contains("--help") || hasShortFlag(words, "-h")) {
+      SettingsHelp.print(out);
       return false;
     }
-    if (words.contains("--version") || words.equals(List.of("-v"))) {
-      out.println("Rediscover 1, Java " + Runtime.version());
+    if (words.contains("--version") || hasShortFlag(words, "-v")) {
+      out.println(SettingsHelp.version());
       return false;
     }
     CommandLineFlags flags = new CommandLineFlags(config, input);
     flags.applyFlags(words, flags.readFiles(words));
     return true;
+  }
+
+  /// Whether a short flag occurs anywhere except as the value of a long flag.
+  private static boolean hasShortFlag(List<String> words, String flag) {
+    return IntStream.range(0, words.size())
+        .anyMatch(
+            i -> words.get(i).equals(flag) && (i == 0 || !words.get(i - 1).matches("--[^= ]+")));
   }
 
   /// @return where the flags begin
@@ -64,7 +68,7 @@ final class CommandLineFlags {
     }
     if (at < words.size() && words.get(at).equals("-")) {
       try {
-        new RedisConfReader(config).read("standard input", input.readAllBytes());
+        ConfigFile.readStandardInput(input.readAllBytes(), config);
       } catch (IOException closed) {
         throw new UncheckedIOException(closed);
       }
@@ -83,6 +87,7 @@ final class CommandLineFlags {
         ConfigFile.read(Path.of(String.join(" ", flag.value)), config);
       }
     }
+    config.declaredUsers().nextSource();
     for (Flag flag : flags) {
       if (!flag.name.equals(FILE)) {
         apply(flag);
@@ -91,8 +96,8 @@ final class CommandLineFlags {
   }
 
   private void apply(Flag flag) {
-    if (config.find(flag.name) == null && !flag.name.equals(USER)) {
-      throw new IllegalArgumentException("there is no flag '--" + flag.name + "'" + HINT);
+    if (config.find(flag.name) == null && !RedisConfReader.isDirective(flag.name)) {
+      throw new IllegalArgumentException("unknown flag '--" + flag.name + "'" + HINT);
     }
     try {
       settings.set(flag.name, flag.value);
@@ -115,7 +120,7 @@ final class CommandLineFlags {
       String name = first.substring(2, equals < 0 ? first.length() : equals);
       List<String> value = new ArrayList<>();
       if (blank >= 0 && (equals < 0 || blank < equals) && !first.substring(2).isBlank()) {
-        value.addAll(RedisConfReader.words(first.substring(2)));
+        value.addAll(RedisConfReader.wordsOfText(first.substring(2)));
         name = value.removeFirst();
       } else if (equals >= 0) {
         value.add(first.substring(equals + 1));
@@ -134,52 +139,5 @@ final class CommandLineFlags {
     private static boolean isSave(String name) {
       return name.equals("save");
     }
-  }
-
-  private static CommandSpec spec(Config config) {
-    CommandSpec spec = CommandSpec.create().name("./serve");
-    spec.usageMessage()
-        .customSynopsis("./serve [FILE] [-] [flags]")
-        .description(
-            "A Redis-compatible server, made of the layers of the course.%n",
-            "FILE holds settings, as redis.conf does (port 7000) or as YAML if its name ends in .yaml"
-                + " (port: 7000). - reads more from standard input. Flags win over both.%n",
-            "./serve --cluster 3 [--cluster-replicas 1] [flags] starts a cluster of so many primaries"
-                + " and their replicas on this machine.%n",
-            "./serve --raft 3 [--raft-shards 1] [flags] starts so many servers on this machine that"
-                + " agree on every write.%n")
-        .width(100)
-        .sortOptions(false);
-    spec.addOption(
-        OptionSpec.builder("--" + FILE)
-            .paramLabel("FILE")
-            .type(Path.class)
-            .description("the same as FILE")
-            .build());
-    config.all().forEach(setting -> spec.addOption(option(setting)));
-    spec.addOption(
-        OptionSpec.builder("--" + USER)
-            .paramLabel("<name rule ...>")
-            .type(String.class)
-            .description("a user: alice on >secret ~shop:* +@read")
-            .build());
-    spec.addOption(
-        OptionSpec.builder("--help", "-h").usageHelp(true).description("this text").build());
-    spec.addOption(
-        OptionSpec.builder("--version", "-v").versionHelp(true).description("what runs").build());
-    return spec;
-  }
-
-  private static OptionSpec option(Setting<?> setting) {
-    return OptionSpec.builder(flags(setting))
-        .paramLabel("<" + setting.kind().label() + ">")
-        .type(String.class)
-        .arity("1")
-        .description((setting.help() + " (" + setting.text() + ")").replace("%", "%%"))
-        .build();
-  }
-
-  private static String[] flags(Setting<?> setting) {
-    return setting.names().stream().map(name -> "--" + name).toArray(String[]::new);
   }
 }

@@ -9,6 +9,7 @@ import dev.rediscover.resp.RespError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Makes the users that there are at the start: those that the settings declare, or those of their file.
 ///
@@ -20,11 +21,14 @@ final class FirstUsers {
   static void load(Config config, Users users, AclFile file) throws IOException {
     if (file.isWanted() && !config.users().isEmpty()) {
       throw new IOException(
-          "There are users in the settings and an 'aclfile', too: only one of the two can be");
+          "'user' directives and 'aclfile' cannot be combined: use only one of the two");
     }
     for (List<String> words : config.users()) {
       declare(words, users);
     }
+    config
+        .declaredUsers()
+        .track(name -> Optional.ofNullable(users.find(Slice.of(name))).map(User::toString));
     if (file.isWanted()) {
       try {
         users.replace(file.read());

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 
 /// This node as a replica of another one: a [ReplicaLink], with the socket, the file and the engine that it
 /// asks for.
@@ -249,6 +250,7 @@ final class Following
       Outcome outcome = parts.engine.apply(command, connection.client(), reply);
       if (outcome != Outcome.DONE) {
         LOG.warn(
+            MarkerFactory.getMarker("USER_DATA"),
             "A command of the primary's stream failed, so this copy may differ: {} says {}",
             command.word(0),
             new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip());

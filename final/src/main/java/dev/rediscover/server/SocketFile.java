@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -33,9 +34,21 @@ final class SocketFile {
       throw new IOException(
           "can't listen on the file " + file + ": " + bound.cause().getMessage(), bound.cause());
     }
+    if (!config.network.unixsocketgroup.get().isEmpty()) {
+      setGroup(file, config.network.unixsocketgroup.get());
+    }
     int bits = Integer.parseInt(config.network.unixsocketperm.get(), 8);
     if (bits != 0) {
       Files.setPosixFilePermissions(file, permissions(bits));
+    }
+  }
+
+  private static void setGroup(Path file, String name) throws IOException {
+    try {
+      UserPrincipalLookupService groups = file.getFileSystem().getUserPrincipalLookupService();
+      Files.setAttribute(file, "posix:group", groups.lookupPrincipalByGroupName(name));
+    } catch (IOException | UnsupportedOperationException failed) {
+      throw new IOException("cannot assign the Unix socket to the group '" + name + "'", failed);
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 
 /// Loads an append log: its base, then what has changed since. Another thread finds out how far each file
 /// is whole; this one repeats it.
@@ -206,7 +207,12 @@ final class LogFilesLoad implements DataLoad, LogReplay.Target {
       throw new IOException(refused(words));
     }
     if (outcome == Outcome.FAILED && failed++ == 0) {
-      LOG.warn("A command of {} failed: {} says {}", files.name(), words.word(0), answer());
+      LOG.warn(
+          MarkerFactory.getMarker("USER_DATA"),
+          "A command of {} failed: {} says {}",
+          files.name(),
+          words.word(0),
+          answer());
     }
     reply.clear();
   }

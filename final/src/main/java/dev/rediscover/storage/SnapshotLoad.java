@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 
 /// Loads a snapshot from a file.
 ///
@@ -64,7 +65,7 @@ public final class SnapshotLoad implements DataLoad, LeftOutKeys {
   public void empty(int database, Slice key) {
     if (load.empty() <= EMPTY_NAMED) {
       String named = "%.100s".formatted(key).replaceAll("\\p{Cntrl}", "?");
-      LOG.warn("{}: skipping empty key: {}", name, named);
+      LOG.warn(MarkerFactory.getMarker("USER_DATA"), "{}: skipping empty key: {}", name, named);
     }
   }
 

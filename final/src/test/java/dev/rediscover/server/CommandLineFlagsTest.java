@@ -49,12 +49,12 @@ final class CommandLineFlagsTest {
         "--port 65536 | --port 65536: argument must be between 0 and 65535 inclusive",
         "--maxmemory lots | --maxmemory lots: argument must be a memory value",
         "--protected-mode perhaps | --protected-mode perhaps: argument must be 'yes' or 'no'",
-        "--no-such-flag | there is no flag '--no-such-flag'; ./serve --help lists the flags",
+        "--no-such-flag | unknown flag '--no-such-flag'; ./serve --help lists the flags",
         "--port 1 -x | --port 1 -x: argument couldn't be parsed into an integer",
         "--requirepass a b | --requirepass a b: wrong number of arguments",
         "- word | word: not a flag; ./serve --help lists the flags",
-        "--tls-ciphers HIGH | --tls-ciphers HIGH: argument must be empty here",
-        "word | word: there is no such file",
+        "--rdma-port 1 | --rdma-port 1: RDMA is not supported, so the value must be '0'",
+        "word | word: no such file",
       })
   void badFlag_isOneSentence(String arguments, String sentence) {
     assertThatThrownBy(() -> apply(arguments.split(" ")))
@@ -74,11 +74,11 @@ final class CommandLineFlagsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "nosuch: 1 | there is no setting 'nosuch'",
+        "nosuch: 1 | unknown setting 'nosuch'",
         "port: abc | port: argument couldn't be parsed into an integer",
         "maxmemory-policy: best | maxmemory-policy: argument(s) must be one of the following: ",
         "just words | expected lines like `port: 6379`",
-        "a: [ | line 2: not YAML: ",
+        "a: [ | line 2: invalid YAML: ",
       })
   void badLineOfTheFile_isOneSentenceWithTheFile(String line, String sentence, @TempDir Path folder)
       throws IOException {
@@ -119,10 +119,10 @@ final class CommandLineFlagsTest {
   void missingFile_isOneSentence(@TempDir Path folder) {
     Path file = folder.resolve("nowhere.yaml");
     assertThatThrownBy(() -> apply("--config", file.toString()))
-        .hasMessage(file + ": there is no such file");
+        .hasMessage(file + ": no such file");
     assertThatThrownBy(() -> apply("--config", folder.toString()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(folder + ": this is a folder, not a file");
+        .hasMessage(folder + ": is a directory, not a file");
   }
 
   @Test
@@ -194,7 +194,7 @@ final class CommandLineFlagsTest {
             logfile ''
               maxmemory 1gb
             client-output-buffer-limit replica 1mb 512kb 10
-            daemonize yes
+            activedefrag yes
             include %s/*.conf
             """
                 .formatted(more));
@@ -209,7 +209,7 @@ final class CommandLineFlagsTest {
     assertThat(config.general.hz.get()).isEqualTo(20);
     assertThat(config.network.timeout.get()).as("the last file's").isEqualTo(8);
     assertThat(config.replication.replicaof.get()).isEqualTo("127.0.0.1 7000");
-    assertThat(config.withoutEffect()).containsExactly("daemonize yes");
+    assertThat(config.withoutEffect()).containsExactly("activedefrag yes");
   }
 
   @ParameterizedTest
@@ -283,13 +283,13 @@ final class CommandLineFlagsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "rename-command CONFIG x | line 2: there is no setting 'rename-command'",
+        "rename-comand CONFIG x | line 2: unknown setting 'rename-comand'",
         "port 70000 | line 2: port 70000: argument must be between 0 and 65535 inclusive",
         "requirepass a b | line 2: requirepass a b: wrong number of arguments",
         "port | line 2: port : wrong number of arguments",
-        "requirepass 'a | line 2: a quote is not closed",
-        "tls-ciphers HIGH | line 2: tls-ciphers HIGH: argument must be empty here",
-        "include nowhere.conf | line 2: nowhere.conf: there is no such file",
+        "requirepass 'a | line 2: unbalanced quotes",
+        "rdma-port 1 | line 2: rdma-port 1: RDMA is not supported, so the value must be '0'",
+        "include nowhere.conf | line 2: nowhere.conf: no such file",
       })
   void badLineOfRedisConf_isOneSentenceWithItsPlace(
       String line, String sentence, @TempDir Path folder) throws IOException {
@@ -305,6 +305,6 @@ final class CommandLineFlagsTest {
     Files.writeString(file, "include " + file + "\n");
     assertThatThrownBy(() -> apply(file.toString()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageEndingWith("a file includes itself");
+        .hasMessageEndingWith("recursive include");
   }
 }

@@ -190,9 +190,9 @@ final class ConfigCommandsTest {
   void set_whatWouldBePromisedInVain_isRefused() {
     try (RunningServer server = RunningServer.started();
         Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", "tls-ciphers", "AES128-SHA"))
-          .isEqualTo(failed("tls-ciphers", "argument must be empty here"));
-      assertThat(wire.ask("CONFIG", "SET", "tls-ciphers", "")).isEqualTo("+OK\r\n");
+      assertThat(wire.ask("CONFIG", "SET", "rdma-port", "6379"))
+          .isEqualTo(failed("rdma-port", "RDMA is not supported, so the value must be '0'"));
+      assertThat(wire.ask("CONFIG", "SET", "rdma-port", "0")).isEqualTo("+OK\r\n");
     }
   }
 

@@ -1,0 +1,43 @@
+package dev.rediscover.server;
+
+import dev.rediscover.config.Config;
+import dev.rediscover.lessons.Wire;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// An in-process server that is configured by real command-line arguments, with one client.
+record ConfiguredServer(Server server, Wire client) implements AutoCloseable {
+  static Config parse(Path folder, String... arguments) {
+    Config config = new Config();
+    config.network.port.set("0");
+    config.network.bind.set("127.0.0.1");
+    config.snapshots.save.set("");
+    config.general.dir.set(folder.toString());
+    CommandLineFlags.apply(
+        arguments, config, InputStream.nullInputStream(), new PrintWriter(Writer.nullWriter()));
+    return config;
+  }
+
+  static ConfiguredServer start(Path folder, String... arguments) throws IOException {
+    Server server = Server.start(parse(folder, arguments));
+    return new ConfiguredServer(server, Wire.to(server.port()));
+  }
+
+  static String[] concat(String[] first, String... second) {
+    return Stream.concat(Stream.of(first), Stream.of(second)).toArray(String[]::new);
+  }
+
+  String ask(String... words) {
+    return client.ask(words);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    server.close();
+  }
+}
