@@ -111,6 +111,12 @@
       <artifactId>gson</artifactId>
       <version>2.14.0</version>
     </dependency>
+    <!-- Decodes OpenSSL's private key formats. Not loaded for a plain PKCS#8 key. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>1.84</version>
+    </dependency>
     <!-- Lua 5.1, and its native libraries for Linux, macOS and Windows. -->
     <dependency>
       <groupId>party.iroiro.luajava</groupId>

@@ -2,6 +2,7 @@ package dev.rediscover.server;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.Setting;
+import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Identity;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -16,8 +17,13 @@ import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// TLS for connections with clients and with other servers, as the settings ask for it.
 ///
@@ -26,6 +32,8 @@ import javax.net.ssl.SSLException;
 ///
 /// Thread: engine.
 final class Encryption {
+  private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
+
   private final Config config;
   private final HandshakeFaults faults = new HandshakeFaults();
   private boolean hasBegun;
@@ -41,6 +49,12 @@ final class Encryption {
 
   /// The CAs that this server trusts, or null.
   private Signers signers;
+
+  /// The versions and ciphers of both contexts. Other threads read it.
+  private volatile TlsPolicy policy;
+
+  private TlsKeyMaterial own;
+  private long loadedNanos;
 
   Encryption(Config config) {
     this.config = config;
@@ -62,6 +76,9 @@ final class Encryption {
             config.tls.tlsCaCertDir,
             config.tls.tlsAuthClients,
             config.tls.tlsProtocols,
+            config.tls.tlsCiphers,
+            config.tls.tlsCiphersuites,
+            config.tls.tlsDhParamsFile,
             config.tls.tlsReplication,
             config.tls.tlsCluster);
     clusterEncrypts = config.tls.tlsCluster.get();
@@ -76,7 +93,7 @@ final class Encryption {
     boolean hasMap =
         config.cluster.clusterEnabled.get() || !config.raft.raftMembers.get().isEmpty();
     if (hasMap && encrypts != clusterEncrypts) {
-      throw new IllegalArgumentException("a cluster's node needs a restart to change this");
+      throw new IllegalArgumentException("changing it in cluster or Raft mode requires a restart");
     }
   }
 
@@ -99,10 +116,34 @@ final class Encryption {
     if (withServers) {
       checkServers(known);
     }
-    SslContext forServers = withServers ? outbound(known) : null;
-    inbound = inbound(known);
+    if (known == null && !config.tls.tlsAuthClients.get().equals("no")) {
+      throw new IOException(
+          "'tls-ca-cert-file' must say which CA signs client certificates, unless"
+              + " 'tls-auth-clients' is no");
+    }
+    TlsPolicy allowed = TlsPolicy.of(config.tls);
+    TlsKeyMaterial keys = TlsKeyMaterial.forServer(config, allowed);
+    SslContext forServers = withServers ? outbound(keys, known, allowed) : null;
+    // The last step that can fail comes first, so a bad configuration leaves the old one in use.
+    inbound = inbound(keys, known, allowed);
     outbound = forServers;
     signers = known;
+    policy = allowed;
+    own = keys;
+    loadedNanos = System.nanoTime();
+  }
+
+  /// Implements `tls-auto-reload-interval`. Only a new connection can notice new files.
+  private void reloadIfDue() {
+    long seconds = config.tls.tlsAutoReloadInterval.get();
+    if (seconds > 0 && System.nanoTime() - loadedNanos >= TimeUnit.SECONDS.toNanos(seconds)) {
+      loadedNanos = System.nanoTime();
+      try {
+        read();
+      } catch (IOException invalid) {
+        LOG.warn("Keeping the previous TLS configuration: {}", invalid.getMessage());
+      }
+    }
   }
 
   /// Refuses settings that ask for encryption without making it possible: nobody should believe that a connection is
@@ -124,50 +165,39 @@ final class Encryption {
   private void checkMembers() throws IOException {
     if (!config.tls.tlsCluster.get() || config.network.port.get() > 0) {
       throw new IOException(
-          "servers that agree on every write encrypt everything or nothing: say 'tls-cluster yes' and"
-              + " 'port 0', and name their 'tls-port' in 'raft-members'");
-    } else if (!config.tls.tlsKeyFilePass.get().isEmpty()) {
-      throw new IOException(
-          "servers that agree on every write need a 'tls-key-file' without a password");
+          "Raft members encrypt everything or nothing: set 'tls-cluster yes' and 'port 0', and"
+              + " list each member's 'tls-port' in 'raft-members'");
     }
   }
 
-  private SslContext inbound(Signers known) throws IOException {
-    boolean asksClients = !config.tls.tlsAuthClients.get().equals("no");
-    if (asksClients && known == null) {
-      throw new IOException(
-          "'tls-ca-cert-file' must say who signs the certificates of clients, unless"
-              + " 'tls-auth-clients' is no");
+  private SslContext inbound(TlsKeyMaterial keys, Signers known, TlsPolicy allowed)
+      throws IOException {
+    SslContextBuilder builder = SslContextBuilder.forServer(keys.key(), keys.chain());
+    if (!config.tls.tlsAuthClients.get().equals("no")) {
+      boolean needsOne = config.tls.tlsAuthClients.get().equals("yes");
+      builder.clientAuth(needsOne ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
     }
-    KeyFiles own = KeyFiles.ofServer(config);
-    return own.use((certificate, key, password) -> {
-      SslContextBuilder builder = SslContextBuilder.forServer(certificate, key, password);
-      if (asksClients) {
-        boolean needsOne = config.tls.tlsAuthClients.get().equals("yes");
-        builder.clientAuth(needsOne ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
-      }
-      return build(builder, known);
-    });
+    return build(builder, known, allowed);
   }
 
-  private SslContext outbound(Signers known) throws IOException {
-    return KeyFiles.towardsServers(config)
-        .use((certificate, key, password) ->
-            build(SslContextBuilder.forClient().keyManager(certificate, key, password), known));
+  private SslContext outbound(TlsKeyMaterial server, Signers known, TlsPolicy allowed)
+      throws IOException {
+    TlsKeyMaterial keys = TlsKeyMaterial.forClient(config, server);
+    return build(
+        SslContextBuilder.forClient().keyManager(keys.key(), keys.chain()), known, allowed);
   }
 
-  private SslContext build(SslContextBuilder builder, Signers known) throws SSLException {
+  private static SslContext build(SslContextBuilder builder, Signers known, TlsPolicy allowed)
+      throws SSLException {
     if (known != null) {
       builder.trustManager(known);
     }
-    if (!config.tls.tlsProtocols.get().isBlank()) {
-      builder.protocols(config.tls.tlsProtocols.get().strip().split("\\s+"));
-    }
-    return builder.build();
+    return builder.protocols(allowed.protocols()).ciphers(allowed.cipherSuites()).build();
   }
 
   /// Encrypts the connection of somebody who has come to `tls-port`.
   void ofClient(Channel channel) {
+    reloadIfDue();
     encrypt(channel, inbound);
   }
 
@@ -175,6 +205,7 @@ final class Encryption {
   /// certificate, even if clients don't.
   void ofNode(Channel channel) {
     if (config.tls.tlsCluster.get()) {
+      reloadIfDue();
       encrypt(channel, inbound).setNeedClientAuth(true);
     }
   }
@@ -208,20 +239,31 @@ final class Encryption {
         : null;
   }
 
+  /// The TLS configuration of the Raft port, which replaces the one made from [#ofMember()].
+  AgreedLogs.Customizer ofRaftPort() {
+    return config.tls.tlsCluster.get()
+        ? new RaftTls(own, signers, policy)
+        : new AgreedLogs.Customizer() {};
+  }
+
   /// As [#toNode], for those who ask other nodes something and wait for the answer.
   ///
   /// Thread: any.
   Socket newSocket() throws IOException {
-    SslContext context = outbound;
-    return config.tls.tlsCluster.get()
-        ? ((JdkSslContext) context).context().getSocketFactory().createSocket()
-        : new Socket();
+    if (!config.tls.tlsCluster.get()) {
+      return new Socket();
+    }
+    SSLSocket socket =
+        (SSLSocket) ((JdkSslContext) outbound).context().getSocketFactory().createSocket();
+    socket.setSSLParameters(policy.toParameters());
+    return socket;
   }
 
   private ChannelHandler toServer(ChannelHandler link) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
+        reloadIfDue();
         encrypt(channel, outbound);
         channel.pipeline().addLast(link);
       }
@@ -233,6 +275,9 @@ final class Encryption {
     // own.
     channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator());
     SslHandler handler = context.newHandler(channel.alloc());
+    SSLParameters parameters = handler.engine().getSSLParameters();
+    parameters.setUseCipherSuitesOrder(config.tls.tlsPreferServerCiphers.get());
+    handler.engine().setSSLParameters(parameters);
     channel.pipeline().addLast(handler, faults);
     return handler.engine();
   }

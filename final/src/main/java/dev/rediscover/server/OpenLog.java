@@ -85,6 +85,7 @@ final class OpenLog {
       hasWarned = true;
       RaftAddresses.warnings(self, config).forEach(LOG::warn);
     }
+    AgreedLogs.Customizer tls = encryption.ofRaftPort();
     inBackground(() -> {
       RaftFolder locked = null;
       AgreedLogs started = null;
@@ -95,7 +96,7 @@ final class OpenLog {
         var transport = new RaftTransport(settings, secret, locked, cuts);
         AgreedLogs all =
             AgreedLogs.open(
-                self, folder, settings, cuts, _ -> part, List.of(transport, customizer));
+                self, folder, settings, cuts, _ -> part, List.of(tls, transport, customizer));
         started = all;
         AgreedLog joined = all.join(0, members);
         long last = joined.last();

@@ -3,14 +3,10 @@ package dev.rediscover.server;
 import dev.rediscover.config.Config;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,35 +45,25 @@ final class Signers extends X509ExtendedTrustManager {
   static Signers read(Config config) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
     if (!config.tls.tlsCaCertFile.get().isEmpty()) {
-      File file = new File(config.tls.tlsCaCertFile.get());
-      addAll(KeyFiles.readable(config.tls.tlsCaCertFile, file), certificates);
+      certificates.addAll(
+          PemFiles.certificates(TlsKeyMaterial.file(config, config.tls.tlsCaCertFile)));
     }
     if (!config.tls.tlsCaCertDir.get().isEmpty()) {
-      File folder =
-          KeyFiles.readable(config.tls.tlsCaCertDir, new File(config.tls.tlsCaCertDir.get()));
+      File folder = TlsKeyMaterial.file(config, config.tls.tlsCaCertDir).toFile();
       File[] files = folder.listFiles((_, name) -> HASHED.matcher(name).matches());
       if (files == null || files.length == 0) {
         throw new IOException(
-            "there are no certificates in " + folder + ": 'openssl rehash' gives them their names");
+            "there are no certificates in " + folder + ": run 'openssl rehash' on it");
       }
       for (File file : files) {
-        addAll(KeyFiles.readable(config.tls.tlsCaCertDir, file), certificates);
+        certificates.addAll(
+            PemFiles.certificates(TlsKeyMaterial.readable(config.tls.tlsCaCertDir, file.toPath())));
       }
     }
     try {
       return certificates.isEmpty() ? null : new Signers(certificates);
     } catch (GeneralSecurityException unusable) {
-      throw new IOException("can't use the certificates of signers", unusable);
-    }
-  }
-
-  private static void addAll(File file, List<X509Certificate> certificates) throws IOException {
-    try (InputStream in = Files.newInputStream(file.toPath())) {
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        certificates.add((X509Certificate) each);
-      }
-    } catch (CertificateException damaged) {
-      throw new IOException(file + " isn't a certificate file: " + damaged.getMessage(), damaged);
+      throw new IOException("cannot load the CA certificates", unusable);
     }
   }
 
