@@ -145,7 +145,7 @@ public final class AclCommands {
     try {
       return table.resolve(words).command();
     } catch (RespError unknown) {
-      throw new RespError("ERR Command '" + words.word(0) + "' not found");
+      throw new RespError("ERR Command '" + words.word(0).untilNul() + "' not found");
     }
   }
 

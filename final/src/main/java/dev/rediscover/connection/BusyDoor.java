@@ -84,7 +84,7 @@ public final class BusyDoor {
         if (HttpRequest.isPartOfOne(words)) {
           client.closeAfterReply();
         } else {
-          engine.executeAside(words, client, reply);
+          engine.executeAside(engine.renames().fromClient(words), client, reply);
         }
       }
     } catch (ProtocolException malformed) {

@@ -156,15 +156,22 @@ public final class CommandReader {
     }
     int i = 0;
     while (i < count && client.state().isRunning()) {
-      execute(client, batch[i++], reply);
+      execute(client, originalName(client, batch[i++]), reply);
     }
     while (i < count && client.state().isHeld()) {
-      client.state().held().add(batch[i++]);
+      client.state().held().add(originalName(client, batch[i++]));
     }
     if (malformed != null && !client.state().isEnding()) {
       throw malformed;
     }
     return count == most;
+  }
+
+  /// Applies `rename-command` to a command that has just been parsed.
+  private Words originalName(Client client, Words command) {
+    return client.peer() == Client.Peer.SOURCE
+        ? engine.renames().fromMigration(command)
+        : engine.renames().fromClient(command);
   }
 
   private void execute(Client client, Words command, RespWriter reply) {

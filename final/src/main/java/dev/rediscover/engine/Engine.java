@@ -1,5 +1,6 @@
 package dev.rediscover.engine;
 
+import dev.rediscover.acl.CommandRenames;
 import dev.rediscover.blocking.Waiter;
 import dev.rediscover.blocking.Waiters;
 import dev.rediscover.command.Call;
@@ -46,6 +47,7 @@ public final class Engine {
   private final Tracking tracking;
   private final Waiters waiters;
   private final ReadAhead readAhead;
+  private final CommandRenames renames;
   private final SnapshotCosts snapshotCosts = new SnapshotCosts();
   private final Notifications notifications;
   private final TransactionCommands transactions;
@@ -96,6 +98,7 @@ public final class Engine {
     this.databases = keyspaces.databases();
     this.waiters = keyspaces.waiters();
     this.readAhead = new ReadAhead(databases, table);
+    this.renames = new CommandRenames(table);
     this.transactions = new TransactionCommands(keyspaces.watches(), this::applyQueued);
     transactions.addTo(table);
     List<Gate> allGates = new ArrayList<>(gates);
@@ -327,7 +330,7 @@ public final class Engine {
   public Outcome apply(Words words, Session session, RespWriter reply) {
     notifications.begin();
     long beganNanos = System.nanoTime();
-    Outcome outcome = dispatcher.apply(words, session, reply);
+    Outcome outcome = dispatcher.apply(renames.fromLog(words), session, reply);
     observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
     return outcome;
   }
@@ -335,7 +338,12 @@ public final class Engine {
   /// Runs a command of this node's own log while that is loaded: as [#apply(Words, Session, RespWriter)],
   /// but nobody hears of it, and it does not count.
   public Outcome repeat(Words words, Session session, RespWriter reply) {
-    return dispatcher.apply(words, session, reply);
+    return dispatcher.apply(renames.fromLog(words), session, reply);
+  }
+
+  /// The `rename-command` directives. Callers of the `execute` methods translate names first.
+  public CommandRenames renames() {
+    return renames;
   }
 
   public CommandTable table() {

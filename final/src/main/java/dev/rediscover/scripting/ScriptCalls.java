@@ -42,7 +42,8 @@ public final class ScriptCalls {
   /// Runs a command.
   ///
   /// @return its reply
-  byte[] call(ScriptRun whose, Words words) {
+  byte[] call(ScriptRun whose, Words typed) {
+    Words words = engine.renames().fromClient(typed);
     run = whose;
     ScriptSession session = whose.session();
     reply.clear();
@@ -61,7 +62,8 @@ public final class ScriptCalls {
   /// Whether the user whose script it is may run a command.
   ///
   /// @throws RespError if there is no such command
-  boolean mayCall(ScriptRun whose, Words words) {
+  boolean mayCall(ScriptRun whose, Words typed) {
+    Words words = engine.renames().fromClient(typed);
     return rules.mayRun(engine.table().resolve(words).command(), words, whose.caller());
   }
 

@@ -149,6 +149,7 @@ public final class Server implements AutoCloseable {
     CompletableFuture<IOException> loaded = new CompletableFuture<>();
     CompletableFuture<IOException> end = loaded.thenApply(this::serve);
     onLoop(() -> {
+      RenameDirectives.apply(parts.config, parts.table, parts.engine.renames());
       FirstUsers.load(parts.config, parts.users, parts.aclFile);
       cluster.open();
       ports.listen();

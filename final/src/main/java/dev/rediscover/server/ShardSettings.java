@@ -26,6 +26,7 @@ final class ShardSettings {
       }
     }
     first.users().forEach(config::addUser);
+    config.renamedCommands().addAll(first.renamedCommands());
     if (!first.security.aclfile.get().isEmpty()) {
       config.security.aclfile.set(
           first.general.dir.get().resolve(first.security.aclfile.get()).toString());
@@ -38,6 +39,12 @@ final class ShardSettings {
         String.join(
             " ",
             members(first.raft.raftMembers.get(), shard).stream().map(Member::address).toList()));
+    // A relative TLS path may refer to the first server's directory.
+    for (Setting<String> file : config.tls.files()) {
+      if (!file.get().isEmpty()) {
+        file.set(first.locate(file.get()).toString());
+      }
+    }
     config.network.adminPort.set("0");
     config.network.unixsocket.set("");
     config.general.dir.set(folder(first.general.dir.get(), shard).toString());
