@@ -25,6 +25,7 @@ public final class Main {
       if (!CommandLineFlags.apply(arguments, config, System.in, out)) {
         return;
       }
+      Daemon.launch(config, Main.class.getName(), arguments).ifPresent(System::exit);
       Logging.follow(config);
     } catch (IllegalArgumentException wrong) {
       fail(wrong, BAD_USAGE);
@@ -38,7 +39,9 @@ public final class Main {
     ProcessExit.install();
     try {
       if (!config.withoutEffect().isEmpty()) {
-        LOG.warn("Without an effect here: {}", String.join(", ", config.withoutEffect()));
+        LOG.warn(
+            "Ignoring settings that have no effect in Rediscover: {}",
+            String.join(", ", config.withoutEffect()));
       }
       ShutdownSignals signals = new ShutdownSignals();
       boolean handlesSignals = signals.install();
@@ -46,14 +49,16 @@ public final class Main {
         SharedDataDirectory.assignNames(config);
       }
       Server server = Server.start(config);
-      ProcessExit.started(handlesSignals, () -> end(server));
+      ProcessExit.started(handlesSignals, () -> end(server, config));
       PidFile.write(config);
       Orders.follow(server);
       LOG.info("Ready to accept connections on port {}", server.port());
+      SystemdNotifier.ready(config);
+      Daemon.reportReady();
       signals.deliverTo(server);
     } catch (IOException | IllegalArgumentException cannotStart) {
       LOG.error(cannotStart.getMessage());
-      if (!config.general.logfile.get().isEmpty()) {
+      if (!config.general.logfile.get().isEmpty() || !LOG.isErrorEnabled()) {
         // Whoever has just typed the command does not see that file.
         fail(cannotStart, CANNOT_START);
       }
@@ -72,7 +77,8 @@ public final class Main {
   /// Saves and closes the server after SIGTERM, Ctrl-C or SHUTDOWN.
   ///
   /// @return whether everything that had to be saved was saved
-  private static boolean end(Server server) {
+  private static boolean end(Server server, Config config) {
+    SystemdNotifier.stopping(config);
     server.saveAtEnd();
     server.close();
     PidFile.delete();

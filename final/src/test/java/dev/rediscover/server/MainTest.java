@@ -107,7 +107,7 @@ final class MainTest {
     Path pid = folder.resolve("server.pid");
     Files.writeString(
         conf,
-        "port 0\ndir %s\nlogfile server.log\npidfile server.pid\nsave ''\ndaemonize yes\n"
+        "port 0\ndir %s\nlogfile server.log\npidfile server.pid\nsave ''\nactivedefrag yes\n"
             .formatted(folder));
     try (ServerProcess server = ServerProcess.startOn(conf)) {
       while (!Files.exists(pid) || Files.size(pid) == 0) {
@@ -117,8 +117,7 @@ final class MainTest {
       server.signal("TERM");
       assertThat(server.exitCode()).isZero();
       assertThat(server.output()).isEmpty();
-      assertThat(Files.readString(log))
-          .contains("Without an effect here: daemonize yes", "Ready to accept", "bye");
+      assertThat(Files.readString(log)).contains(": activedefrag yes", "Ready to accept", "bye");
       assertThat(pid).doesNotExist();
     }
   }
