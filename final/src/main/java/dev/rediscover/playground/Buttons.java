@@ -43,10 +43,10 @@ final class Buttons {
     routes.post("/api/playground/remove", it::remove);
     routes.post("/api/slots/move", readable(it::move));
     routes.post("/api/playground/write", it::write);
-    it.atOnce(routes, "stop", "has lost its power", (node, _) -> node.kill());
-    it.atOnce(routes, "start", "is switched on", (node, _) -> node.start());
-    it.atOnce(routes, "cut", "is cut off", (node, _) -> playground.cut(node, true));
-    it.atOnce(routes, "heal", "can be reached again", (node, _) -> playground.cut(node, false));
+    it.atOnce(routes, "stop", "was killed", (node, _) -> node.kill());
+    it.atOnce(routes, "start", "was started", (node, _) -> node.start());
+    it.atOnce(routes, "cut", "is partitioned", (node, _) -> playground.cut(node, true));
+    it.atOnce(routes, "heal", "is reachable again", (node, _) -> playground.cut(node, false));
   }
 
   /// A body that can't be read is the fault of whoever sent it.
@@ -87,7 +87,7 @@ final class Buttons {
   private CompletionStage<Reply> add(Request request) {
     String of = JsonFields.of(request.body()).get("node");
     return moving(
-        "a new node comes",
+        "adding a node",
         () -> {
           if (of != null) {
             playground.line(of);
@@ -98,7 +98,7 @@ final class Buttons {
 
   private CompletionStage<Reply> remove(Request request) {
     return moving(
-        "a node leaves",
+        "removing a node",
         () -> playground.line(id(request, "node")),
         () -> playground.remove(id(request, "node")));
   }
@@ -109,14 +109,15 @@ final class Buttons {
     int slot = text.matches("\\d{1,5}") ? Integer.parseInt(text) : Slots.COUNT;
     String to = fields.get("to");
     return moving(
-        "slot " + slot + " moves",
+        "migrating slot " + slot,
         () -> {
           if (slot >= Slots.COUNT || to == null) {
-            throw new IOException("which slot, and where to? {\"slot\": 12, \"to\": \"<id>\"}");
+            throw new IOException(
+                "expected a slot and a target node: {\"slot\": 12, \"to\": \"<id>\"}");
           }
           playground.line(to);
           if (playground.owner(slot).equals(to)) {
-            throw new IOException("slot " + slot + " is there already");
+            throw new IOException("slot " + slot + " is already on that node");
           }
         },
         () -> playground.move(SlotSet.of(slot, slot), playground.owner(slot), to));
@@ -125,7 +126,7 @@ final class Buttons {
   private static String id(Request request, String field) throws IOException {
     String id = JsonFields.of(request.body()).get(field);
     if (id == null) {
-      throw new IOException("which node? {\"" + field + "\": \"<id>\"}");
+      throw new IOException("expected a node: {\"" + field + "\": \"<id>\"}");
     }
     return id;
   }
@@ -156,7 +157,8 @@ final class Buttons {
         .start(() -> {
           if (!isMoving.tryLock()) {
             reply.complete(
-                Reply.refused(CONFLICT, "Slots are moving already: wait until they are there."));
+                Reply.refused(
+                    CONFLICT, "A slot migration is in progress: wait until it completes."));
             return;
           }
           try {
@@ -167,7 +169,7 @@ final class Buttons {
             watch.note(what + ": done");
           } catch (IOException | RuntimeException failed) {
             if (!reply.complete(Reply.refused(BAD_REQUEST, failed.getMessage()))) {
-              watch.note(what + ": given up, " + failed.getMessage());
+              watch.note(what + ": failed, " + failed.getMessage());
             }
           } finally {
             isMoving.unlock();

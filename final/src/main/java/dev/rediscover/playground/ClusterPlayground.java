@@ -22,7 +22,7 @@ final class ClusterPlayground extends Playground {
     if (isNew || knowNobody()) {
       new Founding(operator).create(ports, options.primaries());
     }
-    operator.await("the cluster serves", () -> isServing(ports()));
+    operator.await("the cluster to serve requests", () -> isServing(ports()));
     return isNew;
   }
 
@@ -56,7 +56,7 @@ final class ClusterPlayground extends Playground {
     operator.ask(node.port(), "CLUSTER", "MEET", Operator.HOST, "" + known);
     String id = operator.ask(node.port(), "CLUSTER", "MYID");
     operator.await(
-        "the others know it",
+        "the new node to join the cluster",
         () -> {
           for (NodeProcess each : reachable()) {
             if (!operator.ask(each.port(), "CLUSTER", "NODES").contains(id)) {
@@ -78,7 +78,7 @@ final class ClusterPlayground extends Playground {
     NodeLine gone = line(id);
     if (!gone.slots().isEmpty()) {
       if (owners().size() == 1) {
-        throw new IOException("the last node with slots can't leave");
+        throw new IOException("cannot remove the last primary that owns slots");
       }
       rebalance(id, 0);
     }

@@ -44,7 +44,7 @@ final class Founding {
     for (int port : ports) {
       operator.ask(port, "CLUSTER", "MEET", Operator.HOST, "" + ports.getFirst());
     }
-    operator.await("all know each other", () -> knowEachOther(ports));
+    operator.await("the nodes to discover each other", () -> knowEachOther(ports));
     for (int i = primaries.size(); i < ports.size(); i++) {
       operator.replicate(
           ports.get(i), operator.ask(primaries.get(i % primaries.size()), "CLUSTER", "MYID"));

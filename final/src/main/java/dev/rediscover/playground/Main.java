@@ -9,6 +9,8 @@ import dev.rediscover.web.Marks;
 import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.Routes;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +27,10 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    if (PlaygroundFlags.printIfAsked(
+        arguments, new PrintWriter(System.out, true, StandardCharsets.UTF_8))) {
+      return;
+    }
     try {
       PlaygroundOptions options = PlaygroundOptions.parse(arguments);
       Playground playground =
@@ -99,16 +105,16 @@ public final class Main {
       throws IOException {
     List<NodeLine> lines = new ArrayList<>(playground.lines());
     lines.sort(Comparator.comparingInt(NodeLine::port));
-    String them = options.agrees() ? "group" : "cluster";
+    String them = options.agrees() ? "Raft group" : "cluster";
     StringBuilder text = new StringBuilder();
     text.append(
         isNew
             ? "\nA new %s is ready.%n%n".formatted(them)
-            : "\nThe %s of last time is back.%n%n".formatted(them));
+            : "\nThe existing %s has been restarted.%n%n".formatted(them));
     text.append("  node             role      slots\n");
     for (NodeLine line : lines) {
       String what =
-          line.isReplica() ? "copies " + port(lines, line.of()) : line.slotCount() + " of 16384";
+          line.isReplica() ? "follows " + port(lines, line.of()) : line.slotCount() + " of 16384";
       text.append("  %-15s  %-8s  %s%n".formatted(line.name(), role(line, options), what));
     }
     String password = options.setting("requirepass").isEmpty() ? "" : " -a <password>";
@@ -119,10 +125,12 @@ public final class Main {
         "  redis-cli -p %d%s %s%n"
             .formatted(first, password, options.agrees() ? "raft nodes" : "cluster info"));
     if (page > 0) {
-      text.append("\nSee it, and break it, in a browser: http://localhost:%d/%n".formatted(page));
+      text.append(
+          "\nWatch the nodes and inject faults in a browser: http://localhost:%d/%n"
+              .formatted(page));
     }
     text.append(
-        "\nCtrl-C ends all nodes. Their data stay in %s: delete it for a new %s.%n"
+        "\nCtrl-C stops all nodes. Their data is kept in %s; delete it to start a new %s.%n"
             .formatted(options.folder(), them));
     System.out.println(text);
   }
@@ -138,6 +146,6 @@ public final class Main {
         .filter(line -> line.id().equals(id))
         .map(NodeLine::name)
         .findFirst()
-        .orElse("nobody yet");
+        .orElse("an unknown node");
   }
 }

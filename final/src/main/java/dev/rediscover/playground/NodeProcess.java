@@ -79,7 +79,7 @@ final class NodeProcess {
       List<String> lines = Files.readAllLines(log());
       return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
     } catch (IOException none) {
-      return "it has said nothing";
+      return "its log is empty";
     }
   }
 
@@ -117,7 +117,7 @@ final class NodeProcess {
   /// Gives it an order, see [dev.rediscover.server.Main].
   synchronized void say(String order) throws IOException {
     if (!isRunning()) {
-      throw new IOException("the node does not run");
+      throw new IOException("the node is not running");
     }
     orders.write(order + "\n");
     orders.flush();

@@ -54,7 +54,7 @@ final class Operator {
       }
       pause(PAUSE_MILLIS);
     }
-    throw new IOException("waited in vain: " + what, why);
+    throw new IOException("timed out waiting for " + what, why);
   }
 
   static void pause(long millis) throws IOException {
@@ -68,7 +68,9 @@ final class Operator {
 
   /// Makes a node a replica of another one.
   void replicate(int port, String primary) throws IOException {
-    await("the primary is known", () -> ask(port, "CLUSTER", "NODES").contains(primary));
+    await(
+        "the replica to discover its primary",
+        () -> ask(port, "CLUSTER", "NODES").contains(primary));
     ask(port, "CLUSTER", "REPLICATE", primary);
   }
 }

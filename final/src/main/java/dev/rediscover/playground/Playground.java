@@ -91,7 +91,7 @@ abstract class Playground {
       return "done, the counter is " + operator.ask(port, "INCR", "page:writes");
     } catch (IOException refused) {
       String why = String.valueOf(refused.getMessage());
-      return why.startsWith("MOVED ") ? "it sends clients to " + why.split(" ")[2] : why;
+      return why.startsWith("MOVED ") ? "redirected to " + why.split(" ")[2] : why;
     }
   }
 
@@ -125,7 +125,7 @@ abstract class Playground {
 
   final void awaitAnswer(NodeProcess node) throws IOException {
     operator.await(
-        "node " + node.port() + " answers",
+        "node " + node.port() + " to respond",
         () -> !node.isRunning() || operator.ask(node.port(), "PING").equals("PONG"));
     if (!node.isRunning()) {
       throw new IOException("node " + node.port() + " did not start:\n" + node.lastWords());
@@ -145,7 +145,7 @@ abstract class Playground {
     return lines().stream()
         .filter(line -> line.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> new IOException("there is no such node"));
+        .orElseThrow(() -> new IOException("unknown node"));
   }
 
   /// The id of the node that owns a slot.
@@ -154,7 +154,7 @@ abstract class Playground {
         .filter(line -> line.owns(slot))
         .map(NodeLine::id)
         .findFirst()
-        .orElseThrow(() -> new IOException("nobody owns slot " + slot));
+        .orElseThrow(() -> new IOException("no node owns slot " + slot));
   }
 
   /// The cluster as a node sees it that others can reach.
@@ -179,7 +179,7 @@ abstract class Playground {
 
   /// The first answer that comes.
   private <T> T anybody(Question<T> question) throws IOException {
-    IOException why = new IOException("no node of the playground runs");
+    IOException why = new IOException("no playground node is running");
     for (NodeProcess node : reachable()) {
       try {
         return question.ask(node);

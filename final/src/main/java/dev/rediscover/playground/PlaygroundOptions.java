@@ -2,11 +2,9 @@ package dev.rediscover.playground;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// What `./serve --cluster 3 ...` or `./serve --raft 3 ...` was told. What the playground does not know goes to each of
 /// its nodes.
@@ -16,7 +14,7 @@ import java.util.stream.Stream;
 /// @param replicas for each of them
 /// @param port the first node's, if it is free
 /// @param adminPort the page's, if it is free; 0 for none
-/// @param settings of the nodes, by name
+/// @param settings the flags of the nodes in order, each followed by its values
 record PlaygroundOptions(
     boolean agrees,
     int primaries,
@@ -24,7 +22,7 @@ record PlaygroundOptions(
     int port,
     int adminPort,
     Path folder,
-    Map<String, List<String>> settings) {
+    List<List<String>> settings) {
   static final int PORT_MAX = 55_535;
 
   private static final int NODES_MAX = 100;
@@ -33,67 +31,72 @@ record PlaygroundOptions(
   private static final int SHARD_DISTANCE = 100;
 
   /// A node of a cluster that keeps its writes, and is missed soon.
-  private static final Map<String, String> USUAL =
-      Map.of(
-          "appendonly", "yes",
-          "cluster-node-timeout", "5000",
-          "repl-diskless-sync-delay", "0");
+  private static final List<String> CLUSTER_DEFAULTS =
+      List.of(
+          "--appendonly",
+          "yes",
+          "--cluster-node-timeout",
+          "5000",
+          "--repl-diskless-sync-delay",
+          "0");
+
+  /// The Raft log holds all data, so members save no RDB file.
+  private static final List<String> RAFT_DEFAULTS = List.of("--save");
 
   /// @throws IllegalArgumentException the message is one sentence for the user
   static PlaygroundOptions parse(String... arguments) {
-    Map<String, List<String>> settings = new LinkedHashMap<>();
-    boolean agrees = Stream.of(arguments).anyMatch(word -> word.matches("--raft(=.*)?"));
-    if (agrees) {
-      // All that they have is in the log that they agree on.
-      settings.put("save", new ArrayList<>());
-    } else {
-      USUAL.forEach((name, value) -> settings.put(name, List.of(value)));
+    PlaygroundFlags flags = PlaygroundFlags.parse(arguments);
+    boolean agrees = flags.raft != null;
+    if (agrees && (flags.cluster != null || flags.replicas != null)) {
+      throw new IllegalArgumentException(
+          "--raft cannot be combined with --cluster or --cluster-replicas");
     }
-    List<String> values = null;
-    for (String word : arguments) {
-      if (word.startsWith("--")) {
-        int equals = word.indexOf('=');
-        values = new ArrayList<>();
-        settings.put(word.substring(2, equals < 0 ? word.length() : equals), values);
-        if (equals >= 0) {
-          values.add(word.substring(equals + 1));
-        }
-      } else if (values == null) {
-        throw new IllegalArgumentException(word + ": a playground takes flags, and no file");
-      } else {
-        values.add(word);
-      }
-    }
+    List<List<String>> settings = byFlag(agrees ? RAFT_DEFAULTS : CLUSTER_DEFAULTS);
+    settings.addAll(byFlag(flags.forNodes));
     PlaygroundOptions options =
         new PlaygroundOptions(
             agrees,
-            number(settings, agrees ? "raft" : "cluster", 3, 1, NODES_MAX),
-            agrees ? 0 : number(settings, "cluster-replicas", 1, 0, NODES_MAX),
-            number(settings, "port", 7000, 1, PORT_MAX),
-            number(settings, "admin-port", 8000, 0, 65_535),
-            Path.of(text(settings, "dir", agrees ? "data/raft" : "data/cluster")),
+            agrees
+                ? number("raft", flags.raft, 3, 1, NODES_MAX)
+                : number("cluster", flags.cluster, 3, 1, NODES_MAX),
+            agrees ? 0 : number("cluster-replicas", flags.replicas, 1, 0, NODES_MAX),
+            number("port", flags.port, 7000, 1, PORT_MAX),
+            number("admin-port", flags.adminPort, 8000, 0, 65_535),
+            Path.of(Objects.requireNonNullElse(flags.dir, agrees ? "data/raft" : "data/cluster")),
             settings);
     if (options.nodes() > NODES_MAX) {
-      throw new IllegalArgumentException(options.nodes() + " nodes are too many for one machine");
+      throw new IllegalArgumentException(
+          "the playground runs at most " + NODES_MAX + " nodes, not " + options.nodes());
     }
     return options;
   }
 
-  private static int number(
-      Map<String, List<String>> settings, String name, int usual, int min, int max) {
-    String text = text(settings, name, "" + usual);
+  /// Splits the nodes' arguments into flags, each with its values.
+  private static List<List<String>> byFlag(List<String> words) {
+    List<List<String>> settings = new ArrayList<>();
+    for (String word : words) {
+      if (word.startsWith("--")) {
+        settings.add(new ArrayList<>(List.of(word.split("=", 2))));
+      } else if (settings.isEmpty()) {
+        throw new IllegalArgumentException(
+            word + ": the playground takes flags, but no configuration file");
+      } else {
+        settings.getLast().add(word);
+      }
+    }
+    return settings;
+  }
+
+  private static int number(String name, String text, int usual, int min, int max) {
+    if (text == null || text.isEmpty()) {
+      return usual;
+    }
     int number = text.matches("\\d{1,6}") ? Integer.parseInt(text) : -1;
     if (number < min || number > max) {
       throw new IllegalArgumentException(
           "--" + name + " must be a number from " + min + " to " + max + ": " + text);
     }
     return number;
-  }
-
-  /// Takes an option away, so that the nodes don't get it.
-  private static String text(Map<String, List<String>> settings, String name, String usual) {
-    List<String> words = settings.remove(name);
-    return words == null || words.isEmpty() ? usual : String.join(" ", words);
   }
 
   /// The ports of a node for clients: one for each shard.
@@ -109,16 +112,19 @@ record PlaygroundOptions(
 
   /// One of the nodes' settings, or "".
   String setting(String name) {
-    return String.join(" ", settings.getOrDefault(name, List.of()));
+    return settings.reversed().stream()
+        .filter(words -> words.getFirst().equals("--" + name))
+        .map(words -> String.join(" ", words.subList(1, words.size())))
+        .findFirst()
+        .orElse("");
   }
 
   /// As flags.
   List<String> flags() {
     List<String> flags = new ArrayList<>();
-    settings.forEach((name, words) -> {
-      flags.add("--" + name);
-      flags.addAll(words);
-    });
+    settings.forEach(flags::addAll);
+    // The playground controls its nodes as child processes, so they must not detach.
+    flags.addAll(List.of("--daemonize", "no"));
     if (!setting("requirepass").isEmpty() && setting("masterauth").isEmpty()) {
       // Replicas log in as everybody does.
       flags.addAll(List.of("--masterauth", setting("requirepass")));

@@ -37,7 +37,7 @@ final class Ports {
     List<Integer> ports = new ArrayList<>();
     for (int port = from; ports.size() < count; port++) {
       if (port > PlaygroundOptions.PORT_MAX) {
-        throw new IOException("there are not " + count + " free ports from " + from + " on");
+        throw new IOException("cannot find " + count + " free ports starting at " + from);
       }
       if (areFree(port, options)) {
         ports.add(port);
@@ -55,7 +55,7 @@ final class Ports {
                 + port
                 + " or "
                 + (port + BUS_DISTANCE)
-                + " is taken: maybe this playground runs already");
+                + " is in use: is this playground already running?");
       }
     }
   }

@@ -26,7 +26,7 @@ final class RaftPlayground extends Playground {
     List<Integer> ports = choosePorts();
     ports.forEach(port -> enter(port, List.of("--raft-members", addresses(ports))));
     startAll();
-    operator.await("the group has a leader", () -> isServing(ports));
+    operator.await("the Raft group to elect a leader", () -> isServing(ports));
     return isNew;
   }
 
@@ -55,7 +55,7 @@ final class RaftPlayground extends Playground {
   void remove(String id) throws IOException {
     NodeProcess node = at(line(id).port());
     if (node == null || nodes().size() == 1) {
-      throw new IOException("the last node can't leave");
+      throw new IOException("cannot remove the last member");
     }
     for (int port : options.ports(node.port())) {
       change("REMOVE", port, false);
@@ -68,7 +68,7 @@ final class RaftPlayground extends Playground {
   private void change(String how, int port, boolean isMember) throws IOException {
     int shard = options.ports(0).indexOf(port - at(port).port());
     operator.await(
-        "the others agree",
+        "the membership change to commit",
         () -> {
           int leader = leader(shard);
           if (operator.list(leader, "RAFT", "NODES").contains(address(port)) == isMember) {
@@ -88,12 +88,12 @@ final class RaftPlayground extends Playground {
         return line.port();
       }
     }
-    throw new IOException("nobody leads");
+    throw new IOException("the group has no leader");
   }
 
   @Override
   void move(SlotSet slots, String from, String to) throws IOException {
-    throw new IOException("all nodes have all slots");
+    throw new IOException("slots cannot be migrated in Raft mode");
   }
 
   @Override

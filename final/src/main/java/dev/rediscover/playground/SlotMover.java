@@ -37,7 +37,7 @@ final class SlotMover {
     mover.list(port, words.toArray(String[]::new));
     String failure = mover.awaitEnd(port);
     if (failure != null) {
-      throw new IOException("the slots stay where they are: " + failure);
+      throw new IOException("slot migration failed: " + failure);
     }
   }
 
@@ -58,7 +58,7 @@ final class SlotMover {
         failure = reason == null ? failure : reason;
       }
       if (failure != null) {
-        throw new IOException("some slots stay where they are: " + failure);
+        throw new IOException("rebalancing is incomplete: " + failure);
       }
       // Whoever is asked may not have heard of the last ones.
       Operator.pause(PAUSE_MILLIS);

@@ -121,7 +121,7 @@ class PlaygroundTest {
     Process again = start();
     try {
       String table = table(again);
-      assertThat(table).contains("The cluster of last time is back.");
+      assertThat(table).contains("The existing cluster has been restarted.");
       assertThat(ports(table)).isEqualTo(ports);
       nodes = again.children().toList();
     } finally {

@@ -124,6 +124,7 @@ class RoomsTest {
           "connection",
           "admin",
           "web",
+          "playground",
           "server");
 
   private static JavaClasses classes;
