@@ -4,6 +4,7 @@
 target=$here/final/target
 jar=$target/rediscover.jar
 built=$target/rediscover.built
+building=$target/rediscover.building
 cache=$target/rediscover.aot
 trained_for=$target/rediscover.aot.for
 
@@ -22,6 +23,25 @@ build_is_old() {
   [ -n "$newer" ]
 }
 
+# Prints a line for each module whose jar the running build has written, until $building is removed or this
+# script exits. Maven itself is quiet, and its messages differ between versions.
+report_modules() {
+  reported=' '
+  running=yes
+  while [ $running = yes ]; do
+    { [ -f "$building" ] && kill -0 "$$" 2>/dev/null; } || running=no
+    for module in "$here"/coursekit/* "$here"/week* "$here"/solutions/week* "$here/final"; do
+      name=${module#"$here"/}
+      case $reported in *" $name "*) continue ;; esac
+      if [ -n "$(find "$module"/target/*.jar -newer "$built.begun" 2>/dev/null)" ]; then
+        echo "  built $name" >&2
+        reported="$reported$name "
+      fi
+    done
+    [ $running = no ] || sleep 1
+  done
+}
+
 # The server's jar and, beside it in lib/, the jars it stands on. REDISCOVER_BUILD holds options for
 # Maven: REDISCOVER_BUILD=-Dlayers=mine builds the server on your own weeks.
 build_server() {
@@ -30,11 +50,22 @@ build_server() {
     echo "Maven is missing: install it (version 3.8 or later) to build the server." >&2
     return 1
   fi
-  echo "Building the server ..." >&2
+  if [ -f "$jar" ]; then
+    echo "Building the server ..." >&2
+  else
+    echo "Building the server. The first build also downloads its libraries ..." >&2
+  fi
   # The time of a build is the time it began: a file saved meanwhile is newer.
   echo "${REDISCOVER_BUILD:-}" >"$built.begun"
+  : >"$building"
+  report_modules &
+  reporter=$!
+  build_status=0
   # shellcheck disable=SC2086 # options, to be split
-  (cd "$here" && JAVA_HOME=$jdk mvn -q -Dmaven.test.skip=true ${REDISCOVER_BUILD:-} package -pl final) || return 1
+  (cd "$here" && JAVA_HOME=$jdk mvn -q -Dmaven.test.skip=true ${REDISCOVER_BUILD:-} package -pl final) || build_status=1
+  rm -f "$building"
+  wait "$reporter"
+  [ $build_status = 0 ] || return 1
   mv "$built.begun" "$built"
 }
 
@@ -50,7 +81,7 @@ training_is_done() {
 # recorded. Without one, or with one that no longer fits, the server starts as well, only later.
 train_start_up() {
   training_is_done && return 0
-  echo "Recording a start-up cache, once ..." >&2
+  echo "Recording the AOT cache for faster startup (once per build) ..." >&2
   rm -f "$cache"
   echo "$training" >"$trained_for"
   if "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jar" \
@@ -59,9 +90,9 @@ train_start_up() {
     >"$cache.log" 2>&1 && [ -f "$cache.new" ]; then
     mv "$cache.new" "$cache"
   elif open=$(grep -o -m 1 'exercise [0-9.]* is not done yet' "$cache.log"); then
-    echo "No start-up cache yet: $open." >&2
+    echo "No AOT cache yet: $open." >&2
   else
-    echo "No start-up cache could be made (see $cache.log): the server starts without one." >&2
+    echo "Could not record the AOT cache (see $cache.log). The server starts without it." >&2
   fi
 }
 
