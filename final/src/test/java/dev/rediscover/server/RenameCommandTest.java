@@ -163,15 +163,15 @@ final class RenameCommandTest {
     String member = "port %d\nraft-members 127.0.0.1:%d\nraft-shards 2\n".formatted(port, port);
     try (ConfiguredServer server = start("a", RENAMES + member)) {
       RaftGroup.await("the write commits", () -> server.ask("PUT", "k", "v").equals(OK));
-      assertThat(ClusterFolder.ask(port + 100, "FLUSHALL")).startsWith("-ERR unknown command");
+      assertThat(ClusterFolder.ask(port + 100, "FLUSHALL")).startsWith("ERR unknown command");
       RaftGroup.await(
           "the second shard serves",
-          () -> ClusterFolder.ask(port + 100, "PUT", "a", "v").equals(OK));
+          () -> ClusterFolder.ask(port + 100, "PUT", "a", "v").equals("OK"));
     }
     try (ConfiguredServer server = start("a", RENAMES + member)) {
       RaftGroup.await("the log is replayed", () -> server.ask("GET", "k").equals(VALUE));
       RaftGroup.await(
-          "the second shard's too", () -> ClusterFolder.ask(port + 100, "GET", "a").equals(VALUE));
+          "the second shard's too", () -> ClusterFolder.ask(port + 100, "GET", "a").equals("v"));
     }
   }
 
