@@ -186,6 +186,53 @@
       </build>
     </profile>
     <profile>
+      <!-- mvn -q test-compile -Plint -pl coursekit/workshop -->
+      <id>lint</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>2.54.0</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>0.14.4</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.program}</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>${test.jvm} ${formatter.jvm}
+                    --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
+                    --add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED
+                    --add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED
+                    --add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
+                    --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
+                    --sun-misc-unsafe-memory-access=allow
+                    -classpath %classpath dev.rediscover.workshop.lint.Lint</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -q compile -Pstarters -pl coursekit/workshop -->
       <id>starters</id>
       <build>

@@ -1,0 +1,105 @@
+package dev.rediscover.workshop.lint;
+
+import dev.rediscover.workshop.format.Repository;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.NullMarked;
+
+/// Compiles every file in the [LintScope] with Error Prone, treating warnings as errors. Main
+/// sources must be `@NullMarked`, which makes NullAway check them.
+///
+/// Thread: main.
+@NullMarked
+public final class Lint {
+  private static final int COLUMNS_MAX = 100;
+
+  private static final String PLUGIN =
+      String.join(
+          " ",
+          "-Xplugin:ErrorProne",
+          "-Xep:NullAway:ERROR",
+          "-XepOpt:NullAway:OnlyNullMarked=true",
+          "-XepOpt:NullAway:JSpecifyMode=true",
+          // Netty and CompletableFuture return a future from every call that adds a callback.
+          "-Xep:FutureReturnValueIgnored:OFF",
+          // A comment may consist of tags only.
+          "-Xep:MissingSummary:OFF",
+          // The suggested replacement needs Guava.
+          "-Xep:StringSplitter:OFF");
+
+  private Lint() {}
+
+  /// Exits with status 1 if there is a finding. The modules must have been compiled.
+  public static void main(String[] args) throws IOException {
+    List<Path> files = LintScope.lintedFiles();
+    List<String> findings = new ArrayList<>();
+    for (Path file : files) {
+      findings.addAll(checkText(LintScope.name(file), Files.readAllLines(file)));
+    }
+    findings.forEach(System.out::println);
+    boolean isClean = compile(files) && findings.isEmpty();
+    System.out.println("lint: " + files.size() + " files, " + (isClean ? "clean" : "see above"));
+    System.exit(isClean ? 0 : 1);
+  }
+
+  /// The findings that need no compiler.
+  static List<String> checkText(String name, List<String> lines) {
+    List<String> findings = new ArrayList<>();
+    if (name.contains("/src/main/") && !lines.contains("@NullMarked")) {
+      findings.add(name + ": a new main source must be @NullMarked");
+    }
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).length() > COLUMNS_MAX && !lines.get(i).startsWith("import ")) {
+        findings.add(name + ":" + (i + 1) + ": longer than " + COLUMNS_MAX + " columns");
+      }
+    }
+    return findings;
+  }
+
+  private static boolean compile(List<Path> files) throws IOException {
+    Path output = Files.createDirectories(Repository.root().resolve("target/lint"));
+    String ownClassPath = System.getProperty("java.class.path");
+    List<String> classPath = new ArrayList<>(List.of(ownClassPath));
+    classPath.addAll(testClassFolders());
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "-XDcompilePolicy=simple",
+                "--should-stop=ifError=FLOW",
+                "-XDaddTypeAnnotationsToSymbol=true",
+                "-implicit:none",
+                "-proc:none",
+                "-Werror",
+                "-processorpath",
+                ownClassPath,
+                PLUGIN,
+                "-classpath",
+                String.join(File.pathSeparator, classPath),
+                "-d",
+                output.toString()));
+    files.forEach(file -> arguments.add(file.toString()));
+    return ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, arguments.toArray(String[]::new))
+        == 0;
+  }
+
+  private static List<String> testClassFolders() throws IOException {
+    List<Path> modules = new ArrayList<>(List.of(Repository.root().resolve("final")));
+    for (String parent : List.of("coursekit", "solutions")) {
+      try (Stream<Path> children = Files.list(Repository.root().resolve(parent))) {
+        children.sorted().forEach(modules::add);
+      }
+    }
+    return modules.stream()
+        .flatMap(module -> Stream.of("target/classes", "target/test-classes").map(module::resolve))
+        .filter(Files::isDirectory)
+        .map(Path::toString)
+        .toList();
+  }
+}

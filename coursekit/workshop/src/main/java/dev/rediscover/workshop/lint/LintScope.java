@@ -1,0 +1,33 @@
+package dev.rediscover.workshop.lint;
+
+import dev.rediscover.workshop.format.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// Which Java files are linted: all but those in `coursekit/lint-exempt.txt`.
+///
+/// Thread: any.
+@NullMarked
+final class LintScope {
+  private LintScope() {}
+
+  /// The exempt files, as paths from the repository's root with `/` as the separator.
+  static List<String> exempt() throws IOException {
+    return Files.readAllLines(Repository.root().resolve("coursekit/lint-exempt.txt")).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .toList();
+  }
+
+  static List<Path> lintedFiles() throws IOException {
+    Set<String> exempt = Set.copyOf(exempt());
+    return Repository.javaFiles().stream().filter(file -> !exempt.contains(name(file))).toList();
+  }
+
+  static String name(Path file) {
+    return Repository.root().relativize(file).toString().replace('\\', '/');
+  }
+}

@@ -1,0 +1,41 @@
+package dev.rediscover.workshop.lint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.workshop.format.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The list of exempt files only shrinks, and the text checks report what they should.
+class LintTest {
+  /// Lower this number when a file leaves the list. Never raise it.
+  private static final int EXEMPT_FILES = 2058;
+
+  @Test
+  void exemptList_namesExistingFiles_andHasNotGrown() throws IOException {
+    List<String> exempt = LintScope.exempt();
+    assertThat(exempt.stream().filter(name -> !Files.exists(Repository.root().resolve(name))))
+        .as("exempt files that were deleted or moved: remove or update their lines")
+        .isEmpty();
+    assertThat(exempt.size()).as("files in lint-exempt.txt").isEqualTo(EXEMPT_FILES);
+  }
+
+  @Test
+  void newFiles_areLinted_andOldOnesAreNot() throws IOException {
+    assertThat(LintScope.lintedFiles())
+        .extracting(file -> file.getFileName().toString())
+        .contains("LintTest.java", "RaftSession.java")
+        .doesNotContain("Dict.java");
+  }
+
+  @Test
+  void mainSource_needsNullMarked_andEveryFileShortLines() {
+    assertThat(Lint.checkText("a/src/main/A.java", List.of("class A {}", "x".repeat(101))))
+        .containsExactly(
+            "a/src/main/A.java: a new main source must be @NullMarked",
+            "a/src/main/A.java:2: longer than 100 columns");
+    assertThat(Lint.checkText("a/src/test/A.java", List.of("class A {}"))).isEmpty();
+  }
+}
