@@ -4,10 +4,10 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Outcome;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.persistence.ReplaySession;
-import dev.rediscover.resp.RespLimits;
 import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
+import dev.rediscover.storage.ReplayLimits;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +36,7 @@ final class BatchApplier {
   ///     messages and check markers are then skipped
   /// @throws IllegalStateException if the batch needs a database that this member does not have
   void apply(List<byte[]> chunks, boolean isReplay) {
-    RespReader reader = new RespReader(RespLimits.DEFAULT);
+    RespReader reader = new RespReader(ReplayLimits.RESP);
     Words command = new Words();
     ReplaySession session = new ReplaySession();
     engine.beginBatch();
@@ -69,6 +69,10 @@ final class BatchApplier {
       onCheckMarker.accept(command.word(1).toString());
       return;
     }
+    String missing = ReplayLimits.missingDatabase(command, engine.databases().count());
+    if (missing != null) {
+      throw new IllegalStateException(missing);
+    }
     Outcome outcome = engine.apply(command, session, reply);
     if (outcome == Outcome.FAILED || outcome == Outcome.REJECTED) {
       onFailure(command, Slice.of(reply.array(), 0, reply.size()).toString().strip());
@@ -78,10 +82,6 @@ final class BatchApplier {
 
   /// The command succeeded on the leader, so this member's data or settings differ from it.
   private void onFailure(Words command, String error) {
-    if (command.word(0).equalsIgnoreCase("SELECT")) {
-      throw new IllegalStateException(
-          "The Raft log writes to database " + command.word(1) + ": raise the databases setting");
-    }
     if (!hasWarned) {
       hasWarned = true;
       LOG.error(

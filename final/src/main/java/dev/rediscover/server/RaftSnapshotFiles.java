@@ -84,7 +84,7 @@ final class RaftSnapshotFiles {
 
   /// Deletes the temporary files of processes that were killed while they wrote a snapshot.
   private static void deleteLeftovers(Path folder) throws IOException {
-    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(folder, "temp-*.rdb")) {
+    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(folder, "temp-*")) {
       for (Path leftover : leftovers) {
         Files.deleteIfExists(leftover);
       }
