@@ -186,7 +186,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -q test-compile -Plint -pl coursekit/workshop -->
+      <!-- mvn -q test-compile -Plint -->
       <id>lint</id>
       <dependencies>
         <dependency>
