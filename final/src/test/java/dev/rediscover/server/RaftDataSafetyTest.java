@@ -90,6 +90,21 @@ class RaftDataSafetyTest {
     }
   }
 
+  /// Restarts an idle member from the files it had while it ran, as after `kill -9`.
+  private static void crashAndRestart(int member) throws IOException {
+    Path raft = folder.resolve(group.port(member) + "/raft");
+    Path image = folder.resolve("image");
+    try (Stream<Path> files = Files.walk(raft)) {
+      for (Path file : files.filter(each -> !each.toString().endsWith("lock")).toList()) {
+        Files.copy(file, image.resolve(raft.relativize(file)));
+      }
+    }
+    group.stop(member);
+    Files.move(raft, folder.resolve("closed"));
+    Files.move(image, raft);
+    group.start(member);
+  }
+
   @Test
   void deposedLeader_thatLeadsAgainAndRestarts_hasAllAcknowledgedWritesAndNoOthers()
       throws IOException {
@@ -100,13 +115,12 @@ class RaftDataSafetyTest {
     write("second", 100);
     group.cut(-1);
     makeLeader(old);
-    write("third", 10);
-    group.stop(old);
-    group.start(old);
+    write("third", 40);
+    crashAndRestart(old);
     makeLeader(old);
 
     group.awaitOld(old, ":0\r\n", "EXISTS", "unacknowledged");
-    group.awaitOld(old, ":116\r\n", "DBSIZE");
+    group.awaitOld(old, ":146\r\n", "DBSIZE");
     assertThat(check()).contains("\r\nok\r\n");
   }
 
