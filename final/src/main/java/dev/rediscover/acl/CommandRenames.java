@@ -99,6 +99,19 @@ public final class CommandRenames {
     return is(command, "ACL", "DRYRUN") ? translate(command, 3, 4) : command;
   }
 
+  /// Restores the name that clients use, so that a command can be forwarded to a node with the same
+  /// renames.
+  public Words toClient(Words words) {
+    for (Alias alias : aliases) {
+      if (alias.original != null && matches(Slice.of(alias.original), words.word(0))) {
+        Slice[] renamed = new Slice[words.count()];
+        Arrays.setAll(renamed, i -> i == 0 ? alias.name : words.word(i));
+        return Words.of(renamed);
+      }
+    }
+    return words;
+  }
+
   /// Translates a command from the AOF, the primary or the Raft log. Original names stay valid,
   /// except for administrative commands, which no log contains. New names are valid too, because
   /// Redis logs a renamed command under its new name.

@@ -1,5 +1,6 @@
 package dev.rediscover.connection;
 
+import dev.rediscover.acl.CommandRenames;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.pubsub.Kind;
 import dev.rediscover.replication.CommandBytes;
@@ -40,9 +41,12 @@ public final class ConnectionHandoff {
   private final Client client;
   private final Tracking tracking;
   private final Monitors monitors;
+  private final CommandRenames renames;
   private final RespReader reader;
 
-  public ConnectionHandoff(Client client, Tracking tracking, Monitors monitors) {
+  public ConnectionHandoff(
+      Client client, Tracking tracking, Monitors monitors, CommandRenames renames) {
+    this.renames = renames;
     this.client = client;
     this.tracking = tracking;
     this.monitors = monitors;
@@ -78,7 +82,7 @@ public final class ConnectionHandoff {
       addTransaction(commands);
     }
     return new Handshake(
-        new String(encode(commands), StandardCharsets.ISO_8859_1), commands.size());
+        new String(encodeRenamed(commands), StandardCharsets.ISO_8859_1), commands.size());
   }
 
   private void addHello(List<Words> commands, boolean looksLocal) {
@@ -186,11 +190,11 @@ public final class ConnectionHandoff {
     } else if (client.replyMode().skips()) {
       commands.add(Words.of("CLIENT", "REPLY", "SKIP"));
     }
-    toLeader.accept(encode(commands));
+    toLeader.accept(encodeRenamed(commands));
     try {
       HeldCommands held = client.state().held();
       for (Words next = held.next(); next != null; next = held.next()) {
-        toLeader.accept(encode(List.of(next)));
+        toLeader.accept(encodeRenamed(List.of(next)));
       }
       toLeader.accept(translate(new byte[0]));
     } catch (ProtocolException malformed) {
@@ -224,6 +228,11 @@ public final class ConnectionHandoff {
       out.writeBytes(MALFORMED);
     }
     return out.toByteArray();
+  }
+
+  /// Encodes commands that have their original names, as all parsed commands do.
+  private byte[] encodeRenamed(List<Words> commands) {
+    return encode(commands.stream().map(renames::toClient).toList());
   }
 
   private static byte[] encode(List<Words> commands) {

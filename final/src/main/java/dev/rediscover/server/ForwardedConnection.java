@@ -70,7 +70,7 @@ final class ForwardedConnection {
     this.client = client;
     this.closed = closed;
     downstream = (DuplexChannel) client.channel();
-    handoff = new ConnectionHandoff(client, parts.tracking, parts.monitors);
+    handoff = new ConnectionHandoff(client, parts.tracking, parts.monitors, parts.engine.renames());
     ChannelFuture connecting =
         Transport.connections(downstream.eventLoop(), CONNECT_MILLIS)
             .option(ChannelOption.RECVBUF_ALLOCATOR, buffer)

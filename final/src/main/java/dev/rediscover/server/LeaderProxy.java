@@ -33,7 +33,7 @@ final class LeaderProxy implements Forwarder {
     }
     Member leader = raft.leader();
     if (leader == null) {
-      new ConnectionHandoff(client, parts.tracking, parts.monitors)
+      new ConnectionHandoff(client, parts.tracking, parts.monitors, parts.engine.renames())
           .fail("CLUSTERDOWN The group has no leader");
       return;
     }

@@ -7,6 +7,7 @@ import dev.rediscover.lessons.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -172,6 +173,28 @@ final class RenameCommandTest {
       RaftGroup.await("the log is replayed", () -> server.ask("GET", "k").equals(VALUE));
       RaftGroup.await(
           "the second shard's too", () -> ClusterFolder.ask(port + 100, "GET", "a").equals("v"));
+    }
+  }
+
+  @Test
+  void raftFollowerForwardsCommandsUnderTheirNewNames() throws IOException {
+    int one = RaftGroup.freePort();
+    int two = RaftGroup.freePort();
+    String group =
+        RENAMES
+            + "rename-command SELECT USE\nraft-forward yes\nraft-election-timeout 3000\n"
+            + "raft-members '127.0.0.1:%d 127.0.0.1:%d'\nport ".formatted(one, two);
+    try (ConfiguredServer a = start("a", group + one);
+        ConfiguredServer b = start("b", group + two)) {
+      for (ConfiguredServer member : List.of(a, b)) {
+        RaftGroup.await(
+            "a leader is known", () -> member.ask("RAFT", "LEADER").contains("127.0.0.1"));
+      }
+      for (ConfiguredServer member : List.of(a, b)) {
+        assertThat(member.ask("USE", "1")).isEqualTo(OK);
+        assertThat(member.ask("PUT", "k", "v")).isEqualTo(OK);
+        assertThat(member.ask("FLUSHALL")).startsWith("-ERR unknown command");
+      }
     }
   }
 
