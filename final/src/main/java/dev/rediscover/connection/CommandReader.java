@@ -66,6 +66,10 @@ public final class CommandReader {
     RespReader reader = client.reader();
     engine.beginBatch();
     client.activity().received(engine.nowMillis(), reader.pendingBytes() + to - from);
+    if (from == 0 && !hasMemoryFor(reader, to)) {
+      refuseRequest(client);
+      return;
+    }
     if (from > 0) {
       reader.feedBehindRest(lent, from, to);
     } else {
@@ -83,6 +87,23 @@ public final class CommandReader {
       runAll(client, new HeldCommands());
     }
     client.activity().done(reader.uncutBytes());
+  }
+
+  /// The buffer of an unfinished request doubles when it is full.
+  private boolean hasMemoryFor(RespReader reader, int more) {
+    return reader.pendingBytes() <= REST_BYTES_MAX
+        || more <= reader.freeBytes()
+        || engine.budget().makeRoomForRequest(2L * (reader.pendingBytes() + reader.freeBytes()));
+  }
+
+  /// The rest of the request cannot be skipped, so the connection closes.
+  private void refuseRequest(Client client) {
+    if (client.state().isHeld()) {
+      client.close();
+    } else {
+      buffers.replies().writerFor(client).error("OOM not enough memory to receive the request");
+      client.closeAfterReply();
+    }
   }
 
   private void stopIfTooMuchWaits(Client client) {

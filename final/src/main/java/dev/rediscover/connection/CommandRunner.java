@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class CommandRunner {
   private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
 
+  private static final String NO_MEMORY = "OOM not enough memory to run the command";
+
   private final Engine engine;
   private final Outbox outbox;
   private final Commits commits;
@@ -127,7 +129,8 @@ public final class CommandRunner {
   /// One command of one client must not take the others down.
   private void answerBug(Throwable bug, Client client, RespWriter reply, long start) {
     releaseMemoryAfter(bug);
-    String error = faults.note("a command of client " + client.address() + " failed", bug);
+    String noted = faults.note("a command of client " + client.address() + " failed", bug);
+    String error = bug instanceof OutOfMemoryError ? NO_MEMORY : noted;
     statistics.failedByBug(error);
     outbox.takeBack(reply, start);
     reply.error(error);

@@ -5,6 +5,7 @@ import dev.rediscover.blocking.Waiter;
 import dev.rediscover.blocking.Waiters;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.CommandFlag;
+import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Databases;
 import dev.rediscover.command.Dispatcher;
@@ -26,6 +27,7 @@ import dev.rediscover.transaction.TransactionLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -52,6 +54,18 @@ public final class Engine {
   private final Notifications notifications;
   private final TransactionCommands transactions;
   private final TransactionLog log = new TransactionLog();
+
+  private final MemoryBudget budget;
+  private final WriteAdmission admission;
+  private Consumer<String> failStop = _ -> {};
+
+  /// The gates that were last given to [#executeInside], and the same followed by admission.
+  private List<Gate> nestedGates = List.of();
+
+  private List<Gate> nestedGatesWithAdmission = List.of(this::admitNested);
+
+  /// Whether the running command has begun to change the data set.
+  private boolean isWriting;
 
   /// What is asked before EXEC runs a command: nothing, unless somebody wants that.
   private List<Gate> gatesOfQueued = List.of();
@@ -97,12 +111,14 @@ public final class Engine {
             new Effects(log));
     this.databases = keyspaces.databases();
     this.waiters = keyspaces.waiters();
+    this.budget = new MemoryBudget(memory, keyspaces, housekeeping);
+    this.admission = new WriteAdmission(budget, memory);
     this.readAhead = new ReadAhead(databases, table);
     this.renames = new CommandRenames(table);
     this.transactions = new TransactionCommands(keyspaces.watches(), this::applyQueued);
     transactions.addTo(table);
     List<Gate> allGates = new ArrayList<>(gates);
-    allGates.add(new TransactionGate(this::hasRoom));
+    allGates.add(new TransactionGate(this::hasRoom, this::hasRoomInTransaction));
     allGates.add(this::beginsEffects);
     this.dispatcher = new Dispatcher(table, databases, this.clock, random, log, allGates);
   }
@@ -137,12 +153,21 @@ public final class Engine {
   /// Runs a command and writes its reply.
   public Outcome execute(Words words, Session session, RespWriter reply) {
     long start = reply.mark();
+    isWriting = false;
+    long removed = keyspaces.removals().total();
     notifications.begin();
     Outcome outcome;
     try {
       outcome = dispatcher.execute(words, session, reply);
+    } catch (OutOfMemoryError full) {
+      // Expiry and eviction change the data set during any command.
+      if (isWriting || removed != keyspaces.removals().total()) {
+        throw failStop(full);
+      }
+      abortTransaction(dispatcher.call(), reply, start);
+      throw full;
     } finally {
-      log.end();
+      endEffects();
     }
     Call call = lastCall(outcome);
     if (tracking.isOn()) {
@@ -156,6 +181,41 @@ public final class Engine {
     observer.ended(call, outcome, nowNanos - lastNanos);
     lastNanos = nowNanos;
     return outcome;
+  }
+
+  /// EXEC must not run a transaction that lacks a command.
+  private void abortTransaction(Call call, RespWriter reply, long start) {
+    if (call.command() == null || !call.command().name().equals("exec")) {
+      transactions.refused(call, reply, start);
+    } else if (call.session() instanceof TransactionClient client) {
+      transactions.forget(client);
+    }
+  }
+
+  private void endEffects() {
+    try {
+      log.end();
+    } catch (OutOfMemoryError full) {
+      throw failStop(full);
+    }
+  }
+
+  /// Sets what terminates the process when memory and log may have diverged.
+  public void onFailStop(Consumer<String> death) {
+    failStop = death;
+  }
+
+  /// Terminates the process without saving, because an allocation failed while the data set was
+  /// being changed. The change can be neither finished nor undone, so none of it is logged.
+  ///
+  /// @return `full`, for the caller to throw
+  public OutOfMemoryError failStop(OutOfMemoryError full) {
+    log.passTo(WriteLog.NONE);
+    memory.releaseSpare();
+    failStop.accept(
+        "Out of memory in the middle of a write. The data in memory may differ from the log and is"
+            + " not saved. Restart with a larger -Xmx");
+    return full;
   }
 
   /// Has a gate asked once more when EXEC runs a command, since much may have changed while it was queued.
@@ -172,9 +232,30 @@ public final class Engine {
   /// @param gates what is asked before, instead of what clients' commands are asked
   public Outcome executeInside(Words words, Session session, RespWriter reply, List<Gate> gates) {
     long startNanos = System.nanoTime();
-    Outcome outcome = dispatcher.execute(words, session, reply, gates);
-    observer.ended(lastCall(outcome), outcome, System.nanoTime() - startNanos);
-    return outcome;
+    try {
+      Outcome outcome = dispatcher.execute(words, session, reply, withAdmission(gates));
+      observer.ended(lastCall(outcome), outcome, System.nanoTime() - startNanos);
+      return outcome;
+    } catch (OutOfMemoryError full) {
+      // A script could catch the error and go on.
+      throw isWriting ? failStop(full) : full;
+    }
+  }
+
+  private List<Gate> withAdmission(List<Gate> gates) {
+    if (gates != nestedGates) {
+      nestedGatesWithAdmission = new ArrayList<>(gates);
+      nestedGatesWithAdmission.add(this::admitNested);
+      nestedGates = gates;
+    }
+    return nestedGatesWithAdmission;
+  }
+
+  private boolean admitNested(Call call, RespWriter reply) {
+    if (call.command().isWrite() && admission.admit(call)) {
+      isWriting = true;
+    }
+    return true;
   }
 
   /// Runs the command of a client that waits again, because one of its keys is ready.
@@ -206,8 +287,10 @@ public final class Engine {
         tracking.ended(call);
       }
       ended.ended(call, outcome, System.nanoTime() - startNanos);
+    } catch (OutOfMemoryError full) {
+      throw table().resolve(command).command().isWrite() ? failStop(full) : full;
     } finally {
-      log.end();
+      endEffects();
     }
   }
 
@@ -266,14 +349,41 @@ public final class Engine {
     if (isAside) {
       return true;
     }
-    lacksMemory = housekeeping.lacksMemory();
-    if (tracking.isOn()) {
-      tracking.tellReaders();
+    checkMaxmemory(call);
+    if (call.command().isWrite()) {
+      isWriting = admission.admit(call);
+      tellOfEvictions();
+    } else if (call.command().group() == CommandGroup.SCRIPTING) {
+      lacksMemory |= !admission.hasRoomForScript();
+      tellOfEvictions();
     }
+    return true;
+  }
+
+  private boolean hasRoomInTransaction(Call call, RespWriter reply) {
+    if (!isAside) {
+      checkMaxmemory(call);
+      if (call.command().name().equals("exec")) {
+        lacksMemory |= !admission.hasRoomForScript();
+      }
+      admission.admitInTransaction(call);
+      tellOfEvictions();
+    }
+    return true;
+  }
+
+  private void checkMaxmemory(Call call) {
+    lacksMemory = housekeeping.lacksMemory();
+    tellOfEvictions();
     if (lacksMemory && TransactionGate.needsMemory(call)) {
       throw new RespError(MemoryLimit.OUT_OF_MEMORY);
     }
-    return true;
+  }
+
+  private void tellOfEvictions() {
+    if (tracking.isOn()) {
+      tracking.tellReaders();
+    }
   }
 
   /// Passes on what the running command has changed so far: from here on others are told than before.
@@ -310,8 +420,13 @@ public final class Engine {
 
   /// What is to be done again and again: dead keys, tables that change their size, memory.
   public void cron() {
-    keyspaces.cron();
-    housekeeping.cron();
+    try {
+      keyspaces.cron();
+      housekeeping.cron();
+    } catch (OutOfMemoryError full) {
+      throw failStop(full);
+    }
+    budget.cron();
     memory.peakBytes();
   }
 
@@ -319,6 +434,7 @@ public final class Engine {
   /// this is said with false. They see keys whose deadline is past: the commands themselves say when a
   /// key goes. Nothing of what they do is logged: whoever has them keeps the bytes as they came.
   public void applying(boolean on) {
+    isWriting |= on;
     housekeeping.applying(on);
     log.silence(on);
   }
@@ -330,14 +446,21 @@ public final class Engine {
   public Outcome apply(Words words, Session session, RespWriter reply) {
     notifications.begin();
     long beganNanos = System.nanoTime();
-    Outcome outcome = dispatcher.apply(renames.fromLog(words), session, reply);
-    observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
-    return outcome;
+    try {
+      keyspaces.releaseFlushed(words);
+      Outcome outcome = dispatcher.apply(renames.fromLog(words), session, reply);
+      observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
+      return outcome;
+    } catch (OutOfMemoryError full) {
+      throw failStop(full);
+    }
   }
 
   /// Runs a command of this node's own log while that is loaded: as [#apply(Words, Session, RespWriter)],
   /// but nobody hears of it, and it does not count.
   public Outcome repeat(Words words, Session session, RespWriter reply) {
+    // No client waits, and the next commands may need the memory.
+    keyspaces.releaseFlushed();
     return dispatcher.apply(renames.fromLog(words), session, reply);
   }
 
@@ -367,6 +490,16 @@ public final class Engine {
   /// The memory that the node uses.
   public MemoryUse memory() {
     return memory;
+  }
+
+  /// This server's share of the memory ceiling.
+  public MemoryBudget budget() {
+    return budget;
+  }
+
+  /// Admission control for writes.
+  public WriteAdmission admission() {
+    return admission;
   }
 
   /// What snapshots cost the clients.

@@ -1,6 +1,7 @@
 package dev.rediscover.engine;
 
 import dev.rediscover.eviction.Candidates;
+import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.eviction.MemoryLimit.Room;
 import dev.rediscover.expiry.Deadlines;
@@ -102,6 +103,25 @@ public final class Housekeeping {
       timeOverLimit.begin();
     }
     return room;
+  }
+
+  /// Evicts keys of about this size, whatever `maxmemory` is, in a bounded batch.
+  ///
+  /// @return whether any key was removed
+  boolean evict(long bytes) {
+    if (!evictsByItself() || memory.policy() == EvictionPolicy.NOEVICTION) {
+      return false;
+    }
+    long startNanos = System.nanoTime();
+    long maxBytes = memory.maxBytes();
+    long before = usedBytes.getAsLong();
+    memory.setMaxBytes(Math.max(1, before - bytes));
+    try {
+      return memory.makeRoom() != Room.NONE || usedBytes.getAsLong() < before;
+    } finally {
+      memory.setMaxBytes(maxBytes);
+      evictionClock.took(System.nanoTime() - startNanos);
+    }
   }
 
   /// A paused server neither deletes expired keys nor evicts any, so only commands remove keys. Clients don't see the

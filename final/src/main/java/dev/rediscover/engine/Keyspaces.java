@@ -7,6 +7,7 @@ import dev.rediscover.command.Databases;
 import dev.rediscover.command.Effects;
 import dev.rediscover.eviction.Evictions;
 import dev.rediscover.notification.Notifications;
+import dev.rediscover.resp.Words;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
@@ -89,6 +90,7 @@ public final class Keyspaces {
     databases.plugIn(retired::empty);
     databases.tellMisses(notifications::missed);
     memory.count(databases);
+    memory.countLazyFree(retired::bytes);
   }
 
   private Keyspace make() {
@@ -182,6 +184,50 @@ public final class Keyspaces {
       }
     });
     return removed[0];
+  }
+
+  /// Sets whether a database that is emptied from now on is freed incrementally.
+  void setLazyFree(boolean lazy) {
+    retired.setLazy(lazy);
+  }
+
+  /// Returns the number of flushed keys that are not freed yet.
+  public long lazyFreePending() {
+    return retired.pendingKeys();
+  }
+
+  /// Returns the number of flushed keys that were freed incrementally.
+  public long lazyFreed() {
+    return retired.freedKeys();
+  }
+
+  /// Returns the memory of flushed keys that are not freed yet.
+  long lazyFreeBytes() {
+    return retired.bytes();
+  }
+
+  /// Frees deleted values and flushed keys, up to `steps` elements of each database.
+  ///
+  /// @return whether more can be freed now
+  boolean release(long steps) {
+    int bounded = (int) Math.min(steps, Integer.MAX_VALUE);
+    boolean more = retired.release(bounded);
+    for (int i = 0; i < databases.count(); i++) {
+      more |= databases.get(i).release(bounded);
+    }
+    return more;
+  }
+
+  /// Frees flushed keys in proportion to a replicated write, so that freeing keeps up with it.
+  void releaseFlushed(Words write) {
+    if (retired.isPending()) {
+      retired.release(write.count() + (int) (write.wordBytes() / WriteCost.ELEMENT_BYTES));
+    }
+  }
+
+  /// Frees all flushed keys that no snapshot needs.
+  void releaseFlushed() {
+    retired.releaseAll();
   }
 
   /// Goes on with tables that change their size, and gives back what was dropped, for a limited time.

@@ -3,12 +3,13 @@ package dev.rediscover.engine;
 import dev.rediscover.command.Databases;
 import dev.rediscover.store.ArrayPool;
 import dev.rediscover.store.ByteArena;
+import java.util.function.LongSupplier;
 
 /// Counts the memory that a node uses: its data, the buffers of its connections, the stream of writes.
 ///
 /// Thread: engine.
 public final class MemoryUse {
-  private final ArrayPool pool = new ArrayPool(Runtime.getRuntime().maxMemory() / 4);
+  private final ArrayPool pool = new ArrayPool(Runtime.getRuntime().maxMemory() / 16);
   private final ByteArena arena = new ByteArena(pool);
   private Databases databases;
 
@@ -22,6 +23,8 @@ public final class MemoryUse {
   /// because of it: that would be written to the stream, too.
   private long behindBytes;
 
+  private LongSupplier lazyFreeBytes = () -> 0;
+  private LongSupplier migrationBytes = () -> 0;
   private long startBytes;
   private long peakBytes;
 
@@ -41,10 +44,35 @@ public final class MemoryUse {
     besides = others;
   }
 
+  /// Counts flushed keys that are not freed yet. They do not count for `maxmemory`.
+  void countLazyFree(LongSupplier bytes) {
+    lazyFreeBytes = bytes;
+  }
+
+  /// Counts the buffers of slot migrations. They do not count for `maxmemory`.
+  public void countMigrations(LongSupplier bytes) {
+    migrationBytes = bytes;
+  }
+
+  /// Returns the bytes that wait for the targets of slot migrations.
+  public long migrationBytes() {
+    return migrationBytes.getAsLong();
+  }
+
+  /// Returns the size of the arrays that wait to be used again.
+  long spareBytes() {
+    return pool.waitingBytes();
+  }
+
+  /// Returns the size of the free cells in pages that are partly in use.
+  long freeCellBytes() {
+    return arena.reservedBytes() - pool.waitingBytes() - arena.usedBytes();
+  }
+
   /// Bytes that keys and values take, with all that is kept beside them, the connections' buffers and the
   /// stream of writes.
   public long usedBytes() {
-    return limitedBytes() + behindBytes;
+    return limitedBytes() + behindBytes + migrationBytes() + lazyFreeBytes.getAsLong();
   }
 
   /// What counts for the limit of memory.
@@ -60,7 +88,7 @@ public final class MemoryUse {
 
   /// What of [#usedBytes()] is not what clients have stored: tables, deadlines, buffers.
   public long overheadBytes() {
-    long sum = clientBytes + backlogBytes + behindBytes;
+    long sum = clientBytes + backlogBytes + behindBytes + migrationBytes();
     for (int i = 0; i < databases.count(); i++) {
       sum += databases.get(i).overheadBytes();
     }
@@ -95,6 +123,10 @@ public final class MemoryUse {
   /// Says how many bytes the connections' buffers take: they count for the memory limit.
   public void clientBytes(long bytes) {
     clientBytes = bytes;
+  }
+
+  long clientBytes() {
+    return clientBytes;
   }
 
   /// Bytes of pages that the arena holds for keys and values, whether they are full or not.

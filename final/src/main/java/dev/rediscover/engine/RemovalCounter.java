@@ -19,6 +19,10 @@ final class RemovalCounter implements KeyspaceListener {
     }
   }
 
+  long total() {
+    return expired + evicted;
+  }
+
   long expired() {
     return expired;
   }

@@ -113,6 +113,10 @@ public final class SlotIndex implements KeyIndex {
     hidden = slots.copy();
   }
 
+  SlotSet hidden() {
+    return hidden;
+  }
+
   @Override
   public boolean hides(int handle) {
     return !hidden.isEmpty() && hidden.has(SlotHash.of(keyspace.key(handle, key)));

@@ -4,12 +4,23 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /// Tells every change to all who keep or send changes: the file and the replicas. Each is told only while it
 /// listens.
 ///
 /// Thread: engine.
 public final class WriteLogs implements WriteLog {
+  /// Copies that are made once for all logs: a write is encoded into a buffer that may double, and
+  /// is held until its command ends.
+  private static final int ENCODING_COPIES = 3;
+
+  /// The Raft log holds a write in a batch, in an entry and in the messages to the followers.
+  private static final int RAFT_COPIES = 3;
+
+  private record Cost(WriteLog log, int copies, LongSupplier bufferedBytes) {}
+
+  private final List<Cost> costs = new ArrayList<>();
   private final List<WriteLog> logs = new ArrayList<>();
   private WriteLog file = WriteLog.NONE;
   private WriteLog mandatory = WriteLog.NONE;
@@ -18,19 +29,56 @@ public final class WriteLogs implements WriteLog {
 
   /// Tells this one, too, from now on.
   public void add(WriteLog log) {
+    add(log, 1, () -> 0);
+  }
+
+  /// As [#add(WriteLog)], for a log that declares what it costs in memory.
+  ///
+  /// @param copies how many copies of a write it holds at one time, at most
+  /// @param bufferedBytes the memory that it holds now for earlier writes
+  public void add(WriteLog log, int copies, LongSupplier bufferedBytes) {
     logs.add(log);
+    costs.add(new Cost(log, copies, bufferedBytes));
   }
 
   /// As [#add(WriteLog)], for the one that goes to the disk.
   public void addFile(WriteLog log) {
+    addFile(log, () -> 0);
+  }
+
+  /// @param bufferedBytes the memory that it holds now for earlier writes
+  public void addFile(WriteLog log, LongSupplier bufferedBytes) {
     file = log;
-    logs.add(log);
+    add(log, 1, bufferedBytes);
+  }
+
+  /// Returns how many temporary copies of a write the active logs need together.
+  public int copies() {
+    int sum = 0;
+    for (int i = 0; i < costs.size(); i++) {
+      sum += costs.get(i).log().isOn() ? costs.get(i).copies() : 0;
+    }
+    return sum == 0 ? 0 : ENCODING_COPIES + sum;
+  }
+
+  /// Returns the memory that all logs hold for earlier writes.
+  public long bufferedBytes() {
+    long sum = 0;
+    for (int i = 0; i < costs.size(); i++) {
+      sum += costs.get(i).bufferedBytes().getAsLong();
+    }
+    return sum;
   }
 
   /// Adds a log that receives every change, whatever a script selects with `redis.set_repl`.
   public void addMandatory(WriteLog log) {
+    addMandatory(log, RAFT_COPIES, () -> 0);
+  }
+
+  /// As [#addMandatory(WriteLog)], with the costs of [#add(WriteLog, int, LongSupplier)].
+  public void addMandatory(WriteLog log, int copies, LongSupplier bufferedBytes) {
     mandatory = log;
-    logs.add(log);
+    add(log, copies, bufferedBytes);
   }
 
   /// Tells only these from now on: a script may want that.

@@ -314,6 +314,9 @@ final class Following
     parts.engine.applying(true);
     try {
       work.run();
+    } catch (OutOfMemoryError full) {
+      // The offset and the AOF may already include a write that was not applied.
+      throw parts.engine.failStop(full);
     } finally {
       parts.engine.applying(false);
     }

@@ -5,6 +5,7 @@ import dev.rediscover.admin.SlotMove;
 import dev.rediscover.admin.SlotMoveService;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.cluster.ClusterNode;
+import dev.rediscover.engine.JvmMemoryLimits;
 import dev.rediscover.migration.SlotExport;
 import dev.rediscover.migration.SlotExportEffects;
 import dev.rediscover.resp.RespValue;
@@ -34,7 +35,15 @@ final class OutgoingSlots implements SlotExportEffects<byte[]>, SlotLink.Listene
   private static final int LAG_MAX = 1000;
 
   private static final long PAUSE_MILLIS_MAX = 1000;
-  private static final long EARLY_BYTES_MAX = 256 << 20;
+  private static final long BUFFERED_BYTES_MAX = 256 << 20;
+
+  /// What a buffered write takes besides its bytes.
+  private static final int WRITE_OVERHEAD_BYTES = 32;
+
+  /// A value is serialized into a buffer that doubles, then copied into a command.
+  private static final int VALUE_COPIES = 3;
+
+  private static final String TOO_SLOW = "the target does not keep up, and the buffer is full";
 
   private final MovingSlots move;
   private final ServerParts parts;
@@ -56,6 +65,11 @@ final class OutgoingSlots implements SlotExportEffects<byte[]>, SlotLink.Listene
 
   /// Bytes of writes that wait for the end of the snapshot.
   private long earlyBytes;
+
+  private long earlyWrites;
+
+  /// The size of the largest value in the snapshot, which is buffered in one piece.
+  private long largestValueBytes;
 
   /// @param whenLeft sees to it that the keys go when the slots are the target's
   OutgoingSlots(
@@ -158,7 +172,7 @@ final class OutgoingSlots implements SlotExportEffects<byte[]>, SlotLink.Listene
   private void beginSnapshot() {
     if (isAgreed && machine == null && !parts.snapshots.isRunning()) {
       machine = SlotExport.begin(this, LAG_MAX, PAUSE_MILLIS_MAX);
-      snapshot = new SlotSnapshot(parts, move.slots, link, this::snapshotSent);
+      snapshot = new SlotSnapshot(parts, move.slots, link, this::snapshotSent, this::mayBuffer);
       move.is("snapshot", now());
     }
   }
@@ -170,6 +184,7 @@ final class OutgoingSlots implements SlotExportEffects<byte[]>, SlotLink.Listene
     move.is("stream", now());
     machine.snapshotSent();
     earlyBytes = 0;
+    earlyWrites = 0;
   }
 
   private void closeSnapshot() {
@@ -189,12 +204,41 @@ final class OutgoingSlots implements SlotExportEffects<byte[]>, SlotLink.Listene
   /// @param command valid during the call only
   void written(Slice command) {
     if (machine != null && !isOver) {
-      earlyBytes += machine.state() == SlotExport.State.SNAPSHOT ? command.length() : 0;
-      machine.written(command.toBytes());
-      if (earlyBytes > EARLY_BYTES_MAX) {
-        fail("too much was written while the snapshot was on its way");
+      boolean isEarly = machine.state() == SlotExport.State.SNAPSHOT;
+      if (bufferedBytes() + command.length() > bufferLimit()) {
+        fail(isEarly ? "too much was written while the snapshot was on its way" : TOO_SLOW);
+        return;
       }
+      earlyBytes += isEarly ? command.length() : 0;
+      earlyWrites += isEarly ? 1 : 0;
+      machine.written(command.toBytes());
     }
+  }
+
+  /// Returns the memory of the snapshot and the writes that the target has not received.
+  long bufferedBytes() {
+    return isOver ? 0 : earlyBytes + WRITE_OVERHEAD_BYTES * earlyWrites + link.unsentBytes();
+  }
+
+  private long bufferLimit() {
+    long memory =
+        Math.min(
+            parts.engine.budget().ceiling().bytes(), JvmMemoryLimits.ofThisJvm().directBytes());
+    return Math.min(BUFFERED_BYTES_MAX, memory / 4) + largestValueBytes;
+  }
+
+  /// Returns whether a value of the snapshot may be sent. If not, the migration fails after the
+  /// command that is running.
+  private boolean mayBuffer(long valueBytes) {
+    largestValueBytes = Math.max(largestValueBytes, valueBytes);
+    boolean isSlow = bufferedBytes() > bufferLimit() + SlotSnapshot.UNSENT_BYTES_MAX;
+    if (!isSlow && parts.engine.budget().canAllocate(VALUE_COPIES * valueBytes)) {
+      return true;
+    }
+    String why =
+        isSlow ? TOO_SLOW : "not enough memory to send a value of " + valueBytes + " bytes";
+    parts.loop.nextTurn(() -> fail(why));
+    return false;
   }
 
   @Override

@@ -34,6 +34,8 @@ final class ReplicaSnapshots {
   /// Whether the walk waits for the sockets.
   private boolean areFull;
 
+  private boolean isAborted;
+
   ReplicaSnapshots(ServerParts parts, Supplier<RdbInfo.Point> point) {
     this.parts = parts;
     this.point = point;
@@ -72,6 +74,17 @@ final class ReplicaSnapshots {
             RdbSave.Uses.NONE,
             info(parts.clock.getAsLong()),
             () -> areFull || pace.mustWait(run == null ? 0 : run.keys()));
+    isAborted = false;
+    parts.engine.budget().snapshotCopies().begin(run::keptBytes, this::abort);
+  }
+
+  /// The old values of changed keys fill the memory, and a socket cannot be made to take them.
+  private boolean abort() {
+    LOG.warn("Aborting the full synchronization: memory is at the ceiling");
+    isAborted = true;
+    run.close();
+    parts.engine.budget().snapshotCopies().end();
+    return true;
   }
 
   private RdbWriter writer(ChunkSink sink) {
@@ -95,6 +108,10 @@ final class ReplicaSnapshots {
   boolean goOn(long nowMillis) {
     if (run == null) {
       return false;
+    }
+    if (isAborted) {
+      end(nowMillis, false);
+      return run != null;
     }
     if (!primary.snapshotIsWanted()) {
       LOG.info("The snapshot is given up: no replica waits for it any more");
@@ -130,7 +147,10 @@ final class ReplicaSnapshots {
   /// Ends the one that is under way, if there is one.
   void abandon() {
     if (run != null) {
-      run.close();
+      if (!isAborted) {
+        run.close();
+        parts.engine.budget().snapshotCopies().end();
+      }
       run = null;
     }
   }

@@ -64,7 +64,8 @@ final class Replication implements ReplicationNode, FailoverNode, FollowingNode 
     parts.clients.whenEnding(keeper::ended);
     parts.startup.plugIn(place);
     parts.snapshots.pointBy(this::point);
-    parts.writeLogs.add(new OwnStream(stream, () -> following == null));
+    parts.writeLogs.add(
+        new OwnStream(stream, () -> following == null), 1, this::uncountedBacklogBytes);
     parts.commits.setReplicationOffset(stream::offset);
     followSettings();
   }
@@ -328,5 +329,11 @@ final class Replication implements ReplicationNode, FailoverNode, FollowingNode 
   @Override
   public Following followed() {
     return following;
+  }
+
+  /// The part of the backlog that does not count for `maxmemory`, or has not been counted yet.
+  private long uncountedBacklogBytes() {
+    long kept = stream.isOn() ? stream.backlog().size() : 0;
+    return Math.max(0, kept - parts.engine.memory().backlogBytes());
   }
 }

@@ -64,6 +64,7 @@ public final class Server implements AutoCloseable {
     ServerTable.fill(parts, replication, cluster, raft, shutdown, info);
     admin = new AdminWiring(parts, info, cluster, raft);
     MigrateCommand.addTo(parts.table, migrations);
+    MemoryWiring.connect(parts, loop, environment.death());
     ports = new ClientPorts(loop, parts);
     snapshotLock = new SnapshotLock(config, ports::port);
     parts.snapshots.setGuard(snapshotLock);

@@ -229,7 +229,7 @@ final class ServerParts {
     tracking.plugIn(clients::find, config.clients.trackingTableMaxKeys::get);
     clusterGate.whenAsked(commits::sendAfter);
     engine.logTo(writeLogs);
-    writeLogs.addFile(log.output());
+    writeLogs.addFile(log.output(), log.output()::bufferedBytes);
     snapshots.yieldTo(log::isRewriting);
     snapshots.yieldTo(() -> movesSlots);
     engine.databases().whenFlushed(() -> loop.nextTurn(this::flushed));

@@ -38,6 +38,7 @@ final class SlotMoves implements SlotMoveService {
     this.parts = parts;
     this.cluster = cluster;
     parts.writeLogs.add(new LeavingWrites(parts.table, leaving));
+    parts.engine.memory().countMigrations(this::bufferedBytes);
     coming = new ComingSlots(parts, cluster, replication, this::remember);
   }
 
@@ -47,6 +48,10 @@ final class SlotMoves implements SlotMoveService {
   void start(EventLoop eventLoop, ComingFile itsFile) throws IOException {
     loop = eventLoop;
     coming.start(itsFile);
+  }
+
+  private long bufferedBytes() {
+    return leaving.isEmpty() ? 0 : leaving.stream().mapToLong(OutgoingSlots::bufferedBytes).sum();
   }
 
   private long now() {

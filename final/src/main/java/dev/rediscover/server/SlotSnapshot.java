@@ -9,6 +9,7 @@ import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.Slots;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
+import java.util.function.LongPredicate;
 
 /// The keys of some slots as they were at one moment, sent as commands while clients go on changing them.
 ///
@@ -20,7 +21,7 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
   private static final int HANDLES = 64;
   private static final long SLICE_NANOS = 500_000;
   private static final int BATCH_BYTES = 128 << 10;
-  private static final long UNSENT_BYTES_MAX = 4 << 20;
+  static final long UNSENT_BYTES_MAX = 4 << 20;
   private static final Slice SET = Slice.of("SET");
   private static final Slice AT_MILLI = Slice.of("PXAT");
   private static final Slice RESTORE = Slice.of("RESTORE");
@@ -31,6 +32,7 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
   private final SlotSet slots;
   private final SlotLink link;
   private final Runnable whenSent;
+  private final LongPredicate mayBuffer;
   private final DumpPayload payload;
   private final RespWriter batch = new RespWriter(4 * BATCH_BYTES, null);
   private final Slice key = new Slice();
@@ -42,7 +44,10 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
   /// Begins: the moment is now. It goes on by itself.
   ///
   /// @param whenSent is run when the connection has all of it
-  SlotSnapshot(ServerParts parts, SlotSet slots, SlotLink link, Runnable whenSent) {
+  /// @param mayBuffer gets the size of each value; the snapshot stops for good if it says no
+  SlotSnapshot(
+      ServerParts parts, SlotSet slots, SlotLink link, Runnable whenSent, LongPredicate mayBuffer) {
+    this.mayBuffer = mayBuffer;
     this.parts = parts;
     this.slots = slots;
     this.link = link;
@@ -63,6 +68,9 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
     while (more && !isFull() && System.nanoTime() - start < SLICE_NANOS) {
       more = snapshot.step(HANDLES);
     }
+    if (isOver) {
+      return;
+    }
     handOver();
     if (!more) {
       whenSent.run();
@@ -80,7 +88,11 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
 
   @Override
   public void write(int database, Keyspace keyspace, int handle) {
-    if (!slots.has(Slots.of(keyspace.key(handle, key)))) {
+    if (isOver || !slots.has(Slots.of(keyspace.key(handle, key)))) {
+      return;
+    }
+    if (!mayBuffer.test(keyspace.usedBytes(handle))) {
+      isOver = true;
       return;
     }
     keys++;

@@ -1,5 +1,6 @@
 package dev.rediscover.storage;
 
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.persistence.ChunkSink;
 import dev.rediscover.persistence.DataFile;
 import dev.rediscover.persistence.RdbWriter;
@@ -86,13 +87,15 @@ final class ChunkFile implements ChunkSink {
 
   @Override
   public byte[] take(byte[] chunk, int length) {
-    while (waits && isFull()) {
+    while (isFull() && (waits || isOutOfBuffer())) {
       LockSupport.parkNanos(this, WAIT_NANOS);
     }
     waiting.incrementAndGet();
     disk.execute(() -> {
       attempt(() -> write(chunk, length));
-      FREE.add(chunk);
+      if (FREE.size() < 2 * WAITING_MAX) {
+        FREE.add(chunk);
+      }
       waiting.decrementAndGet();
     });
     byte[] next = FREE.poll();
@@ -102,6 +105,12 @@ final class ChunkFile implements ChunkSink {
   /// Bytes that it takes on the heap: the chunks that wait, and the one that is being filled.
   long heapBytes() {
     return (waiting.get() + 1L) * RdbWriter.CHUNK_BYTES;
+  }
+
+  /// A key that changes before the walk reaches it is written at once, whether the disk keeps up or
+  /// not. Near the memory ceiling the engine has to wait instead.
+  private boolean isOutOfBuffer() {
+    return heapBytes() > MemoryCeiling.ofThisJvm().diskQueueBytesMax();
   }
 
   private void write(byte[] chunk, int length) throws IOException {

@@ -1,5 +1,7 @@
 package dev.rediscover.storage;
 
+import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.persistence.AppendLog;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import org.slf4j.Logger;
@@ -31,11 +33,17 @@ final class LogHealth {
     }
     boolean before = isBehind;
     isBehind = writer != null && writer.isBehind();
+    isBehind |= writer != null && isOutOfBuffer(writer.log());
     if (isBehind && !before) {
       delays++;
       LOG.info("The disk does not follow the append only file: writes wait for it.");
     }
     return isBehind != before;
+  }
+
+  private static boolean isOutOfBuffer(AppendLog log) {
+    return log.failure() == null
+        && log.appended() - log.written() > MemoryCeiling.ofThisJvm().diskQueueBytesMax();
   }
 
   /// Why the disk has failed, as the system says it.

@@ -109,6 +109,12 @@ public final class LogOutput implements Durability, WriteLog {
     }
   }
 
+  /// Returns the memory to set aside for unwritten entries. Their buffer doubles when it is full,
+  /// so it can briefly take three times their size.
+  public long bufferedBytes() {
+    return writer == null ? 0 : 3 * (writer.log().appended() - writer.log().written());
+  }
+
   /// The log that is written, or null.
   AppendLog log() {
     return writer == null ? null : writer.log();

@@ -1,9 +1,11 @@
 package dev.rediscover.storage;
 
 import dev.rediscover.engine.Engine;
+import dev.rediscover.engine.SnapshotCopies;
 import dev.rediscover.engine.SnapshotCosts;
 import dev.rediscover.persistence.SnapshotRun;
 import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,13 +22,18 @@ final class SnapshotWalk {
   /// Slices between two looks at how much memory it takes.
   private static final int SLICES = 32;
 
+  /// The length of a slice that is written inside a command, to free memory.
+  private static final long RELIEF_NANOS = 1_000_000;
+
   private final EngineLoop loop;
+  private final SnapshotCopies copies;
   private final SnapshotCosts costs;
   private final ChunkFile chunks;
   private final BooleanSupplier isFull;
   private final Runnable end;
   private final TurnShare share = new TurnShare(System.nanoTime());
   private SnapshotRun run;
+  private boolean isComplete;
   private int slices;
   private long bytesMax;
   private long keys;
@@ -49,6 +56,8 @@ final class SnapshotWalk {
     this.isFull = isFull;
     this.end = end;
     costs.begins();
+    copies = engine.budget().snapshotCopies();
+    copies.begin(run::keptBytes, this::relieve);
     loop.nextTurn(this::goOn);
   }
 
@@ -57,7 +66,7 @@ final class SnapshotWalk {
       return;
     }
     long startNanos = System.nanoTime();
-    boolean more = step(share.begins(startNanos));
+    boolean more = !isComplete && step(share.begins(startNanos));
     long endNanos = System.nanoTime();
     share.ends(endNanos);
     costs.took(endNanos - startNanos);
@@ -72,6 +81,19 @@ final class SnapshotWalk {
     } else {
       loop.nextTurn(this::goOn);
     }
+  }
+
+  /// Writes a slice while clients wait, because the old values of changed keys fill the memory.
+  private boolean relieve() {
+    if (isComplete) {
+      return false;
+    }
+    if (isFull.getAsBoolean()) {
+      LockSupport.parkNanos(RELIEF_NANOS);
+    } else {
+      isComplete = !step(RELIEF_NANOS);
+    }
+    return true;
   }
 
   private boolean step(long nanos) {
@@ -91,6 +113,7 @@ final class SnapshotWalk {
       keysInAll = run.keysInAll();
       bytesMax = costs.bytesMax();
       costs.ended();
+      copies.end();
       run.close();
       run = null;
     }

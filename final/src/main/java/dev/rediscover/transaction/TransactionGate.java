@@ -18,11 +18,18 @@ public final class TransactionGate implements Gate {
   private static final Set<String> ENDINGS = Set.of("exec", "discard", "quit", "reset");
 
   private final Gate memory;
+  private final Gate memoryInTransaction;
 
   /// @param memory refuses commands that need memory when there is none: it must ask
   ///     [#needsMemory(Call)]
   public TransactionGate(Gate memory) {
+    this(memory, memory);
+  }
+
+  /// @param memoryInTransaction is asked instead of `memory` after MULTI, up to and including EXEC
+  public TransactionGate(Gate memory, Gate memoryInTransaction) {
     this.memory = memory;
+    this.memoryInTransaction = memoryInTransaction;
   }
 
   @Override
@@ -34,7 +41,7 @@ public final class TransactionGate implements Gate {
     if (call.command().is(CommandFlag.NO_MULTI)) {
       throw new RespError("ERR Command not allowed inside a transaction");
     }
-    if (!memory.pass(call, reply)) {
+    if (!memoryInTransaction.pass(call, reply)) {
       return false;
     }
     if (NEVER_QUEUED.contains(call.command().name())) {

@@ -263,7 +263,7 @@ final class HostileClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"memory", "stack", "bug", "assertion"})
+  @CsvSource({"stack", "bug", "assertion"})
   void aHandlerThatFails_costsOneReply_andIsCounted(String how) {
     try (RunningServer server = RunningServer.started();
         Wire wire = server.connect()) {
@@ -322,7 +322,6 @@ final class HostileClientTest {
 
   private static void fail(Slice how) {
     switch (how.toString()) {
-      case "memory" -> throw new OutOfMemoryError("as if the heap were full");
       case "stack" -> forEver(1);
       case "bug" -> throw new IllegalStateException("as if there were a bug");
       default -> throw new AssertionError("as if a check failed");

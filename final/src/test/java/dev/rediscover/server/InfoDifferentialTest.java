@@ -23,6 +23,10 @@ final class InfoDifferentialTest {
           "java_version",
           "used_memory_heap",
           "total_heap_memory",
+          "mem_slot_migration_buffers",
+          "memory_ceiling",
+          "memory_ceiling_used",
+          "memory_reserve",
           "lib-name",
           "lib-ver");
 

@@ -1,0 +1,62 @@
+package dev.rediscover.engine;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import org.jspecify.annotations.NullMarked;
+
+/// The limits that the JVM and the operating system put on this process.
+///
+/// Thread: any.
+///
+/// @param heapBytes the part of the heap that can hold long-lived objects
+/// @param directBytes the limit for direct buffers
+/// @param systemBytes the container's memory limit, or the machine's memory outside a container
+@NullMarked
+public record JvmMemoryLimits(long heapBytes, long directBytes, long systemBytes) {
+  /// Classes, compiled code, thread stacks and socket buffers.
+  private static final long NATIVE_BYTES = 128L << 20;
+
+  /// Returns the limits of this JVM.
+  public static JvmMemoryLimits ofThisJvm() {
+    return ThisJvm.LIMITS;
+  }
+
+  /// Returns how much memory the process can fill with data and buffers.
+  public long capacityBytes() {
+    long besideNative = Math.max(systemBytes / 2, systemBytes - systemBytes / 16 - NATIVE_BYTES);
+    return Math.min(heapBytes, besideNative);
+  }
+
+  private static final class ThisJvm {
+    static final JvmMemoryLimits LIMITS = new JvmMemoryLimits(heap(), direct(), system());
+
+    /// Only the old generation supports a usage threshold. A generational collector with fixed
+    /// generations cannot keep data in the young one.
+    private static long heap() {
+      long largest = 0;
+      for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+        if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+          largest = Math.max(largest, pool.getUsage().getMax());
+        }
+      }
+      return largest > 0 ? largest : Runtime.getRuntime().maxMemory();
+    }
+
+    private static long direct() {
+      var vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      long set = vm == null ? 0 : Long.parseLong(vm.getVMOption("MaxDirectMemorySize").getValue());
+      return set > 0 ? set : Runtime.getRuntime().maxMemory();
+    }
+
+    private static long system() {
+      long bytes =
+          ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+              ? system.getTotalMemorySize()
+              : 0;
+      return bytes > 0 ? bytes : Long.MAX_VALUE;
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package dev.rediscover.engine;
+
+import dev.rediscover.command.Call;
+import dev.rediscover.command.Command;
+import dev.rediscover.command.CommandFlag;
+import dev.rediscover.command.CommandGroup;
+import dev.rediscover.engine.MemoryBudget.Limit;
+import dev.rediscover.engine.WriteCost.Kind;
+import dev.rediscover.eviction.MemoryLimit;
+import dev.rediscover.resp.RespError;
+import dev.rediscover.resp.Words;
+import dev.rediscover.transaction.Transaction;
+import dev.rediscover.transaction.TransactionClient;
+import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Admission control for writes: refuses a command with `OOM`, before it changes anything, if its
+/// estimated cost does not fit under the memory ceiling.
+///
+/// Commands from the AOF, a primary or the Raft log do not pass here, because they are already
+/// acknowledged.
+///
+/// Thread: engine.
+@NullMarked
+public final class WriteAdmission {
+  /// A transaction that adds no data may queue this much whatever the usage is.
+  private static final long SHORT_QUEUE_BYTES = 256 << 10;
+
+  private final MemoryBudget budget;
+  private final MemoryUse memory;
+  private IntSupplier logCopySource = () -> 0;
+  private LongConsumer refusalListener = _ -> {};
+
+  /// Read again whenever the allowance is used up, which every large request does.
+  private int logCopies;
+
+  WriteAdmission(MemoryBudget budget, MemoryUse memory) {
+    this.memory = memory;
+    this.budget = budget;
+  }
+
+  /// Sets how many copies of a write are made to log it: see [WriteLogs#copies()].
+  public void setLogCopies(IntSupplier copies) {
+    logCopySource = copies;
+  }
+
+  /// Sets the listener that gets the estimated cost of each refused command.
+  public void onRefusal(LongConsumer listener) {
+    refusalListener = listener;
+  }
+
+  /// Admits a write command.
+  ///
+  /// @return false if it only reads with these arguments, or leaves the writing to a script
+  /// @throws RespError if there is no memory for it
+  boolean admit(Call call) {
+    Command command = call.command();
+    Words words = call.words();
+    Kind kind = WriteCost.kindOf(command);
+    boolean isSimple =
+        kind == Kind.PLAIN || kind == Kind.REMOVAL || (kind == Kind.INSERT && !budget.isTight());
+    long growth = isSimple ? 0 : growth(kind, call);
+    if (budget.watchesCopies() && words.count() > 1) {
+      budget.noteCopy(WriteCost.stringLength(call.keyspace(), words.word(1)));
+    }
+    if (!budget.tryTake(WriteCost.ofRequest(words, logCopies) + growth)) {
+      admitSlowly(kind, call, growth);
+    }
+    if (isSimple) {
+      return command.group() != CommandGroup.SCRIPTING || command.name().startsWith("function");
+    }
+    return !WriteCost.onlyReads(kind, words);
+  }
+
+  private long growth(Kind kind, Call call) {
+    return WriteCost.ofGrowth(kind, call.words(), call.keyspace(), logCopySource.getAsInt());
+  }
+
+  private void admitSlowly(Kind kind, Call call, long knownGrowth) {
+    Words words = call.words();
+    logCopies = logCopySource.getAsInt();
+    long growth = kind == Kind.INSERT ? growth(kind, call) : knownGrowth;
+    long bytes = WriteCost.ofRequest(words, logCopies) + growth;
+    long valueBytes = WriteCost.newLength(kind, words, call.keyspace());
+    for (int i = 1; i < words.count(); i++) {
+      valueBytes = Math.max(valueBytes, words.word(i).length());
+    }
+    if (kind == Kind.RESTORE && RestoreCost.isString(words.word(3))) {
+      valueBytes = Math.max(valueBytes, growth / 2);
+    }
+    long kept = WriteCost.ofRequest(words, 0) + growth - freedBytes(call, growth);
+    Limit limit = limitOf(kind, call);
+    long stored = limit == Limit.HEAP ? 0 : valueBytes;
+    require(budget.take(new MemoryDemand(bytes, kept, stored, words.count() / 2), limit), bytes);
+  }
+
+  /// Returns what is counted now but gone after the command: its request, and a replaced string.
+  private long freedBytes(Call call, long growth) {
+    long request = Math.min(call.words().wordBytes(), memory.clientBytes());
+    CommandGroup group = call.command().group();
+    boolean replaces = group == CommandGroup.STRING || group == CommandGroup.BITMAP;
+    long replaced = replaces ? WriteCost.stringLength(call.keyspace(), call.word(1)) : 0;
+    return request + Math.min(replaced, call.words().wordBytes() + growth);
+  }
+
+  private static Limit limitOf(Kind kind, Call call) {
+    if (kind == Kind.REMOVAL || kind == Kind.SPOP || kind == Kind.MIGRATE) {
+      return Limit.HEAP;
+    }
+    boolean isStrict = call.command().is(CommandFlag.DENYOOM) && !call.isNested();
+    return isStrict ? Limit.CEILING : Limit.OVERDRAFT;
+  }
+
+  /// Admits a command between MULTI and EXEC: EXEC for the whole transaction, any other command for
+  /// its place in the queue.
+  ///
+  /// @throws RespError if there is no memory for it
+  void admitInTransaction(Call call) {
+    Transaction transaction = ((TransactionClient) call.session()).transaction();
+    switch (call.command().name()) {
+      case "discard", "quit", "reset" -> {}
+      case "exec" -> admitExec(call, transaction);
+      default -> {
+        boolean addsData = call.command().is(CommandFlag.DENYOOM);
+        Limit other = transaction.queuedBytes() < SHORT_QUEUE_BYTES ? Limit.HEAP : Limit.OVERDRAFT;
+        take(call.words().copyBytes(), addsData ? Limit.CEILING : other);
+      }
+    }
+  }
+
+  private void admitExec(Call call, Transaction transaction) {
+    if (transaction.writes()) {
+      TransactionCost cost =
+          TransactionCost.of(
+              transaction, call.databases(), call.session().database(), logCopySource.getAsInt());
+      take(cost.bytes(), cost.addsData() ? Limit.CEILING : Limit.HEAP);
+    }
+  }
+
+  /// Returns whether a script may add data. Keys are evicted for it now, so that usually none
+  /// disappears while it runs.
+  boolean hasRoomForScript() {
+    return budget.tryTake(1 << 10) || budget.take(1 << 10, Limit.CEILING);
+  }
+
+  private void take(long bytes, Limit limit) {
+    require(budget.tryTake(bytes) || budget.take(bytes, limit), bytes);
+  }
+
+  private void require(boolean granted, long bytes) {
+    if (!granted) {
+      refusalListener.accept(bytes);
+      throw new RespError(MemoryLimit.OUT_OF_MEMORY);
+    }
+  }
+}
