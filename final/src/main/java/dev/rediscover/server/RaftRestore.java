@@ -14,6 +14,7 @@ import dev.rediscover.storage.SnapshotLoad;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -50,6 +51,9 @@ final class RaftRestore {
   private boolean isValidated;
   private long restoredKeys;
 
+  /// The memory that the file's keys take, as measured by the first pass.
+  private long fileBytes;
+
   /// @param fileName of a file in `dir`
   /// @param ownsKey selects the keys of this group's slots
   RaftRestore(ServerParts parts, RaftSession session, String fileName, Predicate<Slice> ownsKey) {
@@ -81,11 +85,14 @@ final class RaftRestore {
       if (!Objects.equals(session.leadership(), leadership)) {
         throw new IOException("this member is no longer the leader");
       }
+      long emptyBytes = staged.usedBytes();
       boolean hasMore = readSome();
       if (isValidated) {
         restoreStaged(hasMore);
       } else {
+        fileBytes += staged.usedBytes() - emptyBytes;
         if (!hasMore) {
+          requireMemory();
           replaceLibrariesAndFlush();
         }
         parts.loop.nextTurn(this::step);
@@ -122,6 +129,16 @@ final class RaftRestore {
     if (file != null) {
       file.close();
       file = null;
+    }
+  }
+
+  /// Checked before the old data is deleted. A file for several groups is counted in full.
+  private void requireMemory() throws IOException {
+    long limit = parts.engine.budget().ceiling().bytes();
+    if (fileBytes > limit) {
+      throw new IOException(
+          "%s needs %d bytes of memory, but the ceiling is %d"
+              .formatted(fileName, fileBytes, limit));
     }
   }
 
@@ -181,7 +198,7 @@ final class RaftRestore {
   private void execute(Words command) throws IOException {
     reply.clear();
     parts.engine.beginBatch();
-    Outcome outcome = parts.engine.apply(command, client, reply);
+    Outcome outcome = parts.engine.executeInside(command, client, reply, List.of());
     if (outcome == Outcome.FAILED || outcome == Outcome.REJECTED) {
       throw new IOException(Slice.of(reply.array(), 1, reply.size() - 1).toString().strip());
     }

@@ -3,6 +3,7 @@ package dev.rediscover.server;
 import static dev.rediscover.server.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,13 @@ class RaftRestoreTest {
     }
   }
 
+  private static void setCeiling(RunningServer server, MemoryCeiling ceiling) {
+    server.onEngine(() -> {
+      server.node().engine.budget().setCeiling(ceiling);
+      return null;
+    });
+  }
+
   @Test
   void restore_reachesEveryMember_andBadRequestsChangeNothing() throws IOException {
     String digest = saveStandalone(folder);
@@ -55,6 +63,11 @@ class RaftRestoreTest {
         assertThat(group.ask(leader, "RAFT", "RESTORE", bad, "REPLACE"))
             .contains(bad, "Nothing was changed");
       }
+      setCeiling(group.server(leader), MemoryCeiling.fixed(2 << 20, 1 << 20));
+      assertThat(group.ask(leader, "RAFT", "RESTORE", "backup.rdb", "REPLACE"))
+          .contains("bytes of memory", "Nothing was changed");
+      assertThat(group.ask(leader, "SET", "large", "x".repeat(500_000))).startsWith("-OOM");
+      setCeiling(group.server(leader), MemoryCeiling.ofThisJvm());
       assertThat(group.ask(leader, "DEBUG", "DIGEST")).isEqualTo(before);
 
       assertThat(group.ask(leader, "RAFT", "RESTORE", "backup.rdb", "REPLACE"))
