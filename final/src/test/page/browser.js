@@ -27,7 +27,7 @@ export async function visit(home, {expected, patience = 30_000, ...options}, tes
   page.on('request', request => request.url().startsWith(home) || complaints.push(`asked ${request.url()}`));
   try {
     await page.goto(home);
-    await sees(page, 'h1', 'All is well');
+    await sees(page, 'h1', 'Healthy');
     await test(page);
     assert.deepEqual(complaints.filter(text => !expected?.test(text)), []);
   } finally {

@@ -11,7 +11,7 @@ for (const [name, viewport] of Object.entries(SIZES)) {
     test(`${name}, ${colorScheme}: everything fits and can be read`, () => open({viewport, colorScheme}, async (page, port) => {
       port.cluster.act('stop', port.cluster.nodes[0].id);
       port.tick(5);
-      await page.getByLabel('Where does a key live?').fill('user:42');
+      await page.getByLabel('Find a key').fill('user:42');
       await sees(page, '#found', 'hash ring');
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'there is a scroll bar below');
       assert.deepEqual(await page.evaluate(faint), []);
@@ -56,31 +56,31 @@ test('the keyboard alone is enough, and the focus stays where it is', () => open
     await page.keyboard.press('Tab');
     path.push(await focused());
   }
-  assert.deepEqual(path.slice(0, 5), ['key', 'add', 'Stop 7000', 'Cut off 7000', 'Take out 7000']);
+  assert.deepEqual(path.slice(0, 5), ['key', 'add', 'Stop 7000', 'Partition 7000', 'Remove 7000']);
   assert.equal(path.at(-1), 'log');
 
-  await page.getByRole('button', {name: 'Cut off 7004'}).focus();
+  await page.getByRole('button', {name: 'Partition 7004'}).focus();
   port.tick(3);
   await sees(page, '.figures', 'ops/s');
-  assert.equal(await focused(), 'Cut off 7004');
+  assert.equal(await focused(), 'Partition 7004');
   await page.keyboard.press('Enter');
-  await sees(page, 'h1', '7004 is cut off');
+  await sees(page, 'h1', '7004 is partitioned');
   assert.equal(await focused(), 'Heal 7004');
 }));
 
 test('a screen reader finds its way', () => open({}, async page => {
-  await page.getByRole('status').getByRole('heading', {level: 1, name: 'All is well'}).waitFor();
+  await page.getByRole('status').getByRole('heading', {level: 1, name: 'Healthy'}).waitFor();
   await page.getByRole('img', {name: /^The ring of slots. 7000 has [\d,]+, 7001 has/}).waitFor();
   await page.getByRole('img', {name: /^Now: 7000 \d+, 7001 \d+/}).waitFor();
-  await page.getByRole('log', {name: 'What happened'}).waitFor();
+  await page.getByRole('log', {name: 'Events'}).waitFor();
   for (const name of ['The ring', 'Nodes']) {
     await page.getByRole('region', {name}).waitFor();
   }
 }));
 
-test('who wants no motion gets none', () => open({reducedMotion: 'reduce'}, async (page, port) => {
+test('prefers-reduced-motion disables animations', () => open({reducedMotion: 'reduce'}, async (page, port) => {
   const line = await watch(page, '#ring .flights line');
-  await page.getByRole('button', {name: 'Add a node'}).click();
+  await page.getByRole('button', {name: 'Add node'}).click();
   port.tick();
   await line();
   assert.equal(await page.evaluate(() => document.getAnimations().filter(each => each.playState === 'running').length), 0);

@@ -88,7 +88,7 @@ export class FakeCluster {
       this.#owners = this.#owners.map(owner => owner === primary ? heir : owner);
       this.nodes.filter(node => node.of === primary).forEach(node => (node.of = heir));
       primary.heir = heir;
-      this.tell(`127.0.0.1:${heir.port} has taken over, epoch ${heir.epoch}`);
+      this.tell(`127.0.0.1:${heir.port} was promoted to primary, epoch ${heir.epoch}`);
     }
   }
 
@@ -113,7 +113,7 @@ export class FakeCluster {
       this.nodes.filter(each => each === node || each.of === node).forEach(each => (each.leaves = true));
       this.#rebalance();
     } else {
-      throw new Error(`Nobody knows how to ${action}.`);
+      throw new Error(`Unknown action: ${action}.`);
     }
   }
 

@@ -9,18 +9,18 @@ after(close);
 /** A node is a process: on a busy machine it takes its time to start. */
 const patience = 180_000;
 
-test('a slot is moved, its node loses power, and the replica takes over', () => visit(process.env.PAGE, {patience}, async page => {
+test('a slot is moved, its node is killed, and the replica takes over', () => visit(process.env.PAGE, {patience}, async page => {
   const button = name => page.getByRole('button', {name, exact: true});
   const owner = page.locator('#found .node b');
   await sees(page, '#detail', 'and each has a replica.');
-  await page.getByLabel('Where does a key live?').fill('foo');
+  await page.getByLabel('Find a key').fill('foo');
   await sees(page, '#found', '12,182');
   const first = await owner.innerText();
 
   const second = await page.getByLabel('Move this slot to').locator('option').first().innerText();
   await button('Move').click();
   await sees(page, '#found .node b', new RegExp(`^${second}$`));
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
   assert.notEqual(second, first);
 
   await button(`Stop ${second}`).click();
@@ -29,6 +29,6 @@ test('a slot is moved, its node loses power, and the replica takes over', () => 
   assert.notEqual(await owner.innerText(), second);
 
   await button(`Start ${second}`).click();
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
   await sees(page, '#detail', 'and each has a replica.');
 }));

@@ -9,17 +9,17 @@ after(close);
 /** An election takes a second or two; on a busy machine everything takes its time. */
 const patience = 180_000;
 
-test('the leader is cut off, another one leads, and the minority refuses to write', () => visit(process.env.PAGE, {patience}, async page => {
+test('the leader is partitioned, another one is elected, and the minority refuses to write', () => visit(process.env.PAGE, {patience}, async page => {
   const button = name => page.getByRole('button', {name, exact: true});
   const leader = () => page.locator('.shard .node.primary strong').innerText();
-  await sees(page, '#detail', /\d+ leads, in term \d+\./);
+  await sees(page, '#detail', /\d+ is the leader in term \d+\./);
   const old = await leader();
   await button(`Write to ${old}`).click();
   await sees(page, '#log', `${old} is asked to write: done, the counter is 1`);
 
-  await button(`Cut off ${old}`).click();
-  await sees(page, 'h1', `${old} is cut off`);
-  await sees(page, '#detail', new RegExp(`(?!${old})\\d+ leads, in term \\d+. 2 of 3 nodes agree`));
+  await button(`Partition ${old}`).click();
+  await sees(page, 'h1', `${old} is partitioned`);
+  await sees(page, '#detail', new RegExp(`(?!${old})\\d+ is the leader in term \\d+. 2 of 3 nodes are reachable`));
   const next = await leader();
   assert.notEqual(next, old);
   await sees(page, '#log', `${next} leads, term`);
@@ -32,5 +32,5 @@ test('the leader is cut off, another one leads, and the minority refuses to writ
   }
 
   await button(`Heal ${old}`).click();
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
 }));

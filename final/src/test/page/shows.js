@@ -8,7 +8,7 @@ const button = (page, name) => page.getByRole('button', {name, exact: true});
 const row = (page, name) => page.locator('.shard .node').filter({has: page.getByText(name, {exact: true})});
 
 test('a healthy cluster is seen at a glance', () => open({}, async page => {
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
   await sees(page, '#detail', '3 primaries share the 16,384 slots, and each has a replica.');
   assert.match(await row(page, '7000').innerText(), /primary\s+[\d,]+\sslots · [\d.]+K\skeys · [\d.]+\sMB · \d+\sops\/s/);
   assert.match(await row(page, '7003').innerText(), /replica, up to date/);
@@ -16,8 +16,8 @@ test('a healthy cluster is seen at a glance', () => open({}, async page => {
   assert.equal(await page.locator('#ring .points path').count(), 3);
 }));
 
-test('a key shows its hash, its place, its slot and its node', () => open({}, async (page, port) => {
-  await page.getByLabel('Where does a key live?').pressSequentially('user:42');
+test('a key shows its hash, its ring position, its slot and its node', () => open({}, async (page, port) => {
+  await page.getByLabel('Find a key').pressSequentially('user:42');
   const key = port.cluster.key('user:42');
   const owner = port.cluster.nodes.find(node => node.id === key.owner);
   await sees(page, '#found', key.hash);
@@ -25,34 +25,34 @@ test('a key shows its hash, its place, its slot and its node', () => open({}, as
   assert.match(text, new RegExp(`slot\\s+${key.slot.toLocaleString('en')}\\s+node\\s+${owner.port}[^]*${(key.place * 100).toFixed(1)} %`));
   assert.equal(await page.locator('#ring .found circle').count(), 2);
 
-  await page.getByLabel('Where does a key live?').fill('');
+  await page.getByLabel('Find a key').fill('');
   await page.locator('#ring .found g').waitFor({state: 'detached'});
   assert.equal(await page.locator('#found').innerText(), '');
 }));
 
 test('a slot is moved to another node, and its key goes along', () => open({}, async (page, port) => {
-  await page.getByLabel('Where does a key live?').fill('user:42');
+  await page.getByLabel('Find a key').fill('user:42');
   const owner = await page.locator('#found .node b').innerText();
   const target = owner === '7002' ? '7001' : '7002';
   await page.getByLabel('Move this slot to').selectOption(target);
   await button(page, 'Move').click();
-  await sees(page, '#found .node b', `${owner}, soon ${target}`);
+  await sees(page, '#found .node b', `${owner}, migrating to ${target}`);
   assert.equal(await page.locator('#ring .moving circle').count(), 1);
   port.tick();
   await page.locator('#ring .moving circle').waitFor({state: 'detached'});
   assert.equal(await page.locator('#found .node b').innerText(), target);
 }));
 
-test('the mouse on the ring tells the slot and lets its shard stand out', () => open({cluster: {spread: false}}, async page => {
+test('hovering over the ring shows the slot and highlights its shard', () => open({cluster: {spread: false}}, async page => {
   const {x, y, width} = await page.locator('#ring').boundingBox();
   await page.mouse.move(x + width * 0.95, y + width / 2);
   await sees(page, '#pointed', /slot 4,\d+/);
   assert.equal(await page.locator('#ring .slots [data-meant]').getAttribute('data-shard'), '0');
 }));
 
-test('a node outside a cluster keeps all keys itself', () => open({cluster: {primaries: 1, replicas: 0, alone: true}}, async page => {
-  await sees(page, '#detail', 'This node belongs to no cluster.');
-  await page.getByLabel('Where does a key live?').fill('user:42');
+test('a standalone node stores all keys', () => open({cluster: {primaries: 1, replicas: 0, alone: true}}, async page => {
+  await sees(page, '#detail', 'This is a standalone node');
+  await page.getByLabel('Find a key').fill('user:42');
   await sees(page, '#found .node b', '7000');
 }));
 
@@ -62,46 +62,46 @@ test('a primary that is stopped is replaced, and comes back as a replica', () =>
   await sees(page, '#detail', '7004 will take over');
   port.tick(3);
   await sees(page, '#detail', 'All slots are served.');
-  await sees(page, '#log', '127.0.0.1:7004 has taken over');
+  await sees(page, '#log', '127.0.0.1:7004 was promoted to primary');
   assert.match(await row(page, '7004').innerText(), /primary/);
 
   await button(page, 'Start 7001').click();
   port.tick();
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
   assert.match(await row(page, '7001').innerText(), /replica/);
 }));
 
-test('a node is cut off and healed', () => open({}, async (page, port) => {
-  await button(page, 'Cut off 7005').click();
-  await sees(page, 'h1', '7005 is cut off');
+test('a node is partitioned and healed', () => open({}, async (page, port) => {
+  await button(page, 'Partition 7005').click();
+  await sees(page, 'h1', '7005 is partitioned');
   await sees(page, '#detail', '7002 has no replica.');
   await button(page, 'Heal 7005').click();
   port.tick();
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
 }));
 
-test('a node is added and taken out, and the slots are seen moving', () => open({}, async (page, port) => {
+test('a node is added and removed, and the slots are seen moving', () => open({}, async (page, port) => {
   const flight = await watch(page, '#ring .flights circle');
-  await button(page, 'Add a node').click();
+  await button(page, 'Add node').click();
   port.tick();
-  await sees(page, 'h1', 'Slots are moving');
-  await sees(page, '#detail', 'They go from 7000, 7001 and 7002 to 7006.');
+  await sees(page, 'h1', 'Slots are migrating');
+  await sees(page, '#detail', 'From 7000, 7001 and 7002 to 7006.');
   await flight();
   port.tick(20);
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
   assert.equal(await page.locator('#ring .slots path').count(), 4);
 
   await button(page, 'Add replica to 7006').click();
   await sees(page, '#detail', '4 primaries share the 16,384 slots, and each has a replica.');
 
-  await button(page, 'Take out 7006').click();
+  await button(page, 'Remove 7006').click();
   port.tick(20);
   await row(page, '7006').waitFor({state: 'detached'});
   await page.locator('#ring .flights circle').first().waitFor({state: 'detached'});
 }));
 
-test('what is refused is told', () => open({cluster: {primaries: 1, replicas: 0}, expected: /400/}, async page => {
-  await button(page, 'Take out 7000').click();
+test('a refused action shows its error', () => open({cluster: {primaries: 1, replicas: 0}, expected: /400/}, async page => {
+  await button(page, 'Remove 7000').click();
   await sees(page, '[role=alert]', 'The last primary has to stay.');
 }));
 
@@ -109,14 +109,14 @@ test('outside the playground there are no buttons', () => open({cluster: {playgr
   assert.equal(await page.getByRole('button').count(), 0);
 }));
 
-test('the page finds its node again', () => open({expected: /ERR_/}, async (page, port) => {
+test('the page reconnects to its node', () => open({expected: /ERR_/}, async (page, port) => {
   await port.drop();
-  await sees(page, 'h1', 'This node doesn’t answer');
+  await sees(page, 'h1', 'This node is not responding');
   await port.back();
-  await sees(page, 'h1', 'All is well');
+  await sees(page, 'h1', 'Healthy');
 }));
 
-test('what the cluster says is text, not HTML', () => open({}, async (page, port) => {
+test('event text is not parsed as HTML', () => open({}, async (page, port) => {
   port.cluster.tell('<img src=x onerror=alert(1)>');
   port.show();
   await sees(page, '#log', '<img src=x onerror=alert(1)>');

@@ -33,14 +33,14 @@ async function reach(path, options) {
   try {
     return await fetch(path, options);
   } catch (e) {
-    throw e.name === 'AbortError' ? e : new Error('This node doesn’t answer.');
+    throw e.name === 'AbortError' ? e : new Error('This node is not responding.');
   }
 }
 
 async function answer(response) {
   const body = await response.json().catch(() => null);
   if (!response.ok) {
-    throw new Error(body?.error ?? `The node refused: ${response.status}.`);
+    throw new Error(body?.error ?? `The request failed with status ${response.status}.`);
   }
   return body;
 }

@@ -70,9 +70,9 @@ export class Finder {
 function factsOf({slot, hash, place}, owner, next) {
   return [
     ['slot', number(slot)],
-    ['node', (owner?.label ?? 'nobody') + (next ? `, soon ${next.label}` : '')],
+    ['node', (owner?.label ?? 'unassigned') + (next ? `, migrating to ${next.label}` : '')],
     ['hash', hash],
-    ['place on the hash ring', `${(place * 100).toFixed(1)} %`],
+    ['position on the hash ring', `${(place * 100).toFixed(1)} %`],
   ];
 }
 

@@ -32,7 +32,7 @@ function changed(cluster) {
   current = view({...cluster, ring: cluster.ring ?? current?.ring}, colours);
   current.moves = moves.look(current);
   tell(...summary(current));
-  say(byId('seen-by'), `as ${current.byId.get(cluster.self)?.label ?? 'this node'} sees it`);
+  say(byId('seen-by'), `as seen by ${current.byId.get(cluster.self)?.label ?? 'this node'}`);
   document.body.className = cluster.state === 'ok' ? '' : 'failed';
   slots.update(current);
   nodes.update(current);
@@ -45,7 +45,7 @@ function changed(cluster) {
 }
 
 function lost() {
-  tell('This node doesn’t answer', 'The page tries again by itself.');
+  tell('This node is not responding', 'Reconnecting automatically.');
   document.body.className = 'lost';
 }
 

@@ -16,10 +16,10 @@ const ACTIONS = [
   {name: 'add', word: 'Add replica', to: 'to', fits: node => node.role === 'primary' && isAlive(node) && !node.hasReplica && !agrees(node)},
   {name: 'write', word: 'Write', to: 'to', fits: node => agrees(node) && node.health !== 'stopped'},
   {name: 'stop', word: 'Stop', fits: runs},
-  {name: 'cut', word: 'Cut off', fits: runs},
+  {name: 'cut', word: 'Partition', fits: runs},
   {name: 'start', word: 'Start', fits: node => node.health === 'stopped'},
   {name: 'heal', word: 'Heal', fits: node => node.health === 'cut'},
-  {name: 'remove', word: 'Take out', fits: () => true},
+  {name: 'remove', word: 'Remove', fits: () => true},
 ];
 
 export class ShardList {
@@ -41,7 +41,7 @@ export class ShardList {
   update(view) {
     this.#add.hidden = byId('hint').hidden = !view.playground;
     say(byId('hint'), view.agrees
-      ? 'This is a playground: cut the leader off and watch the others choose another. Then write to each side.'
+      ? 'This is a playground: partition the leader and watch the others elect a new one. Then write to each side.'
       : 'This is a playground: stop a node and watch its replica take over.');
     each(this.#list, view.shards, shard => shard.colour, makeShard, (card, shard) => {
       each(card.firstChild, [shard.leader, ...shard.others], node => node.id, makeNode,
@@ -83,7 +83,7 @@ function roleOf(node) {
     return health[node.health] + (agrees(node) ? `, in term ${node.term}` : '');
   }
   if (agrees(node)) {
-    return `${node.role === 'primary' ? 'leads' : 'follows'} in term ${node.term}`;
+    return `${node.role === 'primary' ? 'leader' : 'follower'} in term ${node.term}`;
   }
   return node.role === 'primary' || node.lag == null ? node.role
     : `replica, ${node.lag === 0 ? 'up to date' : `${bytes(node.lag)} behind`}`;

@@ -11,28 +11,28 @@ export function summary(view) {
   const gone = [...view.byId.values()].filter(node => !isAlive(node));
   const unowned = SLOTS - view.shards.reduce((sum, shard) => sum + shard.slots, 0);
   if (view.isAlone) {
-    return ['All is well', 'This node belongs to no cluster. It keeps all keys itself.'];
+    return ['Healthy', 'This is a standalone node, so it stores all keys.'];
   }
   if (view.agrees) {
     return agreement(view, gone);
   }
   if (unowned === SLOTS) {
-    return ['No slot has an owner yet', 'Until the slots are given out, the cluster can’t keep a key.'];
+    return ['No slots are assigned', 'The cluster cannot store keys until its hash slots are assigned.'];
   }
   if (view.state !== 'ok') {
-    return ['The cluster doesn’t serve clients', obstacle(unowned, gone)];
+    return ['The cluster is down', obstacle(unowned, gone)];
   }
   if (unowned > 0) {
-    return [`${count(unowned, 'slot')} without an owner`, 'Keys of the other slots are served.'];
+    return [count(unowned, 'unassigned slot'), 'Keys in the other slots are served.'];
   }
   if (gone.length > 0) {
     return [`${list(gone)} ${is(gone)} ${state(gone)}`, waiting(view.shards) ?? `All slots are served. ${copies(view.shards)}`];
   }
   if (view.moves.ways.length > 0) {
     const ends = end => list([...new Set(view.moves.ways.map(way => way[end]))].map(id => view.byId.get(id)));
-    return ['Slots are moving', `They go from ${ends('from')} to ${ends('to')}. Clients can go on.`];
+    return ['Slots are migrating', `From ${ends('from')} to ${ends('to')}. Clients are still served.`];
   }
-  return ['All is well', copies(view.shards)];
+  return ['Healthy', copies(view.shards)];
 }
 
 /** Of nodes that agree on every write. */
@@ -40,29 +40,29 @@ function agreement(view, gone) {
   const leaders = view.shards.filter(shard => shard.slots > 0 && isAlive(shard.leader)).map(shard => shard.leader);
   const all = count(view.byId.size, 'node');
   if (view.state !== 'ok' || leaders.length === 0) {
-    return ['Nobody can write', `A leader needs more than half of ${all}.`];
+    return ['No Raft leader', `Writes are refused until a majority of the ${all} elects a leader.`];
   }
-  const terms = leaders.length > 1 ? 'each for its shard' : `in term ${leaders[0].term}`;
-  const detail = `${list(leaders)} ${leaders.length > 1 ? 'lead' : 'leads'}, ${terms}.`;
+  const terms = leaders.length > 1 ? 'one per shard' : `in term ${leaders[0].term}`;
+  const detail = `${list(leaders)} ${leaders.length > 1 ? 'are the leaders,' : 'is the leader'} ${terms}.`;
   return gone.length > 0
-    ? [`${list(gone)} ${is(gone)} ${state(gone)}`, `${detail} ${number(view.byId.size - gone.length)} of ${all} agree, so clients can write.`]
-    : ['All is well', `${detail} Every write is on more than half of ${all} before a client hears that it’s done.`];
+    ? [`${list(gone)} ${is(gone)} ${state(gone)}`, `${detail} ${number(view.byId.size - gone.length)} of ${all} are reachable, so writes can commit.`]
+    : ['Healthy', `${detail} A write is acknowledged once a majority of the ${all} has persisted it.`];
 }
 
 function obstacle(unowned, gone) {
   if (unowned > 0) {
-    return `${count(unowned, 'slot')} without an owner.`;
+    return `${count(unowned, 'unassigned slot')}.`;
   }
-  return gone.length > 0 ? `${list(gone)} can’t be reached.` : 'Its nodes have not agreed yet.';
+  return gone.length > 0 ? `${list(gone)} ${is(gone)} unreachable.` : 'The nodes have not converged on a configuration yet.';
 }
 
 /** One word for all of them. */
 function state(nodes) {
   const [first] = nodes;
   if (nodes.some(node => node.health !== first.health)) {
-    return 'missing';
+    return 'unavailable';
   }
-  return first.health === 'silent' ? 'not answering' : health[first.health];
+  return first.health === 'silent' ? 'not responding' : health[first.health];
 }
 
 /** What happens to the slots whose owner is gone; null if there are none. */
@@ -73,14 +73,14 @@ function waiting(shards) {
   if (headless.length === 0) {
     return null;
   }
-  return heirs.length > 0 ? `${list(heirs)} will take over ${slots}.` : `Nobody can take over ${slots}.`;
+  return heirs.length > 0 ? `${list(heirs)} will take over ${slots}.` : `No replica is available to take over ${slots}.`;
 }
 
 function copies(shards) {
   const owners = shards.filter(shard => shard.slots > 0);
   const alone = owners.filter(shard => !shard.others.some(isAlive)).map(shard => shard.leader);
   const split = owners.length === 1
-    ? `1 primary keeps the ${number(SLOTS)} slots`
+    ? `1 primary owns all ${number(SLOTS)} slots`
     : `${owners.length} primaries share the ${number(SLOTS)} slots`;
   if (alone.length === owners.length) {
     return `${split}. There are no replicas.`;

@@ -25,8 +25,8 @@ export const count = (value, one) => `${number(value)} ${value === 1 ? one : `${
 export const health = {
   alive: 'alive',
   joining: 'joining',
-  silent: 'no answer',
+  silent: 'not responding',
   down: 'down',
   stopped: 'stopped',
-  cut: 'cut off',
+  cut: 'partitioned',
 };

@@ -55,18 +55,16 @@ public final class Access {
   Reply refusal(Request request) {
     if (!isOurs(host(request.header("Host")), request)) {
       return Reply.text(
-          403,
-          "'Host' is not a name of this machine. Others than localhost and its address are to be in"
-              + " the setting 'admin-hosts'.");
+          403, "Unknown host name in the Host header. Add it to the setting 'admin-hosts'.");
     } else if (isForeign(request)) {
-      return Reply.text(403, "Another page has sent this.");
+      return Reply.text(403, "Cross-origin requests are refused.");
     } else if (request.method().equals("POST")
         && !request.header("Content-Type").startsWith("application/json")) {
-      return Reply.text(415, "A POST must be of the type application/json.");
+      return Reply.text(415, "A POST needs Content-Type: application/json.");
     } else if (visitors.needNoPassword() && isProtected && !request.isLocal()) {
-      return Reply.text(403, "Other machines are refused as long as there is no 'requirepass'.");
+      return Reply.text(403, "Protected mode refuses remote clients until 'requirepass' is set.");
     } else if (!visitors.needNoPassword() && !areAccepted(request.header("Authorization"))) {
-      return Reply.text(401, "This needs the name and the password of a user who may run INFO.");
+      return Reply.text(401, "Authenticate as a user who may run INFO.");
     }
     return null;
   }

@@ -49,7 +49,7 @@ final class ChangeLog {
     }
     for (String flag : List.of("fail?", "fail")) {
       if (now.flags().contains(flag) && !old.flags().contains(flag)) {
-        add(now.name() + (flag.equals("fail") ? " has failed" : " does not answer"));
+        add(now.name() + (flag.equals("fail") ? " has failed" : " is not responding (PFAIL)"));
       }
     }
     boolean wasAway = old.flags().contains("fail") || old.flags().contains("fail?");
@@ -58,14 +58,17 @@ final class ChangeLog {
       add(now.name() + " is back");
     }
     if (old.isReplica() && !now.isReplica()) {
-      add(now.name() + (agree ? " leads, term " : " has taken over, epoch ") + now.epoch());
+      add(
+          now.name()
+              + (agree ? " was elected leader, term " : " was promoted to primary, epoch ")
+              + now.epoch());
     } else if (!old.isReplica() && now.isReplica()) {
-      add(now.name() + (agree ? " follows now" : " is a replica now"));
+      add(now.name() + (agree ? " is now a follower" : " is now a replica"));
     }
     int slots = now.slotCount();
     int told = toldSlots.computeIfAbsent(now.id(), _ -> old.slotCount());
     if (!agree && slots == old.slotCount() && slots != told) {
-      add(now.name() + " owns " + slots + " slots, before " + told);
+      add(now.name() + " owns " + slots + " slots, previously " + told);
       toldSlots.put(now.id(), slots);
     }
   }

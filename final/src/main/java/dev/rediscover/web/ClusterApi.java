@@ -22,7 +22,8 @@ public final class ClusterApi {
   private static CompletionStage<Reply> key(Request request, ClusterWatch watch) {
     String name = request.parameter("name");
     if (name == null) {
-      return CompletableFuture.completedFuture(Reply.refused(400, "Which key? /api/key?name=foo"));
+      return CompletableFuture.completedFuture(
+          Reply.refused(400, "Missing parameter: /api/key?name=foo"));
     }
     Slice key = Slice.of(name);
     long hash = KeyHash.of(key);

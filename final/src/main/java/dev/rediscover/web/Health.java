@@ -22,7 +22,9 @@ public final class Health {
         .own()
         .handle((report, silent) -> {
           String trouble =
-              silent != null ? "the engine does not answer" : mustServe ? trouble(report) : null;
+              silent != null
+                  ? "the event loop is not responding"
+                  : mustServe ? trouble(report) : null;
           return trouble == null ? Reply.text(200, "ok") : Reply.text(UNAVAILABLE, trouble);
         });
   }
@@ -30,13 +32,13 @@ public final class Health {
   /// Why clients should not be sent to a node, or null.
   static String trouble(NodeReport report) {
     if (!"0".equals(report.info().get("loading"))) {
-      return "it loads its data";
+      return "the server is loading its data";
     } else if (report.info().containsKey("shutdown_in_milliseconds")) {
-      return "it is about to end";
+      return "the server is shutting down";
     } else if (report.isReplica() && !"up".equals(report.info().get("master_link_status"))) {
-      return "it is a replica without a link to its primary";
+      return "the server is a replica without a link to its primary";
     } else if ("fail".equals(report.cluster().get("cluster_state"))) {
-      return "the cluster is down, as far as this node sees";
+      return "the cluster is down (cluster_state:fail)";
     }
     return null;
   }

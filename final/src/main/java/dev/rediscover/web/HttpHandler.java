@@ -94,7 +94,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     boolean goesOn = HttpUtil.isKeepAlive(http) && http.decoderResult().isSuccess();
     Request request = read(context, http);
     if (request == null) {
-      send(context, Reply.text(400, "This is not a request."), false, false);
+      send(context, Reply.text(400, "Malformed HTTP request."), false, false);
       return;
     }
     boolean hasNoBody = request.method().equals("HEAD");
@@ -122,8 +122,8 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   private static Reply failed(Throwable bug) {
-    LOG.warn("A request of the admin port failed", bug);
-    return Reply.text(500, "This failed: the server's log says more.");
+    LOG.warn("Admin port request failed", bug);
+    return Reply.text(500, "Internal error; see the server log.");
   }
 
   private void send(ChannelHandlerContext context, Reply reply, boolean goesOn, boolean hasNoBody) {
@@ -164,7 +164,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private void stream(ChannelHandlerContext context, Request request) {
     Reply refusal = access.refusal(request);
     if (refusal == null && events.isFull()) {
-      refusal = Reply.text(503, "Too many are watching.");
+      refusal = Reply.text(503, "Too many event streams are open.");
     }
     if (refusal != null) {
       send(context, refusal, false, false);

@@ -59,11 +59,12 @@ public final class Routes {
     return file != null
         ? file
         : Reply.text(
-            routes.containsKey("POST " + path) ? 405 : 404, "There is nothing to read here.");
+            routes.containsKey("POST " + path) ? 405 : 404, "No resource to GET at this path.");
   }
 
   private Reply notAllowed(Request request) {
     return Reply.text(
-        routes.containsKey("GET " + request.path()) ? 405 : 404, "This can't be done here.");
+        routes.containsKey("GET " + request.path()) ? 405 : 404,
+        "This path does not support that method.");
   }
 }

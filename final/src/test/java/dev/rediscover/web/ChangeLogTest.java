@@ -27,7 +27,7 @@ final class ChangeLogTest {
     for (int last : new int[] {99, 99, 79, 59, 49, 49, 49}) {
       look(PRIMARY.formatted(FIRST, "", 1, "0-" + last));
     }
-    assertThat(told()).containsExactly("127.0.0.1:7000 owns 50 slots, before 100");
+    assertThat(told()).containsExactly("127.0.0.1:7000 owns 50 slots, previously 100");
   }
 
   @Test
@@ -41,9 +41,9 @@ final class ChangeLogTest {
             + PRIMARY.formatted(SECOND, "", 2, "0-99").replace("7000", "7001"));
     assertThat(told())
         .containsExactly(
-            "127.0.0.1:7000 does not answer",
+            "127.0.0.1:7000 is not responding (PFAIL)",
             "127.0.0.1:7000 has failed",
-            "127.0.0.1:7001 has taken over, epoch 2");
+            "127.0.0.1:7001 was promoted to primary, epoch 2");
   }
 
   @Test
@@ -57,6 +57,7 @@ final class ChangeLogTest {
                 + PRIMARY.formatted(SECOND, "", 2, "0-16383").replace("7000", "7001")),
         true);
     assertThat(told())
-        .containsExactly("127.0.0.1:7000 follows now", "127.0.0.1:7001 leads, term 2");
+        .containsExactly(
+            "127.0.0.1:7000 is now a follower", "127.0.0.1:7001 was elected leader, term 2");
   }
 }

@@ -18,9 +18,9 @@ class HealthTest {
 
   @Test
   void nodeThatLoads_endsOrIsCutOff_isNot() {
-    assertThat(trouble("loading:1\r\nrole:master\r\n", "")).contains("loads");
+    assertThat(trouble("loading:1\r\nrole:master\r\n", "")).contains("loading");
     assertThat(trouble("loading:0\r\nrole:master\r\nshutdown_in_milliseconds:9\r\n", ""))
-        .contains("about to end");
+        .contains("shutting down");
     assertThat(trouble("loading:0\r\nrole:slave\r\nmaster_link_status:down\r\n", ""))
         .contains("without a link");
     assertThat(trouble("loading:0\r\nrole:slave\r\nmaster_link_status:up\r\n", "")).isNull();
