@@ -134,7 +134,7 @@ final class InboundRaftCalls implements ServerInterceptor {
     }
 
     private void read(ReadIndexRequestProto request) throws IOException {
-      var unused =
+      var _ =
           policy
               .confirmation()
               .confirm(policy.division(request.getServerRequest()))
