@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -34,8 +35,14 @@ public final class AgreedLog {
   private final LogSettings settings;
   private final ClientId client = ClientId.randomId();
   private final CopyAge age = new CopyAge();
+  private final Function<RaftServer.Division, CompletableFuture<Void>> beforeRead;
 
-  AgreedLog(RaftServer server, RaftGroupId group, LogSettings settings) {
+  AgreedLog(
+      RaftServer server,
+      RaftGroupId group,
+      LogSettings settings,
+      Function<RaftServer.Division, CompletableFuture<Void>> beforeRead) {
+    this.beforeRead = beforeRead;
     this.server = server;
     this.group = group;
     this.settings = settings;
@@ -77,8 +84,15 @@ public final class AgreedLog {
   ///
   /// @return ends when that's certain; fails if it doesn't
   public CompletableFuture<Void> confirm() {
-    return ask(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType())
-        .thenAccept(_ -> {});
+    try {
+      return beforeRead
+          .apply(division())
+          .thenCompose(
+              _ -> ask(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType()))
+          .thenAccept(_ -> {});
+    } catch (IOException closed) {
+      return CompletableFuture.failedFuture(closed);
+    }
   }
 
   private CompletableFuture<RaftClientReply> ask(
@@ -149,7 +163,8 @@ public final class AgreedLog {
     return answered(() -> server.snapshotManagementAsync(request)).thenAccept(_ -> {});
   }
 
-  private RaftServer.Division division() throws IOException {
+  /// Ratis' own view of this member, for what this class doesn't offer.
+  public RaftServer.Division division() throws IOException {
     return server.getDivision(group);
   }
 

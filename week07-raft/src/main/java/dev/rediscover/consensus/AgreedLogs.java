@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -19,6 +20,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -38,11 +40,32 @@ public final class AgreedLogs implements AutoCloseable {
   /// What a server does with a log.
   public record Part(Copy copy, Leadership leadership) {}
 
+  /// Adjusts the Ratis server before it starts.
+  public interface Customizer {
+    /// Changes Ratis' configuration, which already holds the values from [LogSettings].
+    default void configure(RaftProperties properties, Parameters parameters) {}
+
+    /// Wraps or replaces the state machine of a group.
+    default StateMachine stateMachine(StateMachine original) {
+      return original;
+    }
+
+    /// Runs before each [AgreedLog#confirm()], which waits for the result and fails with it.
+    default CompletableFuture<Void> beforeRead(RaftServer.Division division) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    /// Runs after [AgreedLogs#close()].
+    default void closed() {}
+  }
+
   private final RaftServer server;
   private final ClientId client = ClientId.randomId();
   private final LogSettings settings;
+  private final List<Customizer> customizers;
 
-  private AgreedLogs(RaftServer server, LogSettings settings) {
+  private AgreedLogs(RaftServer server, LogSettings settings, List<Customizer> customizers) {
+    this.customizers = customizers;
     this.server = server;
     this.settings = settings;
   }
@@ -63,25 +86,51 @@ public final class AgreedLogs implements AutoCloseable {
   public static AgreedLogs open(
       Member self, Path folder, LogSettings settings, Cuts cuts, IntFunction<Part> parts)
       throws IOException {
+    return open(self, folder, settings, cuts, parts, List.of());
+  }
+
+  /// As [#open(Member, Path, LogSettings, Cuts, IntFunction)].
+  ///
+  /// @param customizers applied in order, so the last one wraps the state machine outermost
+  public static AgreedLogs open(
+      Member self,
+      Path folder,
+      LogSettings settings,
+      Cuts cuts,
+      IntFunction<Part> parts,
+      List<Customizer> customizers)
+      throws IOException {
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, cuts);
     if (settings.identity() != null) {
       GrpcConfigKeys.TLS.setConf(parameters, settings.identity().forRatis());
     }
+    RaftProperties properties = properties(self, folder, settings);
+    customizers.forEach(customizer -> customizer.configure(properties, parameters));
     Files.createDirectories(folder);
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(self.id()))
             .setOption(RaftStorage.StartupOption.RECOVER)
-            .setProperties(properties(self, folder, settings))
+            .setProperties(properties)
             .setParameters(parameters)
             .setStateMachineRegistry(id -> {
               Part part = parts.apply(GroupIds.number(id));
-              return new CopyMachine(part.copy(), part.leadership());
+              StateMachine machine = new CopyMachine(part.copy(), part.leadership());
+              for (Customizer customizer : customizers) {
+                machine = customizer.stateMachine(machine);
+              }
+              return machine;
             })
             .build();
-    server.start();
-    return new AgreedLogs(server, settings);
+    try {
+      server.start();
+    } catch (IOException | RuntimeException failed) {
+      // Release the folder's lock and the threads, so that the caller can try again.
+      server.close();
+      throw failed;
+    }
+    return new AgreedLogs(server, settings, List.copyOf(customizers));
   }
 
   private static RaftProperties properties(Member self, Path folder, LogSettings settings) {
@@ -113,6 +162,9 @@ public final class AgreedLogs implements AutoCloseable {
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, settings.entriesKept());
     RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 1);
+    // A closing log can't commit anything, so a snapshot begun then may hold uncommitted writes.
+    RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
+    RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
     return properties;
   }
 
@@ -141,7 +193,14 @@ public final class AgreedLogs implements AutoCloseable {
   }
 
   private AgreedLog log(RaftGroupId id) {
-    return new AgreedLog(server, id, settings);
+    return new AgreedLog(server, id, settings, this::beforeRead);
+  }
+
+  private CompletableFuture<Void> beforeRead(RaftServer.Division division) {
+    return CompletableFuture.allOf(
+        customizers.stream()
+            .map(customizer -> customizer.beforeRead(division))
+            .toArray(CompletableFuture[]::new));
   }
 
   /// Whether this server belongs to a group.
@@ -175,6 +234,10 @@ public final class AgreedLogs implements AutoCloseable {
   /// Ends this server's part in all groups.
   @Override
   public void close() throws IOException {
-    server.close();
+    try {
+      server.close();
+    } finally {
+      customizers.forEach(Customizer::closed);
+    }
   }
 }

@@ -4,9 +4,14 @@ import static org.apache.ratis.statemachine.impl.SimpleStateMachineStorage.SNAPS
 
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,6 +54,7 @@ final class CopyMachine extends BaseStateMachine {
   private final Leadership leadership;
   private final SimpleStateMachineStorage files = new SimpleStateMachineStorage();
   private final AtomicBoolean isSaving = new AtomicBoolean();
+  private volatile RaftStorage storage;
 
   CopyMachine(Copy copy, Leadership leadership) {
     this.copy = copy;
@@ -88,6 +94,7 @@ final class CopyMachine extends BaseStateMachine {
 
   /// Begins with the last snapshot that is there.
   void begin(RaftStorage storage) throws IOException {
+    this.storage = storage;
     files.init(storage);
     load();
   }
@@ -95,13 +102,51 @@ final class CopyMachine extends BaseStateMachine {
   /// A snapshot of another server is about to come. Without these two steps Ratis would end this server.
   @Override
   public void pause() {
+    // Ratis has the whole snapshot now, and deletes the old one and the log next, without a sync.
+    syncReceived();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  private void syncReceived() {
+    Path received = storage.getStorageDir().getTmpDir().toPath();
+    if (!Files.isDirectory(received)) {
+      return;
+    }
+    try (Stream<Path> all = Files.walk(received)) {
+      for (Path path : all.toList()) {
+        sync(path);
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /// Flushes a file or a directory to disk. Only POSIX systems can do that for a directory.
+  private static void sync(Path path) throws IOException {
+    boolean isDirectory = Files.isDirectory(path);
+    if (isDirectory && !path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      return;
+    }
+    var mode = isDirectory ? StandardOpenOption.READ : StandardOpenOption.WRITE;
+    try (FileChannel channel = FileChannel.open(path, mode)) {
+      channel.force(true);
+    }
+  }
+
+  /// The MD5 of a file. Ratis' own method overflows at 2 GB.
+  private static MD5Hash md5(Path file) throws IOException {
+    try (var in = new DigestInputStream(Files.newInputStream(file), MD5FileUtil.newMD5())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return MD5Hash.newInstance(in.getMessageDigest().digest());
+    }
   }
 
   /// It has come.
   @Override
   public void reinitialize() throws IOException {
+    // Ratis has renamed the directory that holds the snapshot.
+    sync(storage.getStorageDir().getRoot().toPath());
     load();
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -172,10 +217,13 @@ final class CopyMachine extends BaseStateMachine {
   /// stays the newest.
   private void register(Path next, Place last) throws IOException {
     File file = files.getSnapshotFile(last.term(), last.index());
-    MD5Hash sum = MD5FileUtil.computeMd5ForFile(next.toFile());
+    MD5Hash sum = md5(next);
+    sync(next);
     MD5FileUtil.saveMD5File(file, sum);
     MD5FileUtil.verifySavedMD5(file, sum);
     Files.move(next, file.toPath(), StandardCopyOption.REPLACE_EXISTING);
+    // The log may be purged from here on.
+    sync(file.toPath().getParent());
     files.updateLatestSnapshot(
         new SingleFileSnapshotInfo(new FileInfo(file.toPath(), sum), last.term(), last.index()));
   }

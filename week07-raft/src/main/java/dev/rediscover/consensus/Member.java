@@ -37,8 +37,14 @@ public record Member(String host, int port) {
     return host + ":" + port;
   }
 
+  /// The port at which the other members reach it.
+  public int raftPort() {
+    return port + DISTANCE;
+  }
+
   String logAddress() {
-    return host + ":" + (port + DISTANCE);
+    boolean needsBrackets = host.contains(":") && !host.startsWith("[");
+    return (needsBrackets ? "[" + host + "]" : host) + ":" + raftPort();
   }
 
   /// Its name in the log: the address without a colon, which some tools don't bear in a name.
