@@ -40,6 +40,10 @@ class RaftLeaseTest {
             group.ask(2, "RAFT", "TRANSFER", target);
             return false;
           });
+      // The commit index moves once more after a write, and a read should have seen its last value.
+      for (int i = 0; i < 30; i++) {
+        group.ask(0, "GET", "k");
+      }
       group.isolate(0);
       RaftGroup.await(
           "a new leader overwrites the key",
