@@ -292,6 +292,24 @@ class RaftFollowerTest {
   }
 
   @Test
+  void forwarding_usesTheNamesOfRenameCommand() {
+    for (int member : List.of(leaderIndex, followerIndex)) {
+      RunningServer server = group.server(member);
+      server.onEngine(() -> {
+        server.node().engine.renames().rename("DECR", "LOWER");
+        return null;
+      });
+    }
+    enableForwarding();
+    follower.send("LOWER n\r\nDECR n\r\n" + "LOWER n\r\n".repeat(100));
+    assertThat(follower.reply()).isEqualTo(":-1\r\n");
+    assertThat(follower.reply()).startsWith("-ERR unknown command 'DECR'");
+    for (int i = 2; i <= 101; i++) {
+      assertThat(follower.reply()).isEqualTo(":-" + i + "\r\n");
+    }
+  }
+
+  @Test
   void forwarding_loadsScriptsWhereTheyWillRun() {
     enableForwarding();
     String sha = follower.ask("SCRIPT", "LOAD", "return 7").split("\r\n", -1)[1];
