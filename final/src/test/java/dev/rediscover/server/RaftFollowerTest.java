@@ -324,7 +324,7 @@ class RaftFollowerTest {
     RaftGroup.await(
         "the transfer",
         () -> {
-          group.ask(group.leader(), "RAFT", "TRANSFER", group.address(next));
+          group.ask(leaderIndex, "RAFT", "TRANSFER", group.address(next));
           return admin.ask("RAFT", "LEADER").contains(group.address(next));
         });
     assertThat(follower.readToEnd()).isEmpty();
