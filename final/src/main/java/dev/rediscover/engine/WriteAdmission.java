@@ -35,6 +35,11 @@ public final class WriteAdmission {
   /// Read again whenever the allowance is used up, which every large request does.
   private int logCopies;
 
+  /// The same write command usually comes many times in a row.
+  private String lastName = "";
+
+  private Kind lastKind = Kind.PLAIN;
+
   WriteAdmission(MemoryBudget budget, MemoryUse memory) {
     this.memory = memory;
     this.budget = budget;
@@ -57,7 +62,11 @@ public final class WriteAdmission {
   boolean admit(Call call) {
     Command command = call.command();
     Words words = call.words();
-    Kind kind = WriteCost.kindOf(command);
+    if (!command.name().equals(lastName)) {
+      lastName = command.name();
+      lastKind = WriteCost.kindOf(command);
+    }
+    Kind kind = lastKind;
     boolean isSimple =
         kind == Kind.PLAIN || kind == Kind.REMOVAL || (kind == Kind.INSERT && !budget.isTight());
     long growth = isSimple ? 0 : growth(kind, call);
