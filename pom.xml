@@ -40,7 +40,7 @@
     <week03>${layers}</week03>
     <week05>${layers}</week05>
     <week07>${layers}</week07>
-    <!-- A class of learners, in a word that its instructor chooses: coursekit/README.md. -->
+    <!-- A class of learners, in a word that its instructor chooses: docs/grading.md. -->
     <cohort></cohort>
 
     <maven.compiler.release>25</maven.compiler.release>

@@ -20,7 +20,7 @@
       --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
     </formatter.jvm>
-    <!-- For the profiles below, on the command line: -Dweek=week01. See coursekit/README.md. -->
+    <!-- For the profiles below, on the command line: -Dweek=week01. See docs/authoring.md. -->
     <week></week>
     <proof></proof>
     <workers></workers>

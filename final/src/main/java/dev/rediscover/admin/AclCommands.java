@@ -52,20 +52,20 @@ public final class AclCommands {
     AclCommands it = new AclCommands(table, users, log);
     Rows rows =
         new Rows(table, CommandGroup.SERVER)
-            .container("ACL", "6.0.0", "Commands about users and their rights.");
+            .container("ACL", "6.0.0", "Manages users and their permissions.");
     // formatter:off
     rows.add("CAT",     -2, NONE, it::cat,     NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the commands", "Gives the categories, or the commands in one.");
+        .doc("6.0.0", "O(N) for N commands", "Lists the ACL categories, or the commands in one category.");
     rows.add("DRYRUN",  -4, NONE, it::dryRun,  ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("7.0.0", "O(1)", "Tells whether a user may run a command, without running it.");
+        .doc("7.0.0", "O(1)", "Checks whether a user may run a command, without running it.");
     rows.add("GENPASS", -2, NONE, it::genPass, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(1)", "Makes up a password that nobody can guess.");
+        .doc("6.0.0", "O(1)", "Generates a random password.");
     rows.add("HELP",     2, NONE, AclCommands::help, LOADING, STALE)
-        .doc("6.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("6.0.0", "O(1)", "Describes the subcommands.");
     rows.add("LOG",     -2, NONE, it::log,     ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the entries shown", "Shows what users were denied lately.");
+        .doc("6.0.0", "O(N) for N entries returned", "Returns or clears the log of ACL denials.");
     rows.add("WHOAMI",   2, NONE, AclCommands::whoAmI, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(1)", "Gives the name of the user that this connection is.");
+        .doc("6.0.0", "O(1)", "Returns the connection's user name.");
     // formatter:on
     UserCommands.addTo(rows, users, logins, file);
   }

@@ -56,29 +56,29 @@ public final class ClientCommands {
     ClientCommands it = new ClientCommands(clients, monitors, outbox, tracking, users);
     Rows rows =
         new Rows(table, CommandGroup.CONNECTION)
-            .container("CLIENT", "2.4.0", "Commands about connections.");
+            .container("CLIENT", "2.4.0", "Manages client connections.");
     rows.add("GETNAME", 2, NONE, it::getName, NOSCRIPT, LOADING, STALE)
-        .doc("2.6.9", "O(1)", "Gives the connection's name.");
+        .doc("2.6.9", "O(1)", "Returns the connection's name.");
     rows.add("ID", 2, NONE, it::id, NOSCRIPT, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Gives the connection's number.");
+        .doc("5.0.0", "O(1)", "Returns the connection's client ID.");
     rows.add("INFO", 2, NONE, it::info, NOSCRIPT, LOADING, STALE)
-        .doc("6.2.0", "O(1)", "Describes the connection.")
+        .doc("6.2.0", "O(1)", "Returns details of this connection.")
         .tips("nondeterministic_output");
     rows.add("KILL", -3, NONE, it::kill, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.4.0", "O(N), N the number of connections", "Closes connections.");
+        .doc("2.4.0", "O(N) for N connections", "Closes the connections that match a filter.");
     rows.add("LIST", -2, NONE, it::list, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.4.0", "O(N), N the number of connections", "Describes all connections.")
+        .doc("2.4.0", "O(N) for N connections", "Returns details of all connections.")
         .tips("nondeterministic_output");
     rows.add("NO-EVICT", 3, NONE, it::noEvict, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("7.0.0", "O(1)", "Keeps the connection when clients take too much memory.");
+        .doc("7.0.0", "O(1)", "Exempts the connection from client eviction.");
     rows.add("REPLY", 3, NONE, it::reply, NOSCRIPT, LOADING, STALE)
-        .doc("3.2.0", "O(1)", "Says which commands are answered.");
+        .doc("3.2.0", "O(1)", "Turns replies on or off, or skips the next one.");
     rows.add("SETINFO", 4, NONE, it::setInfo, NOSCRIPT, LOADING, STALE)
-        .doc("7.2.0", "O(1)", "Says which library the client is.");
+        .doc("7.2.0", "O(1)", "Records the client library's name or version.");
     rows.add("SETNAME", 3, NONE, it::setName, NOSCRIPT, LOADING, STALE)
-        .doc("2.6.9", "O(1)", "Names the connection.");
+        .doc("2.6.9", "O(1)", "Sets the connection's name.");
     rows.add("HELP", 2, NONE, ClientCommands::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
     TrackingCommands.addTo(rows, tracking, clients);
     return rows;
   }

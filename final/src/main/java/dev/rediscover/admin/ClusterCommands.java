@@ -45,7 +45,7 @@ public final class ClusterCommands {
     ClusterCommands it = new ClusterCommands(node, config);
     Rows rows =
         new Rows(table, CommandGroup.CLUSTER)
-            .container("CLUSTER", "3.0.0", "Commands about the cluster.");
+            .container("CLUSTER", "3.0.0", "Inspects and configures the cluster.");
     it.addAsking(rows);
     it.addNodes(rows);
     SlotOwnerCommands.addTo(
@@ -63,28 +63,28 @@ public final class ClusterCommands {
   }
 
   private void addAsking(Rows rows) {
-    ask(rows, "INFO", 2, "O(1)", "Tells how the cluster is.", replies::info);
-    ask(rows, "NODES", 2, "O(N), N the nodes", "Shows the nodes.", replies::nodes);
-    ask(rows, "SLOTS", 2, "O(N), N the nodes", "Tells who owns which slots.", replies::slots);
-    ask(rows, "SHARDS", 2, "O(N), N the nodes", "Shows primaries with replicas.", replies::shards)
-        .doc("7.0.0", "O(N), N the nodes", "Shows primaries with their replicas.");
-    ask(rows, "LINKS", 2, "O(N), N the nodes", "Shows connections to other nodes.", replies::links)
-        .doc("7.0.0", "O(N), N the nodes", "Shows the connections to other nodes.");
+    ask(rows, "INFO", 2, "O(1)", "Returns the cluster's state.", replies::info);
+    ask(rows, "NODES", 2, "O(N) for N nodes", "Lists the known nodes.", replies::nodes);
+    ask(rows, "SLOTS", 2, "O(N) for N nodes", "Maps slot ranges to nodes.", replies::slots);
+    ask(rows, "SHARDS", 2, "O(N) for N nodes", "Lists the shards.", replies::shards)
+        .doc("7.0.0", "O(N) for N nodes", "Returns each shard's slots and nodes.");
+    ask(rows, "LINKS", 2, "O(N) for N nodes", "Lists the bus connections.", replies::links)
+        .doc("7.0.0", "O(N) for N nodes", "Lists the cluster bus connections.");
     rows.add("MYID", 2, NONE, on(this::myId), STALE)
-        .doc("3.0.0", "O(1)", "Gives the id of this node.");
+        .doc("3.0.0", "O(1)", "Returns this node's ID.");
     rows.add("KEYSLOT", 3, NONE, on(ClusterCommands::keySlot), STALE)
-        .doc("3.0.0", "O(N), N the bytes of the key", "Gives the slot of a key.");
+        .doc("3.0.0", "O(N) for N bytes in the key", "Returns a key's hash slot.");
     rows.add("REPLICAS", 3, NONE, on(this::replicas), ADMIN, STALE)
-        .doc("5.0.0", "O(1)", "Shows the replicas of a primary.")
+        .doc("5.0.0", "O(1)", "Lists the replicas of a primary.")
         .tips(NONDETERMINISTIC);
     rows.add("SLAVES", 3, NONE, on(this::replicas), ADMIN, STALE)
-        .doc("3.0.0", "O(1)", "Shows the replicas of a primary.")
+        .doc("3.0.0", "O(1)", "Lists the replicas of a primary.")
         .tips(NONDETERMINISTIC);
     rows.add("COUNT-FAILURE-REPORTS", 3, NONE, on(this::countReports), ADMIN, STALE)
-        .doc("3.0.0", "O(N), N the reports", "Counts who says that a node fails.")
+        .doc("3.0.0", "O(N) for N reports", "Counts the failure reports for a node.")
         .tips(NONDETERMINISTIC);
     rows.add("HELP", 2, NONE, ClusterHelp::write, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
   }
 
   private Rows.Draft ask(
@@ -95,16 +95,16 @@ public final class ClusterCommands {
   }
 
   private void addNodes(Rows rows) {
-    change(rows, "MEET", -4, "Brings two nodes together.", this::meet);
-    change(rows, "FORGET", 3, "Takes a node out of the map.", this::forget);
-    change(rows, "REPLICATE", 3, "Makes this node a replica of another.", this::replicate);
-    change(rows, "FAILOVER", -2, "Lets this replica take over from its primary.", this::failOver);
-    change(rows, "SAVECONFIG", 2, "Writes the map to the disk.", saving(Operations::save));
-    change(rows, "SET-CONFIG-EPOCH", 3, "Sets the epoch of a new node.", this::setEpoch);
-    change(rows, "BUMPEPOCH", 2, "Takes a new epoch for this node.", this::bumpEpoch)
+    change(rows, "MEET", -4, "Introduces this node to another.", this::meet);
+    change(rows, "FORGET", 3, "Removes a node from this node's view.", this::forget);
+    change(rows, "REPLICATE", 3, "Makes this node a replica of a primary.", this::replicate);
+    change(rows, "FAILOVER", -2, "Promotes this replica to primary.", this::failOver);
+    change(rows, "SAVECONFIG", 2, "Writes nodes.conf.", saving(Operations::save));
+    change(rows, "SET-CONFIG-EPOCH", 3, "Sets a new node's config epoch.", this::setEpoch);
+    change(rows, "BUMPEPOCH", 2, "Advances this node's config epoch.", this::bumpEpoch)
         .tips(NONDETERMINISTIC);
     rows.add("RESET", -2, NONE, on(settled(this::reset)), ADMIN, STALE, NOSCRIPT)
-        .doc("3.0.0", "O(N), N the known nodes", "Lets this node forget the cluster.");
+        .doc("3.0.0", "O(N) for N known nodes", "Resets this node's cluster state.");
   }
 
   private Rows.Draft change(Rows rows, String name, int arity, String summary, Handler handler) {

@@ -84,7 +84,8 @@ public final class DebugCommands {
         new DebugCommands(engine, config, storage, node, pauseCron, payload, bus, scriptCalls);
     new Rows(table, CommandGroup.SERVER)
         .add("DEBUG", -2, NONE, it::debug, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("1.0.0", "Depends on subcommand.", "Looks inside the server, for tests.");
+        .doc(
+            "1.0.0", "Depends on subcommand.", "Inspects or alters server internals, for testing.");
   }
 
   private void debug(Call call, RespWriter reply) {

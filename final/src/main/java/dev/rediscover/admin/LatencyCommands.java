@@ -48,27 +48,27 @@ public final class LatencyCommands {
     LatencyCommands it = new LatencyCommands(table, stats, events, clock);
     Rows rows =
         new Rows(table, CommandGroup.SERVER)
-            .container("LATENCY", "2.8.13", "Commands about how long things take.");
+            .container("LATENCY", "2.8.13", "Reports latency measurements.");
     rows.add("DOCTOR", 2, NONE, it::doctor, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Says what took long.")
+        .doc("2.8.13", "O(1)", "Returns an analysis of latency spikes.")
         .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     rows.add("GRAPH", 3, NONE, it::graph, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Draws the samples of an event.")
+        .doc("2.8.13", "O(1)", "Plots an event's latency samples.")
         .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     rows.add("HISTOGRAM", -2, NONE, it::histogram, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("7.0.0", "O(N), N the commands shown", "Shows how many runs took how long.")
+        .doc("7.0.0", "O(N) for N commands returned", "Returns per-command latency histograms.")
         .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     rows.add("HISTORY", 3, NONE, it::history, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Shows the samples of an event.")
+        .doc("2.8.13", "O(1)", "Returns an event's latency samples.")
         .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     rows.add("LATEST", 2, NONE, it::latest, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Shows the newest sample of each event.")
+        .doc("2.8.13", "O(1)", "Returns the latest sample of each event.")
         .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     rows.add("RESET", -2, NONE, it::reset, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Forgets the samples of some events, or of all.")
+        .doc("2.8.13", "O(1)", "Clears the samples of some or all events.")
         .tips("request_policy:all_nodes", "response_policy:all_succeeded");
     rows.add("HELP", 2, NONE, LatencyCommands::help, LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Tells what the subcommands do.");
+        .doc("2.8.13", "O(1)", "Describes the subcommands.");
   }
 
   private void latest(Call call, RespWriter reply) {

@@ -67,11 +67,11 @@ public final class LoginCommands {
     LoginCommands it = new LoginCommands(users, logins, permissions, reset, isInCluster, follows);
     Rows rows = new Rows(table, CommandGroup.CONNECTION);
     rows.add("AUTH", -2, NONE, it::auth, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-        .doc("1.0.0", "O(N), N the number of passwords of the user", "Says who the client is.");
+        .doc("1.0.0", "O(N) for N passwords of the user", "Authenticates the connection.");
     rows.add("HELLO", -1, NONE, it::hello, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-        .doc("6.0.0", "O(1)", "Agrees on the protocol's version, and may authenticate.");
+        .doc("6.0.0", "O(1)", "Selects the RESP version and optionally authenticates.");
     rows.add("RESET", 1, NONE, it::reset, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-        .doc("6.2.0", "O(1)", "Puts the connection back to how it began.");
+        .doc("6.2.0", "O(1)", "Restores the connection's initial state.");
   }
 
   private void auth(Call call, RespWriter reply) {

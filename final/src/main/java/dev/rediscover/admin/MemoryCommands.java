@@ -33,23 +33,23 @@ public final class MemoryCommands {
   public static void addTo(CommandTable table, Engine engine, ClientMemory clientMemory) {
     MemoryCommands it = new MemoryCommands(engine, clientMemory);
     Rows rows =
-        new Rows(table, CommandGroup.SERVER).container("MEMORY", "4.0.0", "Commands about memory.");
+        new Rows(table, CommandGroup.SERVER).container("MEMORY", "4.0.0", "Reports memory usage.");
     rows.add("DOCTOR", 2, KeySpec.NONE, it::doctor)
-        .doc("4.0.0", "O(1)", "Says what is wrong with memory.")
+        .doc("4.0.0", "O(1)", "Reports memory problems.")
         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special");
     rows.add("MALLOC-STATS", 2, KeySpec.NONE, it::mallocStats)
-        .doc("4.0.0", "O(1)", "Shows what the pages and the heap hold.")
+        .doc("4.0.0", "O(1)", "Returns allocator and heap statistics.")
         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special");
     rows.add("PURGE", 2, KeySpec.NONE, it::purge)
-        .doc("4.0.0", "O(1)", "Asks the JVM to give memory back.")
+        .doc("4.0.0", "O(1)", "Asks the JVM to release unused memory.")
         .tips("request_policy:all_shards", "response_policy:all_succeeded");
     rows.add("STATS", 2, KeySpec.NONE, it::stats)
-        .doc("4.0.0", "O(1)", "Shows memory figures.")
+        .doc("4.0.0", "O(1)", "Returns memory usage statistics.")
         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special");
     rows.add("USAGE", -3, KeySpec.at(2).with(RO), it::usage, READONLY)
-        .doc("4.0.0", "O(1)", "Says how many bytes a key and its value take.");
+        .doc("4.0.0", "O(1)", "Estimates the bytes used by a key and its value.");
     rows.add("HELP", 2, KeySpec.NONE, MemoryCommands::help, LOADING, STALE)
-        .doc("4.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("4.0.0", "O(1)", "Describes the subcommands.");
   }
 
   private void usage(Call call, RespWriter reply) {

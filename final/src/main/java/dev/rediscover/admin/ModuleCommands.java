@@ -24,18 +24,18 @@ public final class ModuleCommands {
   public static void addTo(CommandTable table) {
     Rows rows =
         new Rows(table, CommandGroup.SERVER)
-            .container("MODULE", "4.0.0", "Commands about modules.");
+            .container("MODULE", "4.0.0", "Module commands; modules are not supported.");
     rows.add("LIST", 2, NONE, ModuleCommands::list, ADMIN, NOSCRIPT)
-        .doc("4.0.0", "O(N), N the modules", "Shows the modules.")
+        .doc("4.0.0", "O(N) for N modules", "Lists loaded modules; always empty.")
         .tips("nondeterministic_output_order");
     rows.add("LOAD", -3, NONE, ModuleCommands::refuse, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
-        .doc("4.0.0", "O(1)", "Loads a module: never allowed here.");
+        .doc("4.0.0", "O(1)", "Not supported: modules cannot be loaded.");
     rows.add("LOADEX", -3, NONE, ModuleCommands::refuse, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
-        .doc("7.0.0", "O(1)", "Loads a module with settings: never allowed here.");
+        .doc("7.0.0", "O(1)", "Not supported: modules cannot be loaded.");
     rows.add("UNLOAD", 3, NONE, ModuleCommands::refuse, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
-        .doc("4.0.0", "O(1)", "Drops a module: never allowed here.");
+        .doc("4.0.0", "O(1)", "Not supported: modules cannot be loaded.");
     rows.add("HELP", 2, NONE, ModuleCommands::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
   }
 
   private static void list(Call call, RespWriter reply) {

@@ -37,13 +37,13 @@ public final class PauseCommands {
     PauseCommands it = new PauseCommands(clients, pause, blockedClients);
     client
         .add("PAUSE", -3, NONE, it::pause, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("2.9.50", "O(1)", "Lets commands wait for a while.");
+        .doc("2.9.50", "O(1)", "Suspends all commands, or only writes, for a time.");
     client
         .add("UNBLOCK", -3, NONE, it::unblock, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Ends the waiting of a client that waits for a key.");
+        .doc("5.0.0", "O(1)", "Unblocks a client in a blocking command.");
     client
         .add("UNPAUSE", 2, NONE, it::unpause, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.2.0", "O(N), N the connections that wait", "Lets the commands go on that wait.");
+        .doc("6.2.0", "O(N) for N paused connections", "Resumes clients paused by CLIENT PAUSE.");
   }
 
   /// CLIENT PAUSE milliseconds [WRITE | ALL].

@@ -34,18 +34,18 @@ public final class RaftClusterCommands {
     RaftClusterCommands it = new RaftClusterCommands(group);
     Rows rows =
         new Rows(table, CommandGroup.CLUSTER)
-            .container("CLUSTER", "3.0.0", "Commands about the cluster.");
-    add(rows, "INFO", 2, "Tells how the cluster is.", it::info);
-    add(rows, "NODES", 2, "Shows the nodes.", it::nodes);
-    add(rows, "SLOTS", 2, "Tells who leads which slots.", it::slots);
-    add(rows, "SHARDS", 2, "Shows the groups and their members.", it::shards);
-    add(rows, "MYID", 2, "Gives the id of this server.", it::myId);
-    add(rows, "KEYSLOT", 3, "Gives the slot of a key.", RaftClusterCommands::keySlot);
-    add(rows, "HELP", 2, "Tells what the subcommands do.", RaftClusterCommands::help);
+            .container("CLUSTER", "3.0.0", "Inspects and configures the cluster.");
+    add(rows, "INFO", 2, "Returns the cluster's state.", it::info);
+    add(rows, "NODES", 2, "Lists the known nodes.", it::nodes);
+    add(rows, "SLOTS", 2, "Maps slot ranges to Raft members.", it::slots);
+    add(rows, "SHARDS", 2, "Lists the Raft groups and their members.", it::shards);
+    add(rows, "MYID", 2, "Returns this member's ID.", it::myId);
+    add(rows, "KEYSLOT", 3, "Returns a key's hash slot.", RaftClusterCommands::keySlot);
+    add(rows, "HELP", 2, "Describes the subcommands.", RaftClusterCommands::help);
   }
 
   private static void add(Rows rows, String name, int arity, String summary, Handler handler) {
-    rows.add(name, arity, NONE, handler, LOADING, STALE).doc("3.0.0", "O(N), N the nodes", summary);
+    rows.add(name, arity, NONE, handler, LOADING, STALE).doc("3.0.0", "O(N) for N nodes", summary);
   }
 
   private void info(Call call, RespWriter reply) {

@@ -48,9 +48,9 @@ public final class RaftCommands {
     rows.add("FORWARD", 2, NONE, it::forward, STALE, NOSCRIPT)
         .doc("7.0.0", "O(1)", "Forwards this connection to the leader.");
     rows.add("NODES", 2, NONE, it::nodes, LOADING, STALE)
-        .doc("7.0.0", "O(N), N the members", "Lists the members.");
+        .doc("7.0.0", "O(N) for N members", "Lists the members of the Raft group.");
     rows.add("SNAPSHOT", 2, NONE, it::snapshot, ADMIN, STALE)
-        .doc("7.0.0", "O(N), N the keys", "Takes a snapshot and compacts this member's Raft log.");
+        .doc("7.0.0", "O(N) for N keys", "Takes a snapshot and compacts this member's Raft log.");
     rows.add("TRANSFER", 3, NONE, it::transfer, ADMIN, STALE)
         .doc("7.0.0", "O(1)", "Transfers the leadership to another member.");
     rows.add("ADD", 3, NONE, it::addMember, ADMIN, STALE)

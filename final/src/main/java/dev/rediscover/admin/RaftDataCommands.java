@@ -35,11 +35,11 @@ final class RaftDataCommands {
   static void addTo(Rows rows, RaftService group, PendingReplies pending) {
     RaftDataCommands it = new RaftDataCommands(group, pending);
     rows.add("CHECK", 2, NONE, it::check, ADMIN, NOSCRIPT, STALE)
-        .doc("7.0.0", "O(N), N the keys", "Compares the members' digests at one log index.");
+        .doc("7.0.0", "O(N) for N keys", "Compares the members' digests at one log index.");
     rows.add("DIGEST", 3, NONE, it::digest, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("7.0.0", "O(1)", "An internal command that returns a member's digest for RAFT CHECK.");
+        .doc("7.0.0", "O(1)", "Internal: returns a member's digest for RAFT CHECK.");
     rows.add("RESTORE", -3, NONE, it::restore, ADMIN, NOSCRIPT, STALE)
-        .doc("7.0.0", "O(N), N the keys", "Loads an RDB file into the group through the Raft log.");
+        .doc("7.0.0", "O(N) for N keys", "Loads an RDB file into the group through the Raft log.");
   }
 
   private void requireLeader(Call call) {

@@ -35,7 +35,7 @@ final class RebalanceCommand {
     Handler handler = inCluster.apply(new RebalanceCommand(node)::rebalance);
     cluster
         .add("REBALANCE", -2, NONE, handler, NO_ASYNC_LOADING, ADMIN, STALE)
-        .doc("9.0.0", "O(N*log(N)), N the nodes", "Spreads the slots evenly, by weight.");
+        .doc("9.0.0", "O(N*log(N)) for N nodes", "Redistributes slots among primaries by weight.");
   }
 
   private void rebalance(Call call, RespWriter reply) {

@@ -25,7 +25,7 @@ public final class RedirectCommands {
   public static void addTo(CommandTable table, BooleanSupplier hasOthers) {
     Rows rows = new Rows(table, CommandGroup.CLUSTER);
     rows.add("ASKING", 1, NONE, on(hasOthers, client -> client.asking(true)), FAST)
-        .doc("3.0.0", "O(1)", "Says that another node has sent the client here with ASK.")
+        .doc("3.0.0", "O(1)", "Marks the next command as following an ASK redirect.")
         .also(AclCategory.CONNECTION);
     rows.add(
             "READONLY",
@@ -35,7 +35,7 @@ public final class RedirectCommands {
             FAST,
             LOADING,
             STALE)
-        .doc("3.0.0", "O(1)", "Lets the client read from a replica.")
+        .doc("3.0.0", "O(1)", "Allows this connection to read from a replica.")
         .also(AclCategory.CONNECTION);
     rows.add(
             "READWRITE",
@@ -45,7 +45,7 @@ public final class RedirectCommands {
             FAST,
             LOADING,
             STALE)
-        .doc("3.0.0", "O(1)", "Sends the client from a replica to its primary again.")
+        .doc("3.0.0", "O(1)", "Cancels READONLY for this connection.")
         .also(AclCategory.CONNECTION);
   }
 

@@ -41,9 +41,9 @@ public final class ReferenceCount {
 
   public static void addTo(CommandTable table, Config config) {
     new Rows(table, CommandGroup.GENERIC)
-        .container("OBJECT", "2.2.3", "What the server knows about a key.")
+        .container("OBJECT", "2.2.3", "Inspects a key's internal metadata.")
         .add("REFCOUNT", 3, KeySpec.at(2).with(RO), new ReferenceCount(config)::run, READONLY)
-        .doc("2.2.3", "O(1)", "Tells how many references Redis would have to a value.")
+        .doc("2.2.3", "O(1)", "Returns the reference count that Redis would report for a value.")
         .tips("nondeterministic_output");
   }
 

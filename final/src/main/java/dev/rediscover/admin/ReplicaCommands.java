@@ -40,11 +40,11 @@ public final class ReplicaCommands {
     ReplicaCommands it = new ReplicaCommands(node);
     Rows rows = new Rows(table, CommandGroup.SERVER);
     rows.add("REPLCONF", -1, NONE, it::replConf, ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY)
-        .doc("3.0.0", "O(1)", "What replicas and their primary tell each other.");
+        .doc("3.0.0", "O(1)", "Internal: exchanges replication options and offsets.");
     rows.add("PSYNC", -3, NONE, it::psync, NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT)
-        .doc("2.8.0", "", "Asks for the stream of writes, from a place on.");
+        .doc("2.8.0", "", "Internal: requests a partial or full resync.");
     rows.add("SYNC", 1, NONE, it::sync, NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT)
-        .doc("1.0.0", "", "Asks for all data and the stream of writes.");
+        .doc("1.0.0", "", "Internal: requests a full resync.");
   }
 
   private void replConf(Call call, RespWriter reply) {

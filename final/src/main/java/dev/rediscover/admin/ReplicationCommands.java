@@ -40,31 +40,31 @@ public final class ReplicationCommands {
     it.addServer(new Rows(table, CommandGroup.SERVER));
     new Rows(table, CommandGroup.GENERIC)
         .add("WAIT", 3, NONE, it::await, NOSCRIPT)
-        .doc("3.0.0", "O(1)", "Waits until replicas have the connection's writes.")
+        .doc("3.0.0", "O(1)", "Blocks until replicas acknowledge this client's writes.")
         .tips("request_policy:all_shards", "response_policy:agg_min")
         .outsideItsGroup()
         .also(CONNECTION);
     var cluster = new Rows(table, CommandGroup.CLUSTER);
     cluster
         .add("READONLY", 1, NONE, ReplicationCommands::noCluster, LOADING, STALE, FAST)
-        .doc("3.0.0", "O(1)", "Lets the connection read from a replica of a cluster.")
+        .doc("3.0.0", "O(1)", "Allows this connection to read from a replica.")
         .also(CONNECTION);
     cluster
         .add("READWRITE", 1, NONE, ReplicationCommands::noCluster, LOADING, STALE, FAST)
-        .doc("3.0.0", "O(1)", "Lets the connection read from a cluster's primaries only.")
+        .doc("3.0.0", "O(1)", "Cancels READONLY for this connection.")
         .also(CONNECTION);
   }
 
   private void addServer(Rows rows) {
     rows.add("ROLE", 1, NONE, this::role, NOSCRIPT, LOADING, STALE, FAST)
-        .doc("2.8.12", "O(1)", "Tells whether the server is a primary or a replica, and of whom.")
+        .doc("2.8.12", "O(1)", "Returns the server's replication role and state.")
         .also(AclCategory.ADMIN, DANGEROUS);
     rows.add("REPLICAOF", 3, NONE, this::replicaOf, NO_ASYNC_LOADING, ADMIN, NOSCRIPT, STALE)
-        .doc("5.0.0", "O(1)", "Makes the server follow another one, or none.");
+        .doc("5.0.0", "O(1)", "Makes the server a replica, or promotes it to primary.");
     rows.add("SLAVEOF", 3, NONE, this::replicaOf, NO_ASYNC_LOADING, ADMIN, NOSCRIPT, STALE)
-        .doc("1.0.0", "O(1)", "Makes the server follow another one, or none.");
+        .doc("1.0.0", "O(1)", "Makes the server a replica, or promotes it to primary.");
     rows.add("FAILOVER", -1, NONE, this::failOver, ADMIN, NOSCRIPT, STALE)
-        .doc("6.2.0", "O(1)", "Hands over to a replica.");
+        .doc("6.2.0", "O(1)", "Performs a coordinated failover to a replica.");
   }
 
   private void role(Call call, RespWriter reply) {

@@ -40,13 +40,13 @@ public final class SaveCommands {
     SaveCommands it = new SaveCommands(snapshots, log);
     Rows rows = new Rows(table, CommandGroup.SERVER);
     rows.add("SAVE", 1, NONE, it::save, ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
-        .doc("1.0.0", "O(N), N the keys", "Writes a snapshot while all clients wait.");
+        .doc("1.0.0", "O(N) for N keys", "Writes an RDB snapshot, blocking all clients.");
     rows.add("BGSAVE", -1, NONE, it::background, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
-        .doc("1.0.0", "O(1)", "Writes a snapshot in the background.");
+        .doc("1.0.0", "O(1)", "Writes an RDB snapshot in the background.");
     rows.add("BGREWRITEAOF", 1, NONE, it::rewrite, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
-        .doc("1.0.0", "O(1)", "Makes the append only file short in the background.");
+        .doc("1.0.0", "O(1)", "Rewrites the AOF in the background.");
     rows.add("LASTSAVE", 1, NONE, it::last, LOADING, STALE, FAST)
-        .doc("1.0.0", "O(1)", "Tells when the last snapshot was written.")
+        .doc("1.0.0", "O(1)", "Returns the Unix time of the last successful save.")
         .tips("nondeterministic_output")
         .also(AclCategory.ADMIN, AclCategory.DANGEROUS);
   }

@@ -47,13 +47,13 @@ public final class ServerCommands {
     ServerCommands it = new ServerCommands(info, monitors, end);
     Rows rows = new Rows(table, CommandGroup.SERVER);
     rows.add("INFO", -1, NONE, it::info, LOADING, STALE)
-        .doc("1.0.0", "O(1)", "Tells how the server is and what it has done.")
+        .doc("1.0.0", "O(1)", "Returns server information and statistics.")
         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
         .also(DANGEROUS);
     rows.add("LOLWUT", -1, NONE, it::lolwut, READONLY, FAST)
-        .doc("5.0.0", "", "Says which server this is.");
+        .doc("5.0.0", "", "Returns the server's name and version.");
     rows.add("MONITOR", 1, NONE, it::monitor, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("1.0.0", "", "Shows every command that the server runs, from now on.");
+        .doc("1.0.0", "", "Streams every command that the server executes.");
     rows.add(
             "SHUTDOWN",
             -1,
@@ -65,9 +65,9 @@ public final class ServerCommands {
             STALE,
             NO_MULTI,
             ALLOW_BUSY)
-        .doc("1.0.0", "O(N), N the keys to save", "Stops the server.");
+        .doc("1.0.0", "O(N) for N keys to save", "Stops the server, saving first if configured.");
     rows.add("TIME", 1, NONE, it::time, LOADING, STALE, FAST)
-        .doc("2.6.0", "O(1)", "Gives the server's time.")
+        .doc("2.6.0", "O(1)", "Returns the server's clock time.")
         .tips("nondeterministic_output");
   }
 

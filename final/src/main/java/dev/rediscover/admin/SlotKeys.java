@@ -24,10 +24,10 @@ final class SlotKeys {
   static void addTo(Rows cluster, UnaryOperator<Handler> on) {
     cluster
         .add("COUNTKEYSINSLOT", 3, NONE, on.apply(SlotKeys::count), STALE)
-        .doc("3.0.0", "O(1)", "Counts the keys of a slot.");
+        .doc("3.0.0", "O(1)", "Counts the keys in a hash slot.");
     cluster
         .add("GETKEYSINSLOT", 4, NONE, on.apply(SlotKeys::list), STALE)
-        .doc("3.0.0", "O(N), N the keys that are given", "Gives some keys of a slot.")
+        .doc("3.0.0", "O(N) for N keys returned", "Returns key names from a hash slot.")
         .tips("nondeterministic_output");
   }
 

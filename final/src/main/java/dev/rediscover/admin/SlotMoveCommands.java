@@ -38,17 +38,20 @@ final class SlotMoveCommands {
     SlotMoveCommands it = new SlotMoveCommands(moves);
     cluster
         .add("MIGRATESLOTS", -7, NONE, inCluster.apply(it::migrate), NO_ASYNC_LOADING, ADMIN, STALE)
-        .doc("9.0.0", "O(N), N the slots", "Moves slots of this node to others, at once.");
+        .doc("9.0.0", "O(N) for N slots", "Starts an atomic migration of slots to other nodes.");
     cluster
         .add("GETSLOTMIGRATIONS", 2, NONE, inCluster.apply(it::show), ADMIN, STALE)
-        .doc("9.0.0", "O(N), N the moves", "Shows slots that move at once, and those that did.")
+        .doc("9.0.0", "O(N) for N migrations", "Lists running and recent atomic slot migrations.")
         .tips("nondeterministic_output");
     cluster
         .add("CANCELSLOTMIGRATIONS", 2, NONE, inCluster.apply(it::cancel), ADMIN, STALE)
-        .doc("9.0.0", "O(N), N the moves", "Lets slots stay that are on their way from here.");
+        .doc("9.0.0", "O(N) for N migrations", "Cancels this node's outgoing slot migrations.");
     cluster
         .add("SYNCSLOTS", -3, NONE, inCluster.apply(it::sync), NO_ASYNC_LOADING, ADMIN)
-        .doc("9.0.0", "Depends on the subcommand", "Nodes tell each other how a move goes.");
+        .doc(
+            "9.0.0",
+            "Depends on the subcommand",
+            "Internal: coordinates an atomic slot migration.");
   }
 
   /// `SLOTSRANGE first last [first last ...] NODE id`, once or more often.

@@ -17,9 +17,9 @@ final class SlotOwnerCommands {
     Rows.Draft add(String name, int arity, String summary, BiConsumer<Call, Operations> change);
   }
 
-  private static final String ADD_RANGES = "Gives ranges of slots to this node.";
-  private static final String REMOVE_RANGES = "Takes ranges of slots from their owners.";
-  private static final String BY_SLOTS = "O(N), N the slots";
+  private static final String ADD_RANGES = "Assigns slot ranges to this node.";
+  private static final String REMOVE_RANGES = "Marks slot ranges as unassigned.";
+  private static final String BY_SLOTS = "O(N) for N slots";
 
   private final ClusterNodeService node;
 
@@ -32,12 +32,12 @@ final class SlotOwnerCommands {
     cluster.add(
         "ADDSLOTS",
         -3,
-        "Gives slots to this node.",
+        "Assigns slots to this node.",
         (call, slots) -> slots.add(SlotWords.listed(call, 2, slots::refuseOwned)));
     cluster.add(
         "DELSLOTS",
         -3,
-        "Takes slots from their owners.",
+        "Marks slots as unassigned.",
         (call, slots) -> slots.remove(SlotWords.listed(call, 2, slots::refuseFree)));
     cluster
         .add(
@@ -53,8 +53,8 @@ final class SlotOwnerCommands {
             REMOVE_RANGES,
             (call, slots) -> slots.remove(ranges(call, slots::refuseFree)))
         .doc("7.0.0", BY_SLOTS, REMOVE_RANGES);
-    cluster.add("FLUSHSLOTS", 2, "Takes all slots from this node.", SlotOwnerCommands::flush);
-    cluster.add("SETSLOT", -4, "Says where a slot is, or is going.", it::set);
+    cluster.add("FLUSHSLOTS", 2, "Unassigns all of this node's slots.", SlotOwnerCommands::flush);
+    cluster.add("SETSLOT", -4, "Sets a slot's owner or migration state.", it::set);
   }
 
   private static void flush(Call call, Operations slots) {

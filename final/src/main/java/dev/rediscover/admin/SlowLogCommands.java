@@ -32,18 +32,18 @@ public final class SlowLogCommands {
     SlowLogCommands it = new SlowLogCommands(slowLog);
     Rows rows =
         new Rows(table, CommandGroup.SERVER)
-            .container("SLOWLOG", "2.2.12", "Commands about slow commands.");
+            .container("SLOWLOG", "2.2.12", "Reads and clears the slow log.");
     rows.add("GET", -2, NONE, it::get, ADMIN, LOADING, STALE)
-        .doc("2.2.12", "O(N), N the entries shown", "Shows the newest entries.")
+        .doc("2.2.12", "O(N) for N entries returned", "Returns the newest slow log entries.")
         .tips("request_policy:all_nodes", "nondeterministic_output");
     rows.add("LEN", 2, NONE, it::len, ADMIN, LOADING, STALE)
-        .doc("2.2.12", "O(1)", "Counts the entries.")
+        .doc("2.2.12", "O(1)", "Counts the slow log entries.")
         .tips("request_policy:all_nodes", "response_policy:agg_sum", "nondeterministic_output");
     rows.add("RESET", 2, NONE, it::reset, ADMIN, LOADING, STALE)
-        .doc("2.2.12", "O(N), N the entries", "Forgets all entries.")
+        .doc("2.2.12", "O(N) for N entries", "Clears the slow log.")
         .tips("request_policy:all_nodes", "response_policy:all_succeeded");
     rows.add("HELP", 2, NONE, SlowLogCommands::help, LOADING, STALE)
-        .doc("6.2.0", "O(1)", "Tells what the subcommands do.");
+        .doc("6.2.0", "O(1)", "Describes the subcommands.");
   }
 
   private void get(Call call, RespWriter reply) {

@@ -35,16 +35,16 @@ final class TrackingCommands {
     TrackingCommands it = new TrackingCommands(tracking, clients);
     client
         .add("CACHING", 3, NONE, it::caching, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(1)", "Says whether the client keeps what the next command reads.");
+        .doc("6.0.0", "O(1)", "Sets whether the next command's keys are tracked.");
     client
         .add("GETREDIR", 2, NONE, it::getRedir, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(1)", "Says which client is told when keys change that this one has read.");
+        .doc("6.0.0", "O(1)", "Returns the ID of the client that receives invalidations.");
     client
         .add("TRACKING", -3, NONE, it::tracking, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(1)", "Tells the client when keys change that it has read.");
+        .doc("6.0.0", "O(1)", "Turns invalidation messages for client-side caching on or off.");
     client
         .add("TRACKINGINFO", 2, NONE, it::info, NOSCRIPT, LOADING, STALE)
-        .doc("6.2.0", "O(1)", "Says which changes the client is told of.");
+        .doc("6.2.0", "O(1)", "Returns the connection's tracking options.");
   }
 
   private void tracking(Call call, RespWriter reply) {

@@ -41,19 +41,19 @@ final class UserCommands {
     UserCommands it = new UserCommands(users, logins, file);
     // formatter:off
     acl.add("DELUSER", -3, NONE, it::delUser, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the connections", "Removes users, and closes their connections.");
+        .doc("6.0.0", "O(N) for N connections", "Deletes users and closes their connections.");
     acl.add("GETUSER",  3, NONE, it::getUser, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the rules", "Tells what a user may do.");
+        .doc("6.0.0", "O(N) for N rules", "Returns a user's ACL rules.");
     acl.add("LIST",     2, NONE, it::list,    ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the users", "Gives all users with their rules.");
+        .doc("6.0.0", "O(N) for N users", "Lists all users with their ACL rules.");
     acl.add("LOAD",     2, NONE, it::load,    ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the users", "Reads the users from their file.");
+        .doc("6.0.0", "O(N) for N users", "Reloads users from the ACL file.");
     acl.add("SAVE",     2, NONE, it::save,    ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the users", "Writes the users into their file.");
+        .doc("6.0.0", "O(N) for N users", "Writes all users to the ACL file.");
     acl.add("SETUSER", -3, NONE, it::setUser, ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the rules", "Makes a user, or changes what one may do.");
+        .doc("6.0.0", "O(N) for N rules", "Creates a user or changes its ACL rules.");
     acl.add("USERS",    2, NONE, it::names,   ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N), N the users", "Gives the names of all users.");
+        .doc("6.0.0", "O(N) for N users", "Lists all user names.");
     // formatter:on
   }
 

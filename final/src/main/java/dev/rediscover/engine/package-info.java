@@ -5,5 +5,5 @@
 /// Where threads meet: nowhere in this room. One thread owns an [dev.rediscover.engine.Engine] and
 /// all that hangs on it, from the first command to the last.
 ///
-/// Who catches what, in the whole server: the table *Errors* in `ARCHITECTURE.md`.
+/// Who catches what, in the whole server: the table *Errors* in `docs/architecture.md`.
 package dev.rediscover.engine;

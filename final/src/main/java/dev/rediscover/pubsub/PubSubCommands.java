@@ -44,59 +44,59 @@ public final class PubSubCommands {
     Rows rows = new Rows(table, CommandGroup.PUBSUB);
     commands.addSubscribing(rows);
     commands.addPublishing(rows);
-    commands.addAsking(rows.container("PUBSUB", "2.8.0", "What is listened to."));
+    commands.addAsking(rows.container("PUBSUB", "2.8.0", "Inspects channels and subscriptions."));
   }
 
   private void addSubscribing(Rows rows) {
     // formatter:off
     rows.add("PSUBSCRIBE", -2, NONE, begin(Kind.PATTERN), PUBSUB, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(N), N being the number of patterns",
-             "Listens to all channels that match a pattern.");
+        .doc("2.0.0", "O(N) for N patterns",
+             "Subscribes to channels that match patterns.");
     rows.add("PUNSUBSCRIBE", -1, NONE, end(Kind.PATTERN), PUBSUB, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(N), N being the number of patterns", "Listens to a pattern no more.");
+        .doc("2.0.0", "O(N) for N patterns", "Unsubscribes from patterns.");
     rows.add("SSUBSCRIBE", -2, ALL.with(NOT_KEY), begin(Kind.SHARD),
              PUBSUB, NOSCRIPT, LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of channels", "Listens to channels of a shard.");
+        .doc("7.0.0", "O(N) for N channels", "Subscribes to shard channels.");
     rows.add("SUBSCRIBE", -2, NONE, begin(Kind.CHANNEL), PUBSUB, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(N), N being the number of channels", "Listens to channels.");
+        .doc("2.0.0", "O(N) for N channels", "Subscribes to channels.");
     rows.add("SUNSUBSCRIBE", -1, ALL.with(NOT_KEY), end(Kind.SHARD),
              PUBSUB, NOSCRIPT, LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of channels",
-             "Listens to channels of a shard no more.");
+        .doc("7.0.0", "O(N) for N channels",
+             "Unsubscribes from shard channels.");
     rows.add("UNSUBSCRIBE", -1, NONE, end(Kind.CHANNEL), PUBSUB, NOSCRIPT, LOADING, STALE)
-        .doc("2.0.0", "O(N), N being the number of channels", "Listens to channels no more.");
+        .doc("2.0.0", "O(N) for N channels", "Unsubscribes from channels.");
     // formatter:on
   }
 
   private void addPublishing(Rows rows) {
     // formatter:off
     rows.add("PUBLISH", 3, NONE, this::publish, PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
-        .doc("2.0.0", "O(N + M), N being the number of listeners, M the number of patterns",
-             "Sends a message to all who listen to a channel.");
+        .doc("2.0.0", "O(N+M) for N subscribers and M patterns",
+             "Sends a message to a channel's subscribers.");
     rows.add("SPUBLISH", 3, ONE.with(NOT_KEY), this::sPublish,
              PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
-        .doc("7.0.0", "O(N), N being the number of listeners",
-             "Sends a message to all who listen to a channel of a shard.");
+        .doc("7.0.0", "O(N) for N subscribers",
+             "Sends a message to a shard channel's subscribers.");
     // formatter:on
   }
 
   private void addAsking(Rows rows) {
     // formatter:off
     rows.add("CHANNELS", -2, NONE, names(Kind.CHANNEL), PUBSUB, LOADING, STALE)
-        .doc("2.8.0", "O(N), N being the number of channels", "Gives the channels listened to.");
+        .doc("2.8.0", "O(N) for N channels", "Lists the channels that have subscribers.");
     rows.add("HELP", 2, NONE, PubSubCommands::help, LOADING, STALE)
-        .doc("6.2.0", "O(1)", "Tells what the subcommands do.")
+        .doc("6.2.0", "O(1)", "Describes the subcommands.")
         .outsideItsGroup();
     rows.add("NUMPAT", 2, NONE, this::numPat, PUBSUB, LOADING, STALE)
-        .doc("2.8.0", "O(1)", "Counts the patterns listened to.");
+        .doc("2.8.0", "O(1)", "Counts the subscribed patterns.");
     rows.add("NUMSUB", -2, NONE, numbers(Kind.CHANNEL), PUBSUB, LOADING, STALE)
-        .doc("2.8.0", "O(N), N being the number of channels", "Counts who listens to channels.");
+        .doc("2.8.0", "O(N) for N channels", "Counts the subscribers of channels.");
     rows.add("SHARDCHANNELS", -2, NONE, names(Kind.SHARD), PUBSUB, LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of channels",
-             "Gives the channels of a shard listened to.");
+        .doc("7.0.0", "O(N) for N channels",
+             "Lists the shard channels that have subscribers.");
     rows.add("SHARDNUMSUB", -2, NONE, numbers(Kind.SHARD), PUBSUB, LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of channels",
-             "Counts who listens to channels of a shard.");
+        .doc("7.0.0", "O(N) for N channels",
+             "Counts the subscribers of shard channels.");
     // formatter:on
   }
 

@@ -57,17 +57,17 @@ public final class DumpCommands {
     Rows rows = new Rows(table, CommandGroup.GENERIC);
     // formatter:off
     rows.add("DUMP",     2, ONE.with(RO, ACCESS), commands::dump, READONLY)
-        .doc("2.6.0", "O(N), N being the bytes of the value",
-             "Gives a value in the form that RESTORE takes.")
+        .doc("2.6.0", "O(N) for N bytes in the value",
+             "Serializes a value for RESTORE.")
         .tips("nondeterministic_output");
     rows.add("RESTORE", -4, ONE.with(OW, UPDATE), commands::restore, WRITE, DENYOOM)
-        .doc("2.6.0", "O(N), N being the bytes of the value; O(N*log(N)) for sorted sets",
-             "Makes a key of what DUMP gave.")
+        .doc("2.6.0", "O(N) for N bytes in the value; O(N*log(N)) for sorted sets",
+             "Creates a key from a DUMP payload.")
         .also(DANGEROUS);
     new Rows(table, CommandGroup.SERVER)
         .add("RESTORE-ASKING", -4, ONE.with(OW, UPDATE), commands::restore, WRITE, DENYOOM, ASKING)
-        .doc("3.0.0", "O(N), N being the bytes of the value; O(N*log(N)) for sorted sets",
-             "RESTORE for a slot that is on its way here.")
+        .doc("3.0.0", "O(N) for N bytes in the value; O(N*log(N)) for sorted sets",
+             "Internal: RESTORE into a slot that is being imported.")
         .also(KEYSPACE, DANGEROUS);
     // formatter:on
     return commands.payload;

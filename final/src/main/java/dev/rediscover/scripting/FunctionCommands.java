@@ -65,7 +65,7 @@ public final class FunctionCommands {
             MAY_REPLICATE,
             NO_MANDATORY_KEYS,
             STALE)
-        .doc("7.0.0", "Depends on the function.", "Runs a function.");
+        .doc("7.0.0", "Depends on the function.", "Calls a function.");
     rows.add(
             "FCALL_RO",
             -3,
@@ -76,40 +76,40 @@ public final class FunctionCommands {
             NO_MANDATORY_KEYS,
             STALE,
             READONLY)
-        .doc("7.0.0", "Depends on the function.", "Runs a function that changes no key.");
-    Rows function = rows.container("FUNCTION", "7.0.0", "Commands about functions.");
+        .doc("7.0.0", "Depends on the function.", "Calls a read-only function.");
+    Rows function = rows.container("FUNCTION", "7.0.0", "Manages function libraries.");
     it.addReading(function);
     it.addWriting(function);
   }
 
   private void addReading(Rows rows) {
     rows.add("LIST", -2, NONE, this::list, NOSCRIPT)
-        .doc("7.0.0", "O(N), N the functions", "Shows the libraries.")
+        .doc("7.0.0", "O(N) for N functions", "Lists the libraries and their functions.")
         .tips("nondeterministic_output_order");
     rows.add("STATS", 2, NONE, this::stats, NOSCRIPT, ALLOW_BUSY)
-        .doc("7.0.0", "O(1)", "Shows the function that runs, and the engines.")
+        .doc("7.0.0", "O(1)", "Reports the running function and engine statistics.")
         .tips("nondeterministic_output", ALL, "response_policy:special");
     rows.add("DUMP", 2, NONE, this::dump, NOSCRIPT)
-        .doc("7.0.0", "O(N), N the functions", "Gives all libraries in the form of RESTORE.");
+        .doc("7.0.0", "O(N) for N functions", "Serializes all libraries for FUNCTION RESTORE.");
     rows.add("HELP", 2, NONE, FunctionCommands::help, LOADING, STALE)
-        .doc("7.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("7.0.0", "O(1)", "Describes the subcommands.");
   }
 
   private void addWriting(Rows rows) {
     rows.add("RESTORE", -3, NONE, this::restore, WRITE, DENYOOM, NOSCRIPT)
-        .doc("7.0.0", "O(N), N the functions", "Takes libraries that DUMP gave.")
+        .doc("7.0.0", "O(N) for N functions", "Loads libraries from a FUNCTION DUMP payload.")
         .tips(ALL, ALL_SUCCEED);
     rows.add("FLUSH", -2, NONE, this::flush, WRITE, NOSCRIPT)
-        .doc("7.0.0", "O(N), N the functions", "Deletes all libraries.")
+        .doc("7.0.0", "O(N) for N functions", "Deletes all libraries.")
         .tips(ALL, ALL_SUCCEED);
     rows.add("LOAD", -3, NONE, this::load, WRITE, DENYOOM, NOSCRIPT)
-        .doc("7.0.0", "O(1)", "Makes a library.")
+        .doc("7.0.0", "O(1)", "Loads a library from source code.")
         .tips(ALL, ALL_SUCCEED);
     rows.add("DELETE", 3, NONE, this::delete, WRITE, NOSCRIPT)
         .doc("7.0.0", "O(1)", "Deletes a library.")
         .tips(ALL, ALL_SUCCEED);
     rows.add("KILL", 2, NONE, this::kill, NOSCRIPT, ALLOW_BUSY)
-        .doc("7.0.0", "O(1)", "Ends the function that runs.")
+        .doc("7.0.0", "O(1)", "Stops the running function, unless it has written.")
         .tips(ALL, "response_policy:one_succeeded");
   }
 

@@ -57,7 +57,7 @@ public final class ScriptCommands {
     ScriptCommands it = new ScriptCommands(scripts, runner, rules, isInCluster);
     Rows rows = new Rows(table, CommandGroup.SCRIPTING);
     it.addRunning(rows);
-    it.addScript(rows.container("SCRIPT", "2.6.0", "Commands about scripts."));
+    it.addScript(rows.container("SCRIPT", "2.6.0", "Manages Lua scripts."));
   }
 
   private void addRunning(Rows rows) {
@@ -72,7 +72,7 @@ public final class ScriptCommands {
             MAY_REPLICATE,
             NO_MANDATORY_KEYS,
             STALE)
-        .doc("2.6.0", time, "Runs a script.");
+        .doc("2.6.0", time, "Runs a Lua script.");
     rows.add(
             "EVALSHA",
             -3,
@@ -83,7 +83,7 @@ public final class ScriptCommands {
             MAY_REPLICATE,
             NO_MANDATORY_KEYS,
             STALE)
-        .doc("2.6.0", time, "Runs a script that the server knows, by its digest.");
+        .doc("2.6.0", time, "Runs a cached script by its SHA-1 digest.");
     rows.add(
             "EVAL_RO",
             -3,
@@ -94,7 +94,7 @@ public final class ScriptCommands {
             NO_MANDATORY_KEYS,
             STALE,
             READONLY)
-        .doc("7.0.0", time, "Runs a script that changes no key.");
+        .doc("7.0.0", time, "Runs a read-only Lua script.");
     rows.add(
             "EVALSHA_RO",
             -3,
@@ -105,7 +105,7 @@ public final class ScriptCommands {
             NO_MANDATORY_KEYS,
             STALE,
             READONLY)
-        .doc("7.0.0", time, "Runs a script that changes no key, by its digest.");
+        .doc("7.0.0", time, "Runs a cached read-only script by its SHA-1 digest.");
   }
 
   private Handler run(boolean byItsDigest, boolean onlyReads) {
@@ -115,20 +115,20 @@ public final class ScriptCommands {
 
   private void addScript(Rows rows) {
     rows.add("DEBUG", 3, NONE, ScriptCommands::debug, NOSCRIPT)
-        .doc("3.2.0", "O(1)", "Would begin a debugger, which this server doesn't have.");
+        .doc("3.2.0", "O(1)", "Not supported: there is no Lua debugger.");
     rows.add("EXISTS", -3, NONE, this::exists, NOSCRIPT)
-        .doc("2.6.0", "O(N), N the digests", "Tells which scripts the server knows.")
+        .doc("2.6.0", "O(N) for N digests", "Checks whether scripts are cached.")
         .tips("request_policy:all_shards", "response_policy:agg_logical_and");
     rows.add("FLUSH", -2, NONE, this::flush, NOSCRIPT)
-        .doc("2.6.0", "O(N), N the scripts", "Forgets all scripts.")
+        .doc("2.6.0", "O(N) for N scripts", "Clears the script cache.")
         .tips(NODES, ALL_SUCCEED);
     rows.add("HELP", 2, NONE, ScriptCommands::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
     rows.add("KILL", 2, NONE, this::kill, NOSCRIPT, ALLOW_BUSY)
-        .doc("2.6.0", "O(1)", "Ends the script that runs.")
+        .doc("2.6.0", "O(1)", "Stops the running script, unless it has written.")
         .tips("request_policy:all_shards", "response_policy:one_succeeded");
     rows.add("LOAD", 3, NONE, this::load, NOSCRIPT, STALE)
-        .doc("2.6.0", "O(N), N the bytes of the script", "Keeps a script for EVALSHA.")
+        .doc("2.6.0", "O(N) for N bytes in the script", "Caches a script for EVALSHA.")
         .tips(NODES, ALL_SUCCEED);
   }
 

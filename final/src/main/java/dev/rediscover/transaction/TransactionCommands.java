@@ -60,17 +60,17 @@ public final class TransactionCommands {
     Rows rows = new Rows(table, CommandGroup.TRANSACTIONS);
     // formatter:off
     rows.add("DISCARD", 1, NONE, this::discard, NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-        .doc("2.0.0", "O(N), N being the number of queued commands",
-             "Forgets the queued commands.");
+        .doc("2.0.0", "O(N) for N queued commands",
+             "Aborts the transaction and drops its queued commands.");
     rows.add("EXEC",    1, NONE, this::exec,    NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG)
-        .doc("1.2.0", "Depends on the queued commands.", "Runs the queued commands.");
+        .doc("1.2.0", "Depends on the queued commands.", "Runs the queued commands atomically.");
     rows.add("MULTI",   1, NONE, this::multi,   NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-        .doc("1.2.0", "O(1)", "Begins to queue commands.");
+        .doc("1.2.0", "O(1)", "Begins a transaction.");
     rows.add("UNWATCH", 1, NONE, this::unwatch, NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-        .doc("2.2.0", "O(1)", "Watches no key any more.");
+        .doc("2.2.0", "O(1)", "Stops watching all keys.");
     rows.add("WATCH",  -2, ALL.with(RO), this::watch,   NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
         .doc("2.2.0", "O(1) for each key",
-             "Calls the next EXEC off if one of the keys changes before it.");
+             "Makes the next EXEC fail if any of these keys changes.");
     // formatter:on
   }
 

@@ -48,7 +48,7 @@ public final class MigrateCommand {
   public static void addTo(CommandTable table, MigrateService service) {
     new Rows(table, CommandGroup.GENERIC)
         .add("MIGRATE", -6, KEYS, new MigrateCommand(service)::migrate, WRITE, MOVABLEKEYS)
-        .doc("2.6.0", "O(N), N being the bytes of the values", "Moves keys to another server.")
+        .doc("2.6.0", "O(N) for N bytes in the values", "Moves keys to another server.")
         .tips("nondeterministic_output")
         .also(DANGEROUS);
   }

@@ -100,9 +100,9 @@ final class BitFieldCommand {
                  .note("Reads only, where all it is told is GET.")
                  .foundBy(BitFieldCommand::findKey),
              BitFieldCommand::run, WRITE, DENYOOM)
-        .doc("3.2.0", "O(1) for each subcommand", "Reads and writes whole numbers of any width.");
+        .doc("3.2.0", "O(1) for each subcommand", "Reads, writes and increments integer fields in a string.");
     rows.add("BITFIELD_RO", -2, ONE.with(RO, ACCESS), BitFieldCommand::runReadOnly, READONLY, FAST)
-        .doc("6.0.0", "O(1) for each subcommand", "Reads whole numbers of any width.");
+        .doc("6.0.0", "O(1) for each subcommand", "Reads integer fields from a string.");
     // formatter:on
   }
 

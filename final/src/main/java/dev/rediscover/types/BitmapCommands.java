@@ -34,16 +34,16 @@ public final class BitmapCommands {
     Rows rows = new Rows(table, CommandGroup.BITMAP);
     // formatter:off
     rows.add("BITCOUNT", -2, ONE.with(RO, ACCESS), BitmapCommands::bitCount, READONLY)
-        .doc("2.6.0", "O(N)", "Counts the bits that are set in a string.");
+        .doc("2.6.0", "O(N)", "Counts the 1 bits in a string.");
     rows.add("BITOP", -4, at(2).with(OW, UPDATE).and(range(3, -1, 1)).with(RO, ACCESS),
              BitmapCommands::bitOp, WRITE, DENYOOM)
-        .doc("2.6.0", "O(N)", "Combines strings bit by bit and keeps the result.");
+        .doc("2.6.0", "O(N)", "Stores the bitwise AND, OR, XOR or NOT of strings.");
     rows.add("BITPOS", -3, ONE.with(RO, ACCESS), BitmapCommands::bitPos, READONLY)
-        .doc("2.8.7", "O(N)", "Finds the first bit that is set, or clear, in a string.");
+        .doc("2.8.7", "O(N)", "Returns the position of the first 0 or 1 bit.");
     rows.add("GETBIT", 3, ONE.with(RO, ACCESS), BitmapCommands::getBit, READONLY, FAST)
-        .doc("2.2.0", "O(1)", "Gives a bit of a string.");
+        .doc("2.2.0", "O(1)", "Returns the bit at an offset.");
     rows.add("SETBIT", 4, ONE.with(RW, ACCESS, UPDATE), BitmapCommands::setBit, WRITE, DENYOOM)
-        .doc("2.2.0", "O(1)", "Sets or clears a bit of a string, and gives what it was.");
+        .doc("2.2.0", "O(1)", "Sets the bit at an offset and returns its old value.");
     // formatter:on
     BitFieldCommand.addTo(rows);
   }

@@ -41,21 +41,20 @@ final class BlockingListCommands {
     rows.add("BLMOVE", 6, ListMoveCommands.FROM_TO, list::bLMove,
              WRITE, DENYOOM, NOSCRIPT, BLOCKING)
         .doc("6.2.0", "O(1)",
-             "Moves an element from one list to another, and gives it; waits for one if need be.");
+             "Like LMOVE, but blocks while the source list is empty.");
     rows.add("BLMPOP", -5, COUNTED, list::bLMPop, WRITE, BLOCKING)
-        .doc("7.0.0", "O(N+M), N being the number of keys, M of elements given",
-             "Takes elements out of the first list that is there; waits for one if need be.");
+        .doc("7.0.0", "O(N+M) for N keys and M elements returned",
+             "Like LMPOP, but blocks while all lists are empty.");
     rows.add("BLPOP", -3, KEYS, list::bLPop, WRITE, NOSCRIPT, BLOCKING)
-        .doc("2.0.0", "O(N), N being the number of keys",
-             "Takes the first element out of a list and gives it; waits for one if need be.");
+        .doc("2.0.0", "O(N) for N keys",
+             "Pops the head of the first non-empty list, blocking while all are empty.");
     rows.add("BRPOP", -3, KEYS, list::bRPop, WRITE, NOSCRIPT, BLOCKING)
-        .doc("2.0.0", "O(N), N being the number of keys",
-             "Takes the last element out of a list and gives it; waits for one if need be.");
+        .doc("2.0.0", "O(N) for N keys",
+             "Pops the tail of the first non-empty list, blocking while all are empty.");
     rows.add("BRPOPLPUSH", 4, ListMoveCommands.FROM_TO, list::bRPopLPush,
              WRITE, DENYOOM, NOSCRIPT, BLOCKING)
         .doc("2.2.0", "O(1)",
-             "Moves the last element of a list to the front of another, and gives it; waits for one if"
-             + " need be; the old form of BLMOVE.");
+             "Like RPOPLPUSH, but blocks while the source list is empty.");
     // formatter:on
   }
 

@@ -45,17 +45,17 @@ public final class GeoCommands {
     Rows rows = new Rows(table, CommandGroup.GEO);
     GeoCommands commands = new GeoCommands(limits);
     GeoSearchCommands.addTo(rows, limits);
-    String each = "O(log(N)) for each member, N being the number of places";
+    String each = "O(log(N)) per member, in an index of N members";
     // formatter:off
     rows.add("GEOADD", -5, ONE.with(RW, UPDATE), commands::geoAdd, WRITE, DENYOOM)
-        .doc("3.2.0", each, "Keeps where members are.");
+        .doc("3.2.0", each, "Adds members with coordinates to a geospatial index.");
     rows.add("GEODIST", -4, READ, GeoCommands::geoDist, READONLY)
-        .doc("3.2.0", "O(log(N)), N being the number of places",
-             "Tells how far it is from one member to another.");
+        .doc("3.2.0", "O(log(N)) for N members",
+             "Returns the distance between two members.");
     rows.add("GEOHASH", -2, READ, GeoCommands::geoHash, READONLY)
-        .doc("3.2.0", each, "Gives the geohashes of members, which other programs understand.");
+        .doc("3.2.0", each, "Returns the standard geohash strings of members.");
     rows.add("GEOPOS", -2, READ, GeoCommands::geoPos, READONLY)
-        .doc("3.2.0", "O(N), N being the number of members asked for", "Tells where members are.");
+        .doc("3.2.0", "O(N) for N members requested", "Returns the coordinates of members.");
     // formatter:on
   }
 

@@ -41,22 +41,21 @@ final class GeoSearchCommands {
     GeoSearchCommands search = new GeoSearchCommands(limits);
     KeySpec store = at(1).with(OW, UPDATE).and(at(2)).with(RO, ACCESS);
     String cost =
-        "O(N+log(M)), N being the number of places in the cells around the area,"
-            + " M that of the places in it";
+        "O(N+log(M)) for N members in the cells that cover the area" + " and M members inside it";
     // formatter:off
     rows.add("GEORADIUS", -6, mayStore(6), search.as(Form.RADIUS), WRITE, DENYOOM, MOVABLEKEYS)
-        .doc("3.2.0", cost, "Finds what is near a place; gives it or keeps it.");
+        .doc("3.2.0", cost, "Returns or stores the members within a radius of a point.");
     rows.add("GEORADIUS_RO", -6, READ, search.as(Form.RADIUS_RO), READONLY)
-        .doc("3.2.10", cost, "Finds what is near a place.");
+        .doc("3.2.10", cost, "Returns the members within a radius of a point.");
     rows.add("GEORADIUSBYMEMBER", -5, mayStore(5), search.as(Form.RADIUS_BY_MEMBER),
              WRITE, DENYOOM, MOVABLEKEYS)
-        .doc("3.2.0", cost, "Finds what is near a member; gives it or keeps it.");
+        .doc("3.2.0", cost, "Returns or stores the members within a radius of a member.");
     rows.add("GEORADIUSBYMEMBER_RO", -5, READ, search.as(Form.RADIUS_BY_MEMBER_RO), READONLY)
-        .doc("3.2.10", cost, "Finds what is near a member.");
+        .doc("3.2.10", cost, "Returns the members within a radius of a member.");
     rows.add("GEOSEARCH", -7, READ, search.as(Form.SEARCH), READONLY)
-        .doc("6.2.0", cost, "Finds what is in a circle or a box.");
+        .doc("6.2.0", cost, "Returns the members inside a circle or box.");
     rows.add("GEOSEARCHSTORE", -8, store, search.as(Form.SEARCH_STORE), WRITE, DENYOOM)
-        .doc("6.2.0", cost, "Keeps what is in a circle or a box.");
+        .doc("6.2.0", cost, "Stores the members inside a circle or box.");
     // formatter:on
   }
 

@@ -41,40 +41,40 @@ public final class HashCommands {
     Rows rows = new Rows(table, CommandGroup.HASH);
     // formatter:off
     rows.add("HDEL", -3, ONE.with(RW, DELETE), HashCommands::hDel, WRITE, FAST)
-        .doc("2.0.0", "O(N), N being the number of fields", "Takes fields out of a hash.");
+        .doc("2.0.0", "O(N) for N fields", "Deletes fields from a hash.");
     rows.add("HEXISTS", 3, ONE.with(RO), HashCommands::hExists, READONLY, FAST)
-        .doc("2.0.0", "O(1)", "Tells whether a hash has a field.");
+        .doc("2.0.0", "O(1)", "Checks whether a hash has a field.");
     rows.add("HGET", 3, READ, HashCommands::hGet, READONLY, FAST)
-        .doc("2.0.0", "O(1)", "Gives the value of a field.");
+        .doc("2.0.0", "O(1)", "Returns the value of a hash field.");
     rows.add("HGETALL", 2, READ, HashCommands::hGetAll, READONLY)
-        .doc("2.0.0", "O(N), N being the number of fields", "Gives all fields and their values.")
+        .doc("2.0.0", "O(N) for N fields", "Returns all fields and values of a hash.")
         .tips("nondeterministic_output_order");
     rows.add("HKEYS", 2, READ, HashCommands::hKeys, READONLY)
-        .doc("2.0.0", "O(N), N being the number of fields", "Gives all fields.")
+        .doc("2.0.0", "O(N) for N fields", "Returns all field names of a hash.")
         .tips("nondeterministic_output_order");
     rows.add("HLEN", 2, ONE.with(RO), HashCommands::hLen, READONLY, FAST)
-        .doc("2.0.0", "O(1)", "Tells how many fields a hash has.");
+        .doc("2.0.0", "O(1)", "Counts the fields of a hash.");
     rows.add("HMGET", -3, READ, HashCommands::hMGet, READONLY, FAST)
-        .doc("2.0.0", "O(N), N being the number of fields", "Gives the values of several fields.");
+        .doc("2.0.0", "O(N) for N fields", "Returns the values of several hash fields.");
     rows.add("HMSET", -4, ONE.with(RW, UPDATE), hash::hMSet, WRITE, DENYOOM, FAST)
-        .doc("2.0.0", "O(N), N being the number of fields",
-             "Gives values to several fields; the old form of HSET.");
+        .doc("2.0.0", "O(N) for N fields",
+             "Sets several hash fields.");
     rows.add("HRANDFIELD", -2, READ, HashCommands::hRandField, READONLY)
-        .doc("6.2.0", "O(N), N being the number of fields asked for",
-             "Gives fields picked at random.")
+        .doc("6.2.0", "O(N) for N fields requested",
+             "Returns random fields of a hash.")
         .tips("nondeterministic_output");
     rows.add("HSCAN", -3, READ, HashCommands::hScan, READONLY)
-        .doc("2.8.0", "O(1) for a call, O(N) for all, N being the number of fields",
-             "Gives some fields and values, and where to go on.")
+        .doc("2.8.0", "O(1) per call; O(N) for a full scan of N fields",
+             "Iterates over a hash with a cursor.")
         .tips("nondeterministic_output");
     rows.add("HSET", -4, ONE.with(RW, UPDATE), hash::hSet, WRITE, DENYOOM, FAST)
-        .doc("2.0.0", "O(N), N being the number of fields", "Gives values to fields.");
+        .doc("2.0.0", "O(N) for N fields", "Sets one or more hash fields.");
     rows.add("HSETNX", 4, ONE.with(RW, INSERT), hash::hSetNx, WRITE, DENYOOM, FAST)
-        .doc("2.0.0", "O(1)", "Gives a value to a field that has none.");
+        .doc("2.0.0", "O(1)", "Sets a hash field if it does not exist.");
     rows.add("HSTRLEN", 3, ONE.with(RO), HashCommands::hStrLen, READONLY, FAST)
-        .doc("3.2.0", "O(1)", "Tells how many bytes the value of a field has.");
+        .doc("3.2.0", "O(1)", "Returns the byte length of a field's value.");
     rows.add("HVALS", 2, READ, HashCommands::hVals, READONLY)
-        .doc("2.0.0", "O(N), N being the number of fields", "Gives all values.")
+        .doc("2.0.0", "O(N) for N fields", "Returns all values of a hash.")
         .tips("nondeterministic_output_order");
     // formatter:on
     HashCounterCommands.addTo(rows, limits);

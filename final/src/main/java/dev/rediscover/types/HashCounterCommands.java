@@ -33,10 +33,10 @@ final class HashCounterCommands {
     HashCounterCommands counters = new HashCounterCommands(limits);
     // formatter:off
     rows.add("HINCRBY", 4, ONE.with(RW, ACCESS, UPDATE), counters::hIncrBy, WRITE, DENYOOM, FAST)
-        .doc("2.0.0", "O(1)", "Adds an amount to the number in a field.");
+        .doc("2.0.0", "O(1)", "Adds an integer to a hash field.");
     rows.add("HINCRBYFLOAT", 4, ONE.with(RW, ACCESS, UPDATE),
              counters::hIncrByFloat, WRITE, DENYOOM, FAST)
-        .doc("2.6.0", "O(1)", "Adds an amount with a fraction to the number in a field.");
+        .doc("2.6.0", "O(1)", "Adds a floating-point number to a hash field.");
     // formatter:on
   }
 

@@ -46,20 +46,20 @@ public final class HyperLogLogCommands {
     Rows rows = new Rows(table, CommandGroup.HYPERLOGLOG);
     // formatter:off
     rows.add("PFADD", -2, ONE.with(RW, INSERT), commands::pfAdd, WRITE, DENYOOM, FAST)
-        .doc("2.8.9", "O(1) for each element", "Sees elements, to count the different ones.");
+        .doc("2.8.9", "O(1) for each element", "Records elements in a HyperLogLog for cardinality estimation.");
     rows.add("PFCOUNT", -2,
              ALL.with(RW, ACCESS).note("It may write the estimate into the value."),
              commands::pfCount, READONLY, MAY_REPLICATE)
         .doc("2.8.9", "O(1) for one key; O(N) for N keys, and much slower",
-             "Tells about how many different elements there were.");
+             "Estimates the cardinality of the union of HyperLogLogs.");
     rows.add("PFDEBUG", 3, at(2).with(RW, ACCESS), commands::pfDebug, WRITE, DENYOOM, ADMIN)
-        .doc("2.8.9", "O(1)", "Shows the registers, for those who work on the server.");
+        .doc("2.8.9", "O(1)", "Internal: inspects a HyperLogLog's registers.");
     rows.add("PFMERGE", -2,
              at(1).with(RW, ACCESS, INSERT).and(range(2, -1, 1)).with(RO, ACCESS),
              commands::pfMerge, WRITE, DENYOOM)
-        .doc("2.8.9", "O(N), N being the number of keys", "Makes one of several.");
+        .doc("2.8.9", "O(N) for N keys", "Stores the union of HyperLogLogs.");
     rows.add("PFSELFTEST", 1, NONE, commands::pfSelfTest, ADMIN)
-        .doc("2.8.9", "O(1)", "Tests the registers and the estimates.");
+        .doc("2.8.9", "O(1)", "Internal: tests the HyperLogLog implementation.");
     // formatter:on
   }
 

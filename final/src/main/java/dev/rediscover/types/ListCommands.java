@@ -44,45 +44,44 @@ public final class ListCommands {
     Rows rows = new Rows(table, CommandGroup.LIST);
     // formatter:off
     rows.add("LINDEX", 3, READ, ListCommands::lIndex, READONLY)
-        .doc("1.0.0", "O(N), N being the nodes between the element and the nearer end",
-             "Gives the element at an index.");
+        .doc("1.0.0", "O(N) for N list nodes between the element and the nearer end",
+             "Returns the list element at an index.");
     rows.add("LINSERT", 5, PUSH, list::lInsert, WRITE, DENYOOM)
-        .doc("2.2.0", "O(N), N being the elements before the one looked for",
-             "Adds an element before or behind another one.");
+        .doc("2.2.0", "O(N) for N elements before the pivot",
+             "Inserts an element before or after a pivot element.");
     rows.add("LLEN", 2, ONE.with(RO), ListCommands::lLen, READONLY, FAST)
-        .doc("1.0.0", "O(1)", "Tells how many elements a list has.");
+        .doc("1.0.0", "O(1)", "Returns a list's length.");
     rows.add("LPOP", -2, POP, list::lPop, WRITE, FAST)
-        .doc("1.0.0", "O(N), N being the number of elements given",
-             "Takes the first elements out of a list and gives them.");
+        .doc("1.0.0", "O(N) for N elements returned",
+             "Pops elements from the head of a list.");
     rows.add("LPOS", -3, READ, ListCommands::lPos, READONLY)
-        .doc("6.0.6", "O(N), N being the number of elements looked at",
-             "Gives the indexes of the elements that are equal to one.");
+        .doc("6.0.6", "O(N) for N elements scanned",
+             "Returns the indexes at which an element occurs.");
     rows.add("LPUSH", -3, PUSH, list::lPush, WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1) for each element", "Adds elements before the first one.");
+        .doc("1.0.0", "O(1) for each element", "Pushes elements onto the head of a list.");
     rows.add("LPUSHX", -3, PUSH, list::lPushX, WRITE, DENYOOM, FAST)
         .doc("2.2.0", "O(1) for each element",
-             "Adds elements before the first one of a list that is there.");
+             "Like LPUSH, but only if the list exists.");
     rows.add("LRANGE", 4, READ, ListCommands::lRange, READONLY)
-        .doc("1.0.0", "O(S+N), S being the nodes between the first of them and the nearer end, N the"
-             + " number of elements given",
-             "Gives the elements between two indexes.");
+        .doc("1.0.0", "O(S+N) for S list nodes skipped and N elements returned",
+             "Returns the list elements in an index range.");
     rows.add("LREM", 4, ONE.with(RW, DELETE), list::lRem, WRITE)
-        .doc("1.0.0", "O(N), N being the number of elements",
-             "Takes the elements that are equal to one out of a list.");
+        .doc("1.0.0", "O(N) for N elements",
+             "Removes occurrences of an element from a list.");
     rows.add("LSET", 4, ONE.with(RW, UPDATE), list::lSet, WRITE, DENYOOM)
-        .doc("1.0.0", "O(N), N being the nodes between the element and the nearer end",
-             "Puts another element at an index.");
+        .doc("1.0.0", "O(N) for N list nodes between the element and the nearer end",
+             "Replaces the list element at an index.");
     rows.add("LTRIM", 4, ONE.with(RW, DELETE), list::lTrim, WRITE)
-        .doc("1.0.0", "O(N), N being the number of elements taken out",
-             "Takes all elements out of a list but those between two indexes.");
+        .doc("1.0.0", "O(N) for N elements removed",
+             "Trims a list to an index range.");
     rows.add("RPOP", -2, POP, list::rPop, WRITE, FAST)
-        .doc("1.0.0", "O(N), N being the number of elements given",
-             "Takes the last elements out of a list and gives them, the last one first.");
+        .doc("1.0.0", "O(N) for N elements returned",
+             "Pops elements from the tail of a list.");
     rows.add("RPUSH", -3, PUSH, list::rPush, WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1) for each element", "Adds elements behind the last one.");
+        .doc("1.0.0", "O(1) for each element", "Pushes elements onto the tail of a list.");
     rows.add("RPUSHX", -3, PUSH, list::rPushX, WRITE, DENYOOM, FAST)
         .doc("2.2.0", "O(1) for each element",
-             "Adds elements behind the last one of a list that is there.");
+             "Like RPUSH, but only if the list exists.");
     // formatter:on
     ListMoves moves = new ListMoves(limits);
     ListMoveCommands.addTo(table, moves);

@@ -34,14 +34,13 @@ final class ListMoveCommands {
     Rows rows = new Rows(table, CommandGroup.LIST);
     // formatter:off
     rows.add("LMOVE", 5, FROM_TO, list::lMove, WRITE, DENYOOM)
-        .doc("6.2.0", "O(1)", "Moves an element from one list to another, and gives it.");
+        .doc("6.2.0", "O(1)", "Moves an element from one list to another and returns it.");
     rows.add("LMPOP", -4, KeySpec.counted(1).with(RW, ACCESS, DELETE), list::lMPop, WRITE)
-        .doc("7.0.0", "O(N+M), N being the number of keys, M of elements given",
-             "Takes elements out of the first list that is there, and gives them.");
+        .doc("7.0.0", "O(N+M) for N keys and M elements returned",
+             "Pops elements from the first non-empty list.");
     rows.add("RPOPLPUSH", 3, FROM_TO, list::rPopLPush, WRITE, DENYOOM)
         .doc("1.2.0", "O(1)",
-             "Moves the last element of a list to the front of another, and gives it; the old form of"
-             + " LMOVE.");
+             "Moves the tail of one list to the head of another and returns it.");
     // formatter:on
   }
 

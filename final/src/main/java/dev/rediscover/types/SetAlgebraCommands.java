@@ -62,30 +62,30 @@ final class SetAlgebraCommands {
 
   static void addTo(Rows rows, CompactLimits limits) {
     SetAlgebraCommands sets = new SetAlgebraCommands(limits);
-    String all = "O(N), N being the number of all members";
-    String smallest = "O(N * M), N being the size of the smallest set, M the number of sets";
+    String all = "O(N) for N members in all sets";
+    String smallest = "O(N * M), where N is the size of the smallest set and M the number of sets";
     // formatter:off
     rows.add("SDIFF", -2, READ, (call, reply) -> sets.show(call, reply, DIFF), READONLY)
-        .doc("1.0.0", all, "Gives what is in the first set and in none of the others.")
+        .doc("1.0.0", all, "Returns the first set minus the others.")
         .tips("nondeterministic_output_order");
     rows.add("SDIFFSTORE", -3, STORE, (call, reply) -> sets.store(call, reply, DIFF),
              WRITE, DENYOOM)
-        .doc("1.0.0", all, "Keeps what is in the first set and in none of the others.");
+        .doc("1.0.0", all, "Stores the first set minus the others.");
     rows.add("SINTER", -2, READ, (call, reply) -> sets.show(call, reply, INTER), READONLY)
-        .doc("1.0.0", smallest, "Gives what is in all of the sets.")
+        .doc("1.0.0", smallest, "Returns the intersection of sets.")
         .tips("nondeterministic_output_order");
     rows.add("SINTERCARD", -3, counted(1).with(RO, ACCESS), sets::sInterCard,
              READONLY, MOVABLEKEYS)
-        .doc("7.0.0", smallest, "Counts what is in all of the sets.");
+        .doc("7.0.0", smallest, "Counts the members in the intersection of sets.");
     rows.add("SINTERSTORE", -3, STORE_INTER, (call, reply) -> sets.store(call, reply, INTER),
              WRITE, DENYOOM)
-        .doc("1.0.0", smallest, "Keeps what is in all of the sets.");
+        .doc("1.0.0", smallest, "Stores the intersection of sets.");
     rows.add("SUNION", -2, READ, (call, reply) -> sets.show(call, reply, UNION), READONLY)
-        .doc("1.0.0", all, "Gives what is in any of the sets.")
+        .doc("1.0.0", all, "Returns the union of sets.")
         .tips("nondeterministic_output_order");
     rows.add("SUNIONSTORE", -3, STORE, (call, reply) -> sets.store(call, reply, UNION),
              WRITE, DENYOOM)
-        .doc("1.0.0", all, "Keeps what is in any of the sets.");
+        .doc("1.0.0", all, "Stores the union of sets.");
     // formatter:on
   }
 

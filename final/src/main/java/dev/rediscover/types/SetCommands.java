@@ -46,33 +46,33 @@ public final class SetCommands {
     Rows rows = new Rows(table, CommandGroup.SET);
     // formatter:off
     rows.add("SADD", -3, ONE.with(RW, INSERT), set::sAdd, WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(N), N being the number of members", "Adds members to a set.");
+        .doc("1.0.0", "O(N) for N members", "Adds members to a set.");
     rows.add("SCARD", 2, ONE.with(RO), SetCommands::sCard, READONLY, FAST)
-        .doc("1.0.0", "O(1)", "Tells how many members a set has.");
+        .doc("1.0.0", "O(1)", "Counts the members of a set.");
     rows.add("SISMEMBER", 3, ONE.with(RO), SetCommands::sIsMember, READONLY, FAST)
-        .doc("1.0.0", "O(1)", "Tells whether a set has a member.");
+        .doc("1.0.0", "O(1)", "Checks whether a set contains a member.");
     rows.add("SMEMBERS", 2, READ, SetCommands::sMembers, READONLY)
-        .doc("1.0.0", "O(N), N being the number of members", "Gives all members.")
+        .doc("1.0.0", "O(N) for N members", "Returns all members of a set.")
         .tips("nondeterministic_output_order");
     rows.add("SMISMEMBER", -3, ONE.with(RO, ACCESS), SetCommands::sMIsMember, READONLY, FAST)
-        .doc("6.2.0", "O(N), N being the number of members asked for",
-             "Tells of several members whether a set has them.");
+        .doc("6.2.0", "O(N) for N members requested",
+             "Checks set membership for several values.");
     rows.add("SMOVE", 4, at(1).with(RW, ACCESS, DELETE).and(at(2)).with(RW, INSERT),
              set::sMove, WRITE, FAST)
         .doc("1.0.0", "O(1)", "Moves a member from one set to another.");
     rows.add("SPOP", -2, ONE.with(RW, ACCESS, DELETE), SetCommands::sPop, WRITE, FAST)
-        .doc("1.0.0", "O(N), N being the number of members asked for",
-             "Takes members picked at random out of a set.")
+        .doc("1.0.0", "O(N) for N members requested",
+             "Removes and returns random members of a set.")
         .tips("nondeterministic_output");
     rows.add("SRANDMEMBER", -2, READ, SetCommands::sRandMember, READONLY)
-        .doc("1.0.0", "O(N), N being the number of members asked for",
-             "Gives members picked at random.")
+        .doc("1.0.0", "O(N) for N members requested",
+             "Returns random members of a set.")
         .tips("nondeterministic_output");
     rows.add("SREM", -3, ONE.with(RW, DELETE), SetCommands::sRem, WRITE, FAST)
-        .doc("1.0.0", "O(N), N being the number of members", "Takes members out of a set.");
+        .doc("1.0.0", "O(N) for N members", "Removes members from a set.");
     rows.add("SSCAN", -3, READ, SetCommands::sScan, READONLY)
-        .doc("2.8.0", "O(1) for a call, O(N) for all, N being the number of members",
-             "Gives some members, and where to go on.")
+        .doc("2.8.0", "O(1) per call; O(N) for a full scan of N members",
+             "Iterates over a set with a cursor.")
         .tips("nondeterministic_output");
     // formatter:on
     SetAlgebraCommands.addTo(rows, limits);

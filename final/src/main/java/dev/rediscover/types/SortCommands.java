@@ -62,15 +62,14 @@ public final class SortCommands {
             .with(OW, UPDATE)
             .note("What STORE names, which may stand anywhere.")
             .foundBy(SortCommands::findKeys);
-    String complexity =
-        "O(N + M * log(M)), N being the number of elements, M of those that are given";
+    String complexity = "O(N+M*log(M)) for N elements, of which M are returned";
     // formatter:off
     rows.add("SORT", -2, readAndStore, commands::sort, WRITE, DENYOOM, MOVABLEKEYS)
-        .doc("1.0.0", complexity, "Sorts a list, a set or a sorted set; gives the result or keeps it.")
+        .doc("1.0.0", complexity, "Sorts a list, set or sorted set, and returns or stores the result.")
         .outsideItsGroup()
         .also(SET, SORTEDSET, LIST, DANGEROUS);
     rows.add("SORT_RO", -2, READ, commands::sortReadOnly, READONLY, MOVABLEKEYS)
-        .doc("7.0.0", complexity, "Sorts a list, a set or a sorted set, and gives the result.")
+        .doc("7.0.0", complexity, "Like SORT, but read-only and without STORE.")
         .outsideItsGroup()
         .also(SET, SORTEDSET, LIST, DANGEROUS);
     // formatter:on

@@ -33,11 +33,11 @@ final class SortedSetAddCommands {
     SortedSetAddCommands add = new SortedSetAddCommands(limits);
     // formatter:off
     rows.add("ZADD", -4, ONE.with(RW, UPDATE), add::zAdd, WRITE, DENYOOM, FAST)
-        .doc("1.2.0", "O(log(N)) for each member, N being the size of the sorted set",
-             "Gives members their scores.");
+        .doc("1.2.0", "O(log(N)) for each member, where N is the size of the sorted set",
+             "Adds members to a sorted set or updates their scores.");
     rows.add("ZINCRBY", 4, ONE.with(RW, ACCESS, UPDATE), add::zIncrBy, WRITE, DENYOOM, FAST)
-        .doc("1.2.0", "O(log(N)), N being the size of the sorted set",
-             "Adds an amount to the score of a member.");
+        .doc("1.2.0", "O(log(N)), where N is the size of the sorted set",
+             "Adds an amount to a member's score.");
     // formatter:on
   }
 

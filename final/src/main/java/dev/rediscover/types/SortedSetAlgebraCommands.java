@@ -40,28 +40,28 @@ final class SortedSetAlgebraCommands {
 
   static void addTo(Rows rows, CompactLimits limits) {
     SortedSetAlgebraCommands sets = new SortedSetAlgebraCommands(limits);
-    String diff = "O(L + (N-K)log(N)), L being the members of all, N of the first, K of the result";
-    String inter = "O(N*K)+O(M*log(M)), N being the smallest size, K the sets, M the result's size";
-    String union = "O(N)+O(M*log(M)), N being the members of all, M of the result";
+    String diff = "O(L+(N-K)log(N)) for L members in total, N in the first set, K in the result";
+    String inter = "O(N*K)+O(M*log(M)) for K sets, N members in the smallest, M in the result";
+    String union = "O(N)+O(M*log(M)) for N members in total and M in the result";
     // formatter:off
     rows.add("ZDIFF", -3, READ, (c, r) -> sets.show(c, Operation.DIFF, r), READONLY, MOVABLEKEYS)
-        .doc("6.2.0", diff, "Gives what is in the first sorted set and in none of the others.");
+        .doc("6.2.0", diff, "Returns the first sorted set minus the others.");
     rows.add("ZDIFFSTORE", -4, STORE, (c, r) -> sets.store(c, Operation.DIFF, r),
              WRITE, DENYOOM, MOVABLEKEYS)
-        .doc("6.2.0", diff, "Keeps what is in the first sorted set and in none of the others.");
+        .doc("6.2.0", diff, "Stores the first sorted set minus the others.");
     rows.add("ZINTER", -3, READ, (c, r) -> sets.show(c, Operation.INTER, r), READONLY, MOVABLEKEYS)
-        .doc("6.2.0", inter, "Gives what is in all of the sorted sets.");
+        .doc("6.2.0", inter, "Returns the intersection of sorted sets.");
     rows.add("ZINTERCARD", -3, READ, sets::zInterCard, READONLY, MOVABLEKEYS)
-        .doc("7.0.0", "O(N*K), N being the size of the smallest sorted set, K how many there are",
-             "Counts what is in all of the sorted sets.");
+        .doc("7.0.0", "O(N*K) for K sorted sets with N members in the smallest",
+             "Counts the members in the intersection of sorted sets.");
     rows.add("ZINTERSTORE", -4, STORE, (c, r) -> sets.store(c, Operation.INTER, r),
              WRITE, DENYOOM, MOVABLEKEYS)
-        .doc("2.0.0", inter, "Keeps what is in all of the sorted sets.");
+        .doc("2.0.0", inter, "Stores the intersection of sorted sets.");
     rows.add("ZUNION", -3, READ, (c, r) -> sets.show(c, Operation.UNION, r), READONLY, MOVABLEKEYS)
-        .doc("6.2.0", union, "Gives what is in any of the sorted sets.");
+        .doc("6.2.0", union, "Returns the union of sorted sets.");
     rows.add("ZUNIONSTORE", -4, STORE, (c, r) -> sets.store(c, Operation.UNION, r),
              WRITE, DENYOOM, MOVABLEKEYS)
-        .doc("2.0.0", union, "Keeps what is in any of the sorted sets.");
+        .doc("2.0.0", union, "Stores the union of sorted sets.");
     // formatter:on
   }
 

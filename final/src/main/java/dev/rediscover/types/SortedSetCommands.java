@@ -42,51 +42,51 @@ public final class SortedSetCommands {
   }
 
   private static void addReads(Rows rows) {
-    String logarithm = "O(log(N)), N being the size of the sorted set";
+    String logarithm = "O(log(N)), where N is the size of the sorted set";
     // formatter:off
     rows.add("ZCARD", 2, ONE.with(RO), SortedSetCommands::zCard, READONLY, FAST)
-        .doc("1.2.0", "O(1)", "Tells how many members a sorted set has.");
+        .doc("1.2.0", "O(1)", "Counts the members of a sorted set.");
     rows.add("ZCOUNT", 4, READ, (call, reply) -> count(call, SortedSetEdges::ofScores, reply),
              READONLY, FAST)
-        .doc("2.0.0", logarithm, "Counts the members between two scores.");
+        .doc("2.0.0", logarithm, "Counts the members in a score range.");
     rows.add("ZLEXCOUNT", 4, READ, (call, reply) -> count(call, SortedSetEdges::ofMembers, reply),
              READONLY, FAST)
-        .doc("2.8.9", logarithm, "Counts the members between two, where all scores are equal.");
+        .doc("2.8.9", logarithm, "Counts the members in a lexicographic range.");
     rows.add("ZMSCORE", -3, READ, SortedSetCommands::zMScore, READONLY, FAST)
-        .doc("6.2.0", "O(N), N being the number of members asked for",
-             "Gives the scores of several members.");
+        .doc("6.2.0", "O(N) for N members requested",
+             "Returns the scores of several members.");
     rows.add("ZRANDMEMBER", -2, READ, SortedSetCommands::zRandMember, READONLY)
-        .doc("6.2.0", "O(N), N being the number of members asked for",
-             "Gives members picked at random.")
+        .doc("6.2.0", "O(N) for N members requested",
+             "Returns random members of a sorted set.")
         .tips("nondeterministic_output");
     rows.add("ZRANK", 3, READ, (call, reply) -> rank(call, false, reply), READONLY, FAST)
-        .doc("2.0.0", logarithm, "Tells how many members come before one.");
+        .doc("2.0.0", logarithm, "Returns a member's rank in ascending order.");
     rows.add("ZREVRANK", 3, READ, (call, reply) -> rank(call, true, reply), READONLY, FAST)
-        .doc("2.0.0", logarithm, "Tells how many members come behind one.");
+        .doc("2.0.0", logarithm, "Returns a member's rank in descending order.");
     rows.add("ZSCAN", -3, READ, SortedSetCommands::zScan, READONLY)
-        .doc("2.8.0", "O(1) for a call, O(N) for all, N being the number of members",
-             "Gives some members and their scores, and where to go on.")
+        .doc("2.8.0", "O(1) per call; O(N) for a full scan of N members",
+             "Iterates over a sorted set with a cursor.")
         .tips("nondeterministic_output");
     rows.add("ZSCORE", 3, READ, SortedSetCommands::zScore, READONLY, FAST)
-        .doc("1.2.0", "O(1)", "Gives the score of a member.");
+        .doc("1.2.0", "O(1)", "Returns a member's score.");
     // formatter:on
   }
 
   private static void addRemoves(Rows rows) {
     String cost =
-        "O(log(N)+M), N being the size of the sorted set, M the number of members removed";
+        "O(log(N)+M), where N is the size of the sorted set and M the number of members removed";
     // formatter:off
     rows.add("ZREM", -3, DELETES, SortedSetCommands::zRem, WRITE, FAST)
-        .doc("1.2.0", "O(M*log(N)), N being the size of the sorted set, M the number of members",
-             "Takes members out of a sorted set.");
+        .doc("1.2.0", "O(M*log(N)), where N is the size of the sorted set and M the number of members",
+             "Removes members from a sorted set.");
     rows.add("ZREMRANGEBYLEX", 4, DELETES,
              (call, reply) -> removeRange(call, SortedSetEdges::ofMembers, reply), WRITE)
-        .doc("2.8.9", cost, "Takes the members between two out, where all scores are equal.");
+        .doc("2.8.9", cost, "Removes the members in a lexicographic range.");
     rows.add("ZREMRANGEBYRANK", 4, DELETES, SortedSetCommands::zRemRangeByRank, WRITE)
-        .doc("2.0.0", cost, "Takes the members between two ranks out.");
+        .doc("2.0.0", cost, "Removes the members in a rank range.");
     rows.add("ZREMRANGEBYSCORE", 4, DELETES,
              (call, reply) -> removeRange(call, SortedSetEdges::ofScores, reply), WRITE)
-        .doc("1.2.0", cost, "Takes the members between two scores out.");
+        .doc("1.2.0", cost, "Removes the members in a score range.");
     // formatter:on
   }
 

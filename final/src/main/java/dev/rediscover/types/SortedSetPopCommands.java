@@ -30,31 +30,31 @@ final class SortedSetPopCommands {
   private SortedSetPopCommands() {}
 
   static void addTo(Rows rows) {
-    String many = "O(K) + O(M*log(N)), K being the number of keys, N the size, M the members taken";
-    String few = "O(log(N)*M), N being the size of the sorted set, M the members taken";
-    String one = "O(log(N)), N being the size of the sorted set";
+    String many = "O(K)+O(M*log(N)) for K keys and M members popped from a set of N";
+    String few = "O(M*log(N)) for M members popped from a set of N";
+    String one = "O(log(N)), where N is the size of the sorted set";
     // formatter:off
     rows.add("BZMPOP", -5, counted(2).with(RW, ACCESS, DELETE), SortedSetPopCommands::bzMPop,
              WRITE, BLOCKING, MOVABLEKEYS)
         .doc("7.0.0", many,
-             "Takes the first or last members out of a sorted set; waits for one if need be.");
+             "Like ZMPOP, but blocks while all sorted sets are empty.");
     rows.add("BZPOPMAX", -3, WAITED_FOR, (call, reply) -> waitAndPop(call, true, reply),
              WRITE, NOSCRIPT, FAST, BLOCKING)
         .doc("5.0.0", one,
-             "Takes the member with the highest score out; waits for one if need be.");
+             "Pops the highest-scoring member, blocking until there is one.");
     rows.add("BZPOPMIN", -3, WAITED_FOR, (call, reply) -> waitAndPop(call, false, reply),
              WRITE, NOSCRIPT, FAST, BLOCKING)
         .doc("5.0.0", one,
-             "Takes the member with the lowest score out; waits for one if need be.");
+             "Pops the lowest-scoring member, blocking until there is one.");
     rows.add("ZMPOP", -4, counted(1).with(RW, ACCESS, DELETE), SortedSetPopCommands::zMPop,
              WRITE, MOVABLEKEYS)
-        .doc("7.0.0", many, "Takes the first or last members out of the first sorted set there is.");
+        .doc("7.0.0", many, "Pops members from either end of the first non-empty sorted set.");
     rows.add("ZPOPMAX", -2, ONE.with(RW, ACCESS, DELETE), (call, reply) -> pop(call, true, reply),
              WRITE, FAST)
-        .doc("5.0.0", few, "Takes the members with the highest scores out.");
+        .doc("5.0.0", few, "Pops the highest-scoring members.");
     rows.add("ZPOPMIN", -2, ONE.with(RW, ACCESS, DELETE), (call, reply) -> pop(call, false, reply),
              WRITE, FAST)
-        .doc("5.0.0", few, "Takes the members with the lowest scores out.");
+        .doc("5.0.0", few, "Pops the lowest-scoring members.");
     // formatter:on
   }
 

@@ -27,7 +27,7 @@ import java.util.function.LongConsumer;
 final class SortedSetRangeCommands {
   private static final KeySpec READ = ONE.with(RO, ACCESS);
   private static final String RANGE_COST =
-      "O(log(N)+M), N being the size of the sorted set, M the number of members in the range";
+      "O(log(N)+M), where N is the size of the sorted set and M the number of members in the range";
 
   private final CompactLimits limits;
 
@@ -39,24 +39,24 @@ final class SortedSetRangeCommands {
     SortedSetRangeCommands range = new SortedSetRangeCommands(limits);
     // formatter:off
     rows.add("ZRANGE", -4, READ, (c, r) -> show(c, Range.any(c, 1, false), r), READONLY)
-        .doc("1.2.0", RANGE_COST, "Gives the members of a range.");
+        .doc("1.2.0", RANGE_COST, "Returns the members in a rank, score or lexicographic range.");
     rows.add("ZRANGEBYLEX", -4, READ, (c, r) -> show(c, Range.of(c, By.MEMBER, false), r), READONLY)
-        .doc("2.8.9", RANGE_COST, "Gives the members between two, where all scores are equal.");
+        .doc("2.8.9", RANGE_COST, "Returns the members in a lexicographic range.");
     rows.add("ZRANGEBYSCORE", -4, READ,
              (c, r) -> show(c, Range.of(c, By.SCORE, false), r), READONLY)
-        .doc("1.0.5", RANGE_COST, "Gives the members between two scores.");
+        .doc("1.0.5", RANGE_COST, "Returns the members in a score range.");
     rows.add("ZRANGESTORE", -5, at(1).with(OW, UPDATE).and(at(2).with(RO, ACCESS)),
              range::zRangeStore, WRITE, DENYOOM)
-        .doc("6.2.0", RANGE_COST, "Stores the members of a range under another key.");
+        .doc("6.2.0", RANGE_COST, "Stores a range of a sorted set in another key.");
     rows.add("ZREVRANGE", -4, READ, (c, r) -> show(c, Range.of(c, By.RANK, true), r), READONLY)
-        .doc("1.2.0", RANGE_COST, "Gives the members between two ranks, the last one first.");
+        .doc("1.2.0", RANGE_COST, "Returns the members in a rank range, in descending order.");
     rows.add("ZREVRANGEBYLEX", -4, READ,
              (c, r) -> show(c, Range.of(c, By.MEMBER, true), r), READONLY)
         .doc("2.8.9", RANGE_COST,
-             "Gives the members between two, where all scores are equal, the last one first.");
+             "Returns the members in a lexicographic range, in descending order.");
     rows.add("ZREVRANGEBYSCORE", -4, READ,
              (c, r) -> show(c, Range.of(c, By.SCORE, true), r), READONLY)
-        .doc("2.2.0", RANGE_COST, "Gives the members between two scores, the last one first.");
+        .doc("2.2.0", RANGE_COST, "Returns the members in a score range, in descending order.");
     // formatter:on
   }
 

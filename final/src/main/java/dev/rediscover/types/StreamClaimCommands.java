@@ -34,11 +34,11 @@ final class StreamClaimCommands {
     // formatter:off
     rows.add("XAUTOCLAIM", -6, ONE.with(RW, DELETE), StreamClaimCommands::xAutoClaim, WRITE, FAST)
         .doc("6.2.0", "O(1) with a small COUNT",
-             "Gives a consumer entries that others of his group have not acknowledged for long.")
+             "Scans for idle pending entries and assigns them to a consumer.")
         .tips("nondeterministic_output");
     rows.add("XCLAIM", -6, ONE.with(RW, UPDATE), StreamClaimCommands::xClaim, WRITE, FAST)
-        .doc("5.0.0", "O(log(N)), N being the entries that are pending",
-             "Gives a consumer some entries that others of his group have not acknowledged.")
+        .doc("5.0.0", "O(log(N)) for N pending entries",
+             "Assigns the given pending entries to a consumer.")
         .tips("nondeterministic_output");
     // formatter:on
   }

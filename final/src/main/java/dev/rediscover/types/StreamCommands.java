@@ -38,17 +38,17 @@ public final class StreamCommands {
     // formatter:off
     rows.add("XADD", -5, ONE.with(RW, UPDATE).note("Options may delete old entries."),
              stream::xAdd, WRITE, DENYOOM, FAST)
-        .doc("5.0.0", "O(1); O(N) where old entries go, N being how many",
-             "Adds an entry to a stream.")
+        .doc("5.0.0", "O(1), plus O(N) for N entries trimmed",
+             "Appends an entry to a stream.")
         .tips("nondeterministic_output");
     rows.add("XDEL", -3, ONE.with(RW, DELETE), StreamCommands::xDel, WRITE, FAST)
-        .doc("5.0.0", "O(1) for each entry", "Deletes entries of a stream by their ids.");
+        .doc("5.0.0", "O(1) for each entry", "Deletes stream entries by ID.");
     rows.add("XLEN", 2, ONE.with(RO), StreamCommands::xLen, READONLY, FAST)
-        .doc("5.0.0", "O(1)", "Tells how many entries a stream has.");
+        .doc("5.0.0", "O(1)", "Counts the entries of a stream.");
     rows.add("XSETID", -3, ONE.with(RW, UPDATE), StreamCommands::xSetId, WRITE, DENYOOM, FAST)
-        .doc("5.0.0", "O(1)", "Says what a stream's last id is; for replicas and logs.");
+        .doc("5.0.0", "O(1)", "Internal: sets a stream's last ID.");
     rows.add("XTRIM", -4, ONE.with(RW, DELETE), stream::xTrim, WRITE)
-        .doc("5.0.0", "O(N), N being how many entries go", "Deletes a stream's oldest entries.")
+        .doc("5.0.0", "O(N) for N entries trimmed", "Deletes a stream's oldest entries.")
         .tips("nondeterministic_output");
     // formatter:on
     StreamRangeCommands.addTo(rows);

@@ -34,21 +34,21 @@ final class StreamGroupCommands {
   static void addTo(Rows rows) {
     // formatter:off
     rows.add("XACK", -4, ONE.with(RW, UPDATE), StreamGroupCommands::xAck, WRITE, FAST)
-        .doc("5.0.0", "O(1) for each entry", "Says that a consumer is done with entries.");
-    Rows group = rows.container("XGROUP", "5.0.0", "Commands about groups that share a stream.");
+        .doc("5.0.0", "O(1) for each entry", "Acknowledges pending entries of a consumer group.");
+    Rows group = rows.container("XGROUP", "5.0.0", "Manages consumer groups.");
     group.add("CREATE", -5, KEY.with(RW, INSERT), StreamGroupCommands::create, WRITE, DENYOOM)
-        .doc("5.0.0", "O(1)", "Makes a group.");
+        .doc("5.0.0", "O(1)", "Creates a consumer group.");
     group.add("CREATECONSUMER", 5, KEY.with(RW, INSERT), StreamGroupCommands::createConsumer,
               WRITE, DENYOOM)
-        .doc("6.2.0", "O(1)", "Makes a consumer of a group.");
+        .doc("6.2.0", "O(1)", "Creates a consumer in a group.");
     group.add("DELCONSUMER", 5, KEY.with(RW, DELETE), StreamGroupCommands::deleteConsumer, WRITE)
-        .doc("5.0.0", "O(1)", "Deletes a consumer, and what he has not acknowledged.");
+        .doc("5.0.0", "O(1)", "Deletes a consumer and its pending entries.");
     group.add("DESTROY", 4, KEY.with(RW, DELETE), StreamGroupCommands::destroy, WRITE)
-        .doc("5.0.0", "O(N), N being the entries that are pending", "Deletes a group.");
+        .doc("5.0.0", "O(N) for N pending entries", "Deletes a consumer group.");
     group.add("HELP", 2, KeySpec.NONE, StreamGroupCommands::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
     group.add("SETID", -5, KEY.with(RW, UPDATE), StreamGroupCommands::setId, WRITE)
-        .doc("5.0.0", "O(1)", "Says which entry was the last that a group was given.");
+        .doc("5.0.0", "O(1)", "Sets a group's last delivered ID.");
     // formatter:on
   }
 
@@ -169,9 +169,9 @@ final class StreamGroupCommands {
         "CREATECONSUMER <key> <groupname> <consumer>",
         "Makes a consumer.",
         "DELCONSUMER <key> <groupname> <consumer>",
-        "Deletes a consumer, and what he has not acknowledged.",
+        "Deletes a consumer and its pending entries.",
         "DESTROY <key> <groupname>",
-        "Deletes a group.",
+        "Deletes a consumer group.",
         "SETID <key> <groupname> <id|$> [ENTRIESREAD <entries_read>]",
         "Lets a group begin behind another entry.");
   }

@@ -36,8 +36,8 @@ final class StreamGroupReadCommands {
             MOVABLEKEYS)
         .doc(
             "5.0.0",
-            "O(N) for each stream, N being the entries given",
-            "Gives a consumer entries that nobody else of his group gets; waits for one if need be.");
+            "O(N) for N entries returned",
+            "Reads entries as a member of a consumer group, optionally blocking.");
   }
 
   private static void xReadGroup(Call call, RespWriter reply) {

@@ -28,16 +28,16 @@ final class StreamInfoCommands {
 
   static void addTo(Rows rows) {
     // formatter:off
-    Rows info = rows.container("XINFO", "5.0.0", "Commands that tell about streams.");
+    Rows info = rows.container("XINFO", "5.0.0", "Inspects streams and consumer groups.");
     info.add("CONSUMERS", 4, KEY, StreamInfoCommands::consumers, READONLY)
-        .doc("5.0.0", "O(1)", "Lists the consumers of a group.")
+        .doc("5.0.0", "O(1)", "Lists the consumers in a group.")
         .tips("nondeterministic_output");
     info.add("GROUPS", 3, KEY, StreamInfoCommands::groups, READONLY)
-        .doc("5.0.0", "O(1)", "Lists the groups of a stream.");
+        .doc("5.0.0", "O(1)", "Lists a stream's consumer groups.");
     info.add("HELP", 2, KeySpec.NONE, StreamInfoCommands::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
     info.add("STREAM", -3, KEY, StreamInfoCommands::stream, READONLY)
-        .doc("5.0.0", "O(1)", "Tells about a stream.");
+        .doc("5.0.0", "O(1)", "Returns a stream's metadata.");
     // formatter:on
   }
 
@@ -54,11 +54,11 @@ final class StreamInfoCommands {
         reply,
         "XINFO",
         "CONSUMERS <key> <groupname>",
-        "Lists the consumers of a group.",
+        "Lists the consumers in a group.",
         "GROUPS <key>",
-        "Lists the groups of a stream.",
+        "Lists a stream's consumer groups.",
         "STREAM <key> [FULL [COUNT <count>]]",
-        "Tells about a stream.");
+        "Returns a stream's metadata.");
   }
 
   private static void consumers(Call call, RespWriter reply) {

@@ -47,8 +47,8 @@ final class StreamPendingCommands {
     rows.add("XPENDING", -3, ONE.with(RO, ACCESS), StreamPendingCommands::xPending, READONLY)
         .doc(
             "5.0.0",
-            "O(N), N being the entries looked at; of a summary, the consumers",
-            "Tells which entries the consumers of a group have not acknowledged.")
+            "O(N) for N entries scanned, or N consumers in the summary form",
+            "Returns a consumer group's unacknowledged entries.")
         .tips("nondeterministic_output");
   }
 

@@ -23,10 +23,10 @@ final class StreamRangeCommands {
   static void addTo(Rows rows) {
     // formatter:off
     rows.add("XRANGE", -4, ONE.with(RO, ACCESS), StreamRangeCommands::xRange, READONLY)
-        .doc("5.0.0", "O(N), N being the entries given", "Gives entries of a stream, by their ids.");
+        .doc("5.0.0", "O(N) for N entries returned", "Returns the stream entries in an ID range.");
     rows.add("XREVRANGE", -4, ONE.with(RO, ACCESS), StreamRangeCommands::xRevRange, READONLY)
-        .doc("5.0.0", "O(N), N being the entries given",
-             "Gives entries of a stream, by their ids, the last one first.");
+        .doc("5.0.0", "O(N) for N entries returned",
+             "Returns the stream entries in an ID range, newest first.");
     // formatter:on
   }
 

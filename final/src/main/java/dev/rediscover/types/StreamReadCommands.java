@@ -36,9 +36,8 @@ final class StreamReadCommands {
             MOVABLEKEYS)
         .doc(
             "5.0.0",
-            "O(N) for each stream, N being the entries given",
-            "Gives the entries of streams that follow on those that a client knows; waits for one if"
-                + " need be.");
+            "O(N) for N entries returned",
+            "Reads stream entries after the given IDs, optionally blocking.");
   }
 
   private static void xRead(Call call, RespWriter reply) {

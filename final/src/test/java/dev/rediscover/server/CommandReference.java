@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 ///
 /// Thread: the test's.
 final class CommandReference {
-  static final String REGENERATE =
-      "mvn test -pl final -Dtest=CommandReferenceTest -Drediscover.regenerate=true";
+  static final String REGENERATE = "mvn test -pl final -Dtest=CommandReferenceTest -Dregenerate";
 
   private static final String INTRODUCTION =
       """
@@ -33,7 +32,7 @@ final class CommandReference {
 
       In the syntax, brackets enclose optional arguments, a vertical bar separates alternatives, \
       angle brackets group a required choice, and an ellipsis marks repetition. As in Redis 7.0, \
-      no syntax is given for DEBUG, REPLCONF and the COMMAND GETKEYS subcommands.
+      no syntax is given for DEBUG, the COMMAND GETKEYS subcommands and some internal commands.
 
       The page is generated from the server's command table. To update it, run `%s`.
       """

@@ -26,7 +26,7 @@ final class CommandReferenceTest {
       expected =
           CommandReference.render(commandDocs(standalone.port()), commandDocs(group.port(0)));
     }
-    if (Boolean.getBoolean("rediscover.regenerate")) {
+    if (System.getProperty("regenerate") != null) {
       Files.writeString(PAGE, expected);
     }
 

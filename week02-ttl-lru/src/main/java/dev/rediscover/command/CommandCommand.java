@@ -44,37 +44,37 @@ public final class CommandCommand {
     CommandCommand it = new CommandCommand(table, manual);
     Rows rows = new Rows(table, CommandGroup.SERVER);
     rows.add("COMMAND", -1, NONE, it::all, LOADING, STALE)
-        .doc("2.8.13", "O(N), N being the number of commands", "Tells about all commands.")
+        .doc("2.8.13", "O(N) for N commands", "Returns metadata for all commands.")
         .tips("nondeterministic_output_order")
         .also(CONNECTION)
         .hasSubcommands();
     Rows command = rows.subcommands("COMMAND");
     // formatter:off
     command.add("COUNT",           2, NONE, it::count,            LOADING, STALE)
-        .doc("2.8.13", "O(1)", "Tells how many commands there are.")
+        .doc("2.8.13", "O(1)", "Counts the commands.")
         .also(CONNECTION);
     command.add("DOCS",           -2, NONE, it::docs,             LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of commands asked for",
-             "Gives what the manual says of commands.")
+        .doc("7.0.0", "O(N) for N commands requested",
+             "Returns the documentation of commands.")
         .tips("nondeterministic_output_order")
         .also(CONNECTION);
     command.add("GETKEYS",        -4, NONE, it::getKeys,          LOADING, STALE)
-        .doc("2.8.13", "O(N), N being the number of words", "Finds the keys in a command.")
+        .doc("2.8.13", "O(N) for N arguments", "Returns the keys in a command's arguments.")
         .also(CONNECTION);
     command.add("GETKEYSANDFLAGS", -4, NONE, it::getKeysAndFlags,  LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of words",
-             "Finds the keys in a command, and what it does with them.")
+        .doc("7.0.0", "O(N) for N arguments",
+             "Returns the keys in a command's arguments, with their access flags.")
         .also(CONNECTION);
     command.add("HELP",            2, NONE, CommandCommand::help, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.")
+        .doc("5.0.0", "O(1)", "Describes the subcommands.")
         .also(CONNECTION);
     command.add("INFO",           -2, NONE, it::info,             LOADING, STALE)
-        .doc("2.8.13", "O(N), N being the number of commands asked for",
-             "Tells about some commands.")
+        .doc("2.8.13", "O(N) for N commands requested",
+             "Returns metadata for the given commands.")
         .tips("nondeterministic_output_order")
         .also(CONNECTION);
     command.add("LIST",           -2, NONE, it::list,             LOADING, STALE)
-        .doc("7.0.0", "O(N), N being the number of commands", "Gives the names of commands.")
+        .doc("7.0.0", "O(N) for N commands", "Lists command names.")
         .tips("nondeterministic_output_order")
         .also(CONNECTION);
     // formatter:on

@@ -30,30 +30,30 @@ public final class ConnectionCommands {
     Rows rows = new Rows(table, CommandGroup.CONNECTION);
     // formatter:off
     rows.add("ECHO",   2, NONE, ConnectionCommands::echo,   LOADING, STALE, FAST)
-        .doc("1.0.0", "O(1)", "Gives back what it was given.");
+        .doc("1.0.0", "O(1)", "Returns its argument.");
     rows.add("HELLO", -1, NONE,
              ConnectionCommands::hello,  NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-        .doc("6.0.0", "O(1)", "Says who is there, and switches the protocol.");
+        .doc("6.0.0", "O(1)", "Selects the RESP version and returns server details.");
     rows.add("PING",  -1, NONE, ConnectionCommands::ping,   FAST)
-        .doc("1.0.0", "O(1)", "Answers, to show that somebody is there.")
+        .doc("1.0.0", "O(1)", "Returns PONG, or its argument.")
         .tips("request_policy:all_shards", "response_policy:all_succeeded");
     rows.add("QUIT",  -1, NONE,
              ConnectionCommands::quit,   NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
         .doc("1.0.0", "O(1)", "Closes the connection.");
     rows.add("SELECT", 2, NONE, ConnectionCommands::select, LOADING, STALE, FAST)
-        .doc("1.0.0", "O(1)", "Moves the connection to another database.");
+        .doc("1.0.0", "O(1)", "Switches the connection to another database.");
 
-    Rows client = rows.container("CLIENT", "2.4.0", "What the server knows about connections.");
+    Rows client = rows.container("CLIENT", "2.4.0", "Manages client connections.");
     client.add("GETNAME", 2, NONE, ConnectionCommands::getName, NOSCRIPT, LOADING, STALE)
-        .doc("2.6.9", "O(1)", "Gives the connection's name.");
+        .doc("2.6.9", "O(1)", "Returns the connection's name.");
     client.add("HELP",    2, NONE, ConnectionCommands::help,    LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Tells what the subcommands do.");
+        .doc("5.0.0", "O(1)", "Describes the subcommands.");
     client.add("ID",      2, NONE, ConnectionCommands::id,      NOSCRIPT, LOADING, STALE)
-        .doc("5.0.0", "O(1)", "Gives the connection's number.");
+        .doc("5.0.0", "O(1)", "Returns the connection's client ID.");
     client.add("SETINFO", 4, NONE, ConnectionCommands::setInfo, NOSCRIPT, LOADING, STALE)
-        .doc("7.2.0", "O(1)", "Tells which library the client uses.");
+        .doc("7.2.0", "O(1)", "Records the client library's name or version.");
     client.add("SETNAME", 3, NONE, ConnectionCommands::setName, NOSCRIPT, LOADING, STALE)
-        .doc("2.6.9", "O(1)", "Gives the connection a name.");
+        .doc("2.6.9", "O(1)", "Sets the connection's name.");
     // formatter:on
   }
 
@@ -193,7 +193,7 @@ public final class ConnectionCommands {
         "ID",
         "The number of this connection.",
         "SETINFO <lib-name | lib-ver> <text>",
-        "Tells which library the client uses.",
+        "Records the client library's name or version.",
         "SETNAME <name>",
         "Gives this connection a name.");
   }

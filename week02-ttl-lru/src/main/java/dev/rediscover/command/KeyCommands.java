@@ -37,29 +37,29 @@ public final class KeyCommands {
     // formatter:off
     rows.add("COPY",     -3, ONE.with(RO, ACCESS).and(at(2).with(OW, UPDATE)),
              KeyCommands::copy, WRITE, DENYOOM)
-        .doc("6.2.0", "O(1) for a string, else O(N), N being the number of elements",
+        .doc("6.2.0", "O(1) for a string; O(N) for a collection of N elements",
              "Copies a value to another key.");
     rows.add("DEL",      -2, ALL.with(RM, DELETE), KeyCommands::del, WRITE)
-        .doc("1.0.0", "O(N), N being the number of keys and of the elements in them",
+        .doc("1.0.0", "O(N) for N keys and collection elements",
              "Deletes keys.")
         .tips("request_policy:multi_shard", "response_policy:agg_sum");
     rows.add("EXISTS",   -2, ALL.with(RO), KeyCommands::exists, READONLY, FAST)
-        .doc("1.0.0", "O(N), N being the number of keys", "Counts how many of these keys exist.")
+        .doc("1.0.0", "O(N) for N keys", "Counts how many of the given keys exist.")
         .tips("request_policy:multi_shard", "response_policy:agg_sum");
     rows.add("MOVE",      3, ONE.with(RW, ACCESS, UPDATE), KeyCommands::move, WRITE, FAST)
         .doc("1.0.0", "O(1)", "Moves a key to another database.");
     rows.add("RENAME",    3, source.and(at(2).with(OW, UPDATE)), KeyCommands::rename, WRITE)
-        .doc("1.0.0", "O(1)", "Gives a key another name, whatever that held before.");
+        .doc("1.0.0", "O(1)", "Renames a key, replacing any existing destination.");
     rows.add("RENAMENX",  3, source.and(at(2).with(OW, INSERT)), KeyCommands::renameNx, WRITE, FAST)
-        .doc("1.0.0", "O(1)", "Gives a key another name if that does not exist.");
+        .doc("1.0.0", "O(1)", "Renames a key if the destination does not exist.");
     rows.add("TOUCH",    -2, ALL.with(RO), KeyCommands::touch, READONLY, FAST)
-        .doc("3.2.1", "O(N), N being the number of keys",
-             "Marks keys as used, and counts those that exist.")
+        .doc("3.2.1", "O(N) for N keys",
+             "Records an access to keys and counts those that exist.")
         .tips("request_policy:multi_shard", "response_policy:agg_sum");
     rows.add("TYPE",      2, ONE.with(RO), KeyCommands::type, READONLY, FAST)
-        .doc("1.0.0", "O(1)", "Tells what kind of value a key holds.");
+        .doc("1.0.0", "O(1)", "Returns the type of a key's value.");
     rows.add("UNLINK",   -2, ALL.with(RM, DELETE), KeyCommands::del, WRITE, FAST)
-        .doc("4.0.0", "O(N), N being the number of keys",
+        .doc("4.0.0", "O(N) for N keys",
              "Deletes keys; their memory may be freed later.")
         .tips("request_policy:multi_shard", "response_policy:agg_sum");
     // formatter:on

@@ -23,8 +23,8 @@ final class LcsCommand {
     rows.add("LCS", -3, range(1, 1, 1).with(RO, ACCESS), LcsCommand::lcs, READONLY)
         .doc(
             "7.0.0",
-            "O(N*M), N and M being the lengths of the strings",
-            "Finds the longest subsequence that two strings have in common.");
+            "O(N*M) for strings of lengths N and M",
+            "Finds the longest common subsequence of two strings.");
   }
 
   private record Options(boolean length, boolean ranges, boolean matchLength, long shortest) {

@@ -30,22 +30,22 @@ public final class ObjectCommands {
   private ObjectCommands() {}
 
   static void addTo(Rows rows) {
-    Rows object = rows.container("OBJECT", "2.2.3", "What the server knows about a key.");
+    Rows object = rows.container("OBJECT", "2.2.3", "Inspects a key's internal metadata.");
     KeySpec key = at(2).with(RO);
     // formatter:off
     object.add("ENCODING", 3, key,  ObjectCommands::encoding, READONLY)
-        .doc("2.2.3", "O(1)", "Tells how a value is laid out.")
+        .doc("2.2.3", "O(1)", "Returns a value's internal encoding.")
         .tips("nondeterministic_output");
     object.add("FREQ",     3, key,  ObjectCommands::freq,     READONLY)
-        .doc("4.0.0", "O(1)", "Tells how often a key is used, on a logarithmic scale.")
+        .doc("4.0.0", "O(1)", "Returns a key's logarithmic LFU counter.")
         .tips("nondeterministic_output");
     object.add("HELP",     2, NONE, ObjectCommands::help,     LOADING, STALE)
-        .doc("6.2.0", "O(1)", "Tells what the subcommands do.");
+        .doc("6.2.0", "O(1)", "Describes the subcommands.");
     object.add("IDLETIME", 3, key,  ObjectCommands::idleTime, READONLY)
-        .doc("2.2.3", "O(1)", "Tells for how many seconds a key was not used.")
+        .doc("2.2.3", "O(1)", "Returns the seconds since a key was last accessed.")
         .tips("nondeterministic_output");
     object.add("REFCOUNT", 3, key,  ObjectCommands::refCount, READONLY)
-        .doc("2.2.3", "O(1)", "Tells how many references a value has: always 1 here.")
+        .doc("2.2.3", "O(1)", "Returns a value's reference count, which is always 1.")
         .tips("nondeterministic_output");
     // formatter:on
   }

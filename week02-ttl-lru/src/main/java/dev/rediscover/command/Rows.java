@@ -11,7 +11,7 @@ import java.util.Set;
 /// ```java
 /// Rows rows = new Rows(table, CommandGroup.STRING);
 /// rows.add("GET", 2, ONE.with(RO, ACCESS), StringCommands::get, READONLY, FAST)
-///     .doc("1.0.0", "O(1)", "Gives the value of a key.");
+///     .doc("1.0.0", "O(1)", "Returns the value of a key.");
 /// ```
 ///
 /// Thread: whoever sets the server up.

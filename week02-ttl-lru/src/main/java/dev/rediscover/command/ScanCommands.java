@@ -25,16 +25,16 @@ final class ScanCommands {
   static void addTo(Rows rows) {
     // formatter:off
     rows.add("KEYS",       2, NONE, ScanCommands::keys,      READONLY)
-        .doc("1.0.0", "O(N), N being the number of keys in the database",
-             "Gives all keys that match a pattern.")
+        .doc("1.0.0", "O(N) for N keys in the database",
+             "Returns all keys that match a glob pattern.")
         .tips("request_policy:all_shards", "nondeterministic_output_order")
         .also(DANGEROUS);
     rows.add("RANDOMKEY",  1, NONE, ScanCommands::randomKey, READONLY)
-        .doc("1.0.0", "O(1)", "Gives a key picked at random.")
+        .doc("1.0.0", "O(1)", "Returns a random key.")
         .tips("request_policy:all_shards", "nondeterministic_output");
     rows.add("SCAN",      -2, NONE, ScanCommands::scan,      READONLY)
-        .doc("2.8.0", "O(1) for a call, O(N) for all, N being the number of keys",
-             "Gives some keys, and where to go on.")
+        .doc("2.8.0", "O(1) per call; O(N) for a full scan of N keys",
+             "Iterates over the keys with a cursor.")
         .tips("nondeterministic_output", "request_policy:special");
     // formatter:on
   }

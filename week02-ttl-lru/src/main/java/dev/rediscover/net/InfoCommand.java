@@ -31,7 +31,7 @@ final class InfoCommand {
   void addTo(CommandTable table) {
     new Rows(table, CommandGroup.SERVER)
         .add("INFO", -1, KeySpec.NONE, this::info, LOADING, STALE)
-        .doc("1.0.0", "O(1)", "Tells about the server.")
+        .doc("1.0.0", "O(1)", "Returns server information and statistics.")
         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
         .also(AclCategory.DANGEROUS);
   }

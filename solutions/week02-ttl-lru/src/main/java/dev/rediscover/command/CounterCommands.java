@@ -24,15 +24,15 @@ final class CounterCommands {
     KeySpec key = ONE.with(RW, ACCESS, UPDATE);
     // formatter:off
     rows.add("DECR",        2, key, CounterCommands::decr,        WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1)", "Takes one from a number.");
+        .doc("1.0.0", "O(1)", "Subtracts 1 from an integer value.");
     rows.add("DECRBY",      3, key, CounterCommands::decrBy,      WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1)", "Takes an amount from a number.");
+        .doc("1.0.0", "O(1)", "Subtracts an amount from an integer value.");
     rows.add("INCR",        2, key, CounterCommands::incr,        WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1)", "Adds one to a number.");
+        .doc("1.0.0", "O(1)", "Adds 1 to an integer value.");
     rows.add("INCRBY",      3, key, CounterCommands::incrBy,      WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1)", "Adds an amount to a number.");
+        .doc("1.0.0", "O(1)", "Adds an amount to an integer value.");
     rows.add("INCRBYFLOAT", 3, key, CounterCommands::incrByFloat, WRITE, DENYOOM, FAST)
-        .doc("2.6.0", "O(1)", "Adds an amount with a fraction to a number.");
+        .doc("2.6.0", "O(1)", "Adds a floating-point amount to a numeric value.");
     // formatter:on
   }
 

@@ -28,24 +28,24 @@ final class ExpireCommands {
     KeySpec read = ONE.with(RO, ACCESS);
     // formatter:off
     rows.add("EXPIRE",      -3, write, in(ExpireTime.IN_SECONDS), WRITE, FAST)
-        .doc("1.0.0", "O(1)", "Lets a key die after so many seconds.");
+        .doc("1.0.0", "O(1)", "Sets a key's TTL in seconds.");
     rows.add("EXPIREAT",    -3, write, in(ExpireTime.AT_SECOND),  WRITE, FAST)
-        .doc("1.2.0", "O(1)", "Lets a key die at a time, in seconds since 1970.");
+        .doc("1.2.0", "O(1)", "Sets a key to expire at a Unix time in seconds.");
     rows.add("EXPIRETIME",   2, read,  ExpireCommands::expireTime,  READONLY, FAST)
-        .doc("7.0.0", "O(1)", "Tells when a key dies, in seconds since 1970.");
+        .doc("7.0.0", "O(1)", "Returns a key's expiration as a Unix time in seconds.");
     rows.add("PERSIST",      2, write, ExpireCommands::persist,     WRITE, FAST)
-        .doc("2.2.0", "O(1)", "Lets a key live for ever.");
+        .doc("2.2.0", "O(1)", "Removes a key's TTL.");
     rows.add("PEXPIRE",     -3, write, in(ExpireTime.IN_MILLIS),  WRITE, FAST)
-        .doc("2.6.0", "O(1)", "Lets a key die after so many milliseconds.");
+        .doc("2.6.0", "O(1)", "Sets a key's TTL in milliseconds.");
     rows.add("PEXPIREAT",   -3, write, in(ExpireTime.AT_MILLI),   WRITE, FAST)
-        .doc("2.6.0", "O(1)", "Lets a key die at a time, in milliseconds since 1970.");
+        .doc("2.6.0", "O(1)", "Sets a key to expire at a Unix time in milliseconds.");
     rows.add("PEXPIRETIME",  2, read,  ExpireCommands::pExpireTime, READONLY, FAST)
-        .doc("7.0.0", "O(1)", "Tells when a key dies, in milliseconds since 1970.");
+        .doc("7.0.0", "O(1)", "Returns a key's expiration as a Unix time in milliseconds.");
     rows.add("PTTL",         2, read,  ExpireCommands::pTtl,        READONLY, FAST)
-        .doc("2.6.0", "O(1)", "Tells how many milliseconds a key has left.")
+        .doc("2.6.0", "O(1)", "Returns a key's remaining TTL in milliseconds.")
         .tips("nondeterministic_output");
     rows.add("TTL",          2, read,  ExpireCommands::ttl,         READONLY, FAST)
-        .doc("1.0.0", "O(1)", "Tells how many seconds a key has left.")
+        .doc("1.0.0", "O(1)", "Returns a key's remaining TTL in seconds.")
         .tips("nondeterministic_output");
     // formatter:on
   }

@@ -42,46 +42,46 @@ public final class StringCommands {
         ONE.with(RW, ACCESS, UPDATE, VARIABLE_FLAGS).foundBy(StringCommands::findKeyOfSet);
     // formatter:off
     rows.add("APPEND", 3, ONE.with(RW, INSERT), StringCommands::append, WRITE, DENYOOM, FAST)
-        .doc("2.0.0", "O(1)", "Writes bytes behind the end of a string.");
+        .doc("2.0.0", "O(1)", "Appends bytes to a string.");
     rows.add("GET", 2, ONE.with(RO, ACCESS), StringCommands::get, READONLY, FAST)
-        .doc("1.0.0", "O(1)", "Gives the string that a key holds.");
+        .doc("1.0.0", "O(1)", "Returns a key's string value.");
     rows.add("GETDEL", 2, ONE.with(RW, ACCESS, DELETE), StringCommands::getDel, WRITE, FAST)
-        .doc("6.2.0", "O(1)", "Gives the string that a key holds, and deletes the key.");
+        .doc("6.2.0", "O(1)", "Returns a key's string value and deletes the key.");
     rows.add("GETEX", -2, ONE.with(RW, ACCESS, UPDATE).note("Writes the deadline only."),
              StringCommands::getEx, WRITE, FAST)
-        .doc("6.2.0", "O(1)", "Gives the string that a key holds, and changes when the key dies.");
+        .doc("6.2.0", "O(1)", "Returns a key's string value and optionally changes its TTL.");
     rows.add("GETRANGE", 4, ONE.with(RO, ACCESS), StringCommands::getRange, READONLY)
-        .doc("2.4.0", "O(N), N being the length of the piece", "Gives a piece of a string.");
+        .doc("2.4.0", "O(N) for N bytes in the range", "Returns a byte range of a string.");
     rows.add("GETSET", 3, ONE.with(RW, ACCESS, UPDATE),
              StringCommands::getSet, WRITE, DENYOOM, FAST)
-        .doc("1.0.0", "O(1)", "Sets a string and gives the one before.");
+        .doc("1.0.0", "O(1)", "Sets a string and returns the old value.");
     rows.add("MGET", -2, ALL.with(RO, ACCESS), StringCommands::mGet, READONLY, FAST)
-        .doc("1.0.0", "O(N), N being the number of keys",
-             "Gives the strings that several keys hold.")
+        .doc("1.0.0", "O(N) for N keys",
+             "Returns the string values of several keys.")
         .tips("request_policy:multi_shard");
     rows.add("MSET", -3, PAIRS.with(OW, UPDATE), StringCommands::mSet, WRITE, DENYOOM)
-        .doc("1.0.1", "O(N), N being the number of keys", "Sets several strings at once.")
+        .doc("1.0.1", "O(N) for N keys", "Sets several strings atomically.")
         .tips("request_policy:multi_shard", "response_policy:all_succeeded");
     rows.add("MSETNX", -3, PAIRS.with(OW, INSERT), StringCommands::mSetNx, WRITE, DENYOOM)
-        .doc("1.0.1", "O(N), N being the number of keys",
-             "Sets several strings at once if none of the keys exists.")
+        .doc("1.0.1", "O(N) for N keys",
+             "Sets several strings atomically if none of the keys exists.")
         .tips("request_policy:multi_shard", "response_policy:agg_min");
     rows.add("PSETEX", 4, ONE.with(OW, UPDATE), setIn(ExpireTime.IN_MILLIS), WRITE, DENYOOM)
-        .doc("2.6.0", "O(1)", "Sets a string that dies after so many milliseconds.");
+        .doc("2.6.0", "O(1)", "Sets a string with a TTL in milliseconds.");
     rows.add("SET", -3, set.note("Reads the value only with GET."),
              StringCommands::set, WRITE, DENYOOM)
-        .doc("1.0.0", "O(1)", "Sets a string, whatever the key held before.");
+        .doc("1.0.0", "O(1)", "Sets a key to a string, replacing a value of any type.");
     rows.add("SETEX", 4, ONE.with(OW, UPDATE), setIn(ExpireTime.IN_SECONDS), WRITE, DENYOOM)
-        .doc("2.0.0", "O(1)", "Sets a string that dies after so many seconds.");
+        .doc("2.0.0", "O(1)", "Sets a string with a TTL in seconds.");
     rows.add("SETNX", 3, ONE.with(OW, INSERT), StringCommands::setNx, WRITE, DENYOOM, FAST)
         .doc("1.0.0", "O(1)", "Sets a string if the key does not exist.");
     rows.add("SETRANGE", 4, ONE.with(RW, UPDATE), StringCommands::setRange, WRITE, DENYOOM)
-        .doc("2.2.0", "O(N), N being the length of the piece", "Overwrites a piece of a string.");
+        .doc("2.2.0", "O(N) for N bytes in the range", "Overwrites a string from a byte offset.");
     rows.add("STRLEN", 2, ONE.with(RO), StringCommands::strLen, READONLY, FAST)
-        .doc("2.2.0", "O(1)", "Tells how many bytes a string has.");
+        .doc("2.2.0", "O(1)", "Returns a string's length in bytes.");
     rows.add("SUBSTR", 4, ONE.with(RO, ACCESS), StringCommands::getRange, READONLY)
-        .doc("1.0.0", "O(N), N being the length of the piece",
-             "Gives a piece of a string; the old name of GETRANGE.");
+        .doc("1.0.0", "O(N) for N bytes in the range",
+             "Returns a byte range of a string; an alias of GETRANGE.");
     // formatter:on
     CounterCommands.addTo(rows);
     LcsCommand.addTo(rows);
