@@ -40,13 +40,18 @@ final class Clients {
   }
 
   void begin() {
-    for (int i = 1; i <= COUNT; i++) {
+    begin(COUNT, Duration.ZERO);
+  }
+
+  /// Starts `count` clients that each pause for this much longer after a command.
+  void begin(int count, Duration pause) {
+    for (int i = 1; i <= count; i++) {
       // Some give up soon and ask another server, some hear what a server says that was away for
       // long.
       Duration patience = Duration.ofMillis(i % 2 == 0 ? 1000 : 8000);
       var client = new NotedClient(i, history, prefix, nodes, answers, patience);
       clients.add(client);
-      threads.add(Thread.ofPlatform().daemon().name("client " + i).start(client));
+      threads.add(Thread.ofPlatform().daemon().name("client " + i).start(() -> client.run(pause)));
     }
   }
 

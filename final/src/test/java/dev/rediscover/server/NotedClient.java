@@ -56,9 +56,14 @@ final class NotedClient implements Runnable {
 
   @Override
   public void run() {
+    run(Duration.ZERO);
+  }
+
+  /// Runs with an additional pause after each command.
+  void run(Duration pause) {
     while (!isOver) {
       step();
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(PAUSE_NANOS + pause.toNanos());
     }
     wires.values().forEach(Wire::close);
   }

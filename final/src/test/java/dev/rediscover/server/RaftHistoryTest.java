@@ -1,28 +1,39 @@
 package dev.rediscover.server;
 
+import static dev.rediscover.server.RaftFault.DEPOSED_LEADER_RESTARTED;
+import static dev.rediscover.server.RaftFault.FOLLOWER_FROZEN;
+import static dev.rediscover.server.RaftFault.MEMBER_REPLACED;
+import static dev.rediscover.server.RaftFault.SNAPSHOT;
+import static dev.rediscover.server.RaftFault.WIPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.server.RaftRounds.Trouble;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What clients are told by servers that agree on every write, while one of them dies.
+/// A short run of the Raft fault test. [RaftRounds] runs it for longer, with random faults.
 @Timeout(600)
 class RaftHistoryTest {
-  /// A busy machine must not take a slow leader for a dead one.
-  private static final int PATIENCE_MILLIS = 2_000;
+  private static final long SEED = 1;
+
+  /// A busy machine must not mistake a slow leader for a dead one.
+  private static final List<String> FLAGS = List.of("--raft-election-timeout", "1000");
 
   @TempDir Path folder;
 
   @Test
-  void clients_seeOneServerThatNeverFails_whileTheLeaderIsKilled()
+  void everyMember_hasEveryAcknowledgedWrite_afterFaults()
       throws IOException, InterruptedException {
-    Links links = Links.none(RaftProcesses.MEMBERS);
-    try (RaftRounds rounds = new RaftRounds(Disks.none(folder), links, PATIENCE_MILLIS)) {
-      assertThat(rounds.round(Trouble.LEADER_KILLED)).isNull();
+    Links links = Links.none(RaftProcessGroup.NODES);
+    try (var run =
+        new RaftFaultRun(ServerBuild.current(), Disks.none(folder), links, FLAGS, SEED)) {
+      run.round(List.of(DEPOSED_LEADER_RESTARTED));
+      run.round(List.of(FOLLOWER_FROZEN, SNAPSHOT, WIPED, MEMBER_REPLACED));
+      run.checkAllHistories();
+      assertThat(run.acknowledgedWrites()).isPositive();
     }
   }
 }

@@ -325,7 +325,7 @@ final class ReleasedDataMaker {
     Path zip = target.resolve(name + ".zip");
     Files.deleteIfExists(zip);
     try (FileSystem files = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
-      ReleasedDataTest.copy(work, files.getPath("/"));
+      FileTrees.copy(work, files.getPath("/"));
     }
     work = Files.createTempDirectory("released");
   }

@@ -166,22 +166,8 @@ class ReleasedDataTest {
       Files.copy(in, zip);
     }
     try (FileSystem files = FileSystems.newFileSystem(zip)) {
-      copy(files.getPath("/"), folder);
+      FileTrees.copy(files.getPath("/"), folder);
     }
     return Files.readAllLines(folder.resolve("expected.txt"));
-  }
-
-  /// Copies a directory tree, which may be in another file system.
-  static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Path copy = to.resolve(from.relativize(file).toString());
-        if (Files.isDirectory(file)) {
-          Files.createDirectories(copy);
-        } else {
-          Files.copy(file, copy);
-        }
-      }
-    }
   }
 }

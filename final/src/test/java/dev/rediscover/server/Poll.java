@@ -1,0 +1,32 @@
+package dev.rediscover.server;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/// Waits for a condition in a fault test, where the servers need the CPU more than the test does.
+final class Poll {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration INTERVAL = Duration.ofMillis(20);
+
+  private Poll() {}
+
+  /// @throws AssertionError if the condition is still false after two minutes
+  static void until(String what, BooleanSupplier condition) {
+    if (!within(LIMIT, condition)) {
+      throw new AssertionError("timed out waiting until " + what);
+    }
+  }
+
+  /// Returns whether the condition became true in time.
+  static boolean within(Duration limit, BooleanSupplier condition) {
+    long end = System.nanoTime() + limit.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - end > 0) {
+        return false;
+      }
+      LockSupport.parkNanos(INTERVAL.toNanos());
+    }
+    return true;
+  }
+}
