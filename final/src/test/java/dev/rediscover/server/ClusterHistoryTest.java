@@ -20,6 +20,8 @@ class ClusterHistoryTest {
   void clients_seeOneServer_whileTheirSlotMoves() throws IOException, InterruptedException {
     try (ClusterRounds rounds = new ClusterRounds(folder, SEED)) {
       assertThat(rounds.round(Trouble.SLOT_MOVED)).isNull();
+      // This round moves the slot to the shard that has a replica, so it checks both of its nodes.
+      assertThat(rounds.round(Trouble.HANDED_OVER)).isNull();
     }
   }
 }

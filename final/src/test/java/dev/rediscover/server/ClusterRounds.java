@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 /// have read what another one was writing, and that may be gone: in such a round only writes are judged, and what is
 /// there at the end. If a replica takes over, it may lack what came last: then the history ends, and a new one begins.
 ///
+/// A [MixedWorkload] writes to the same slot. After each round, [MemberAudit] checks its writes on
+/// the slot's primary and replica, and [ClusterAudit] checks the other nodes.
+///
 /// ```
 /// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.ClusterRounds "-Dargs=50"
 /// ```
@@ -42,6 +45,9 @@ final class ClusterRounds implements AutoCloseable {
   /// How often clients are told something before, during and after it.
   private static final int ANSWERS = 200;
 
+  /// How many writes of the mixed workload are acknowledged before and after the fault.
+  private static final int WRITES = 50;
+
   private static final long PATIENCE_NANOS = 240_000_000_000L;
   private static final long PAUSE_NANOS = 25_000_000;
   private static final int TRIES_BETWEEN = 200;
@@ -55,6 +61,7 @@ final class ClusterRounds implements AutoCloseable {
 
   private final ClusterProcesses cluster;
   private final SplittableRandom random;
+  private final MemberAudit audit = new MemberAudit("{" + TAG + "}audit:");
   private int rounds;
   private long answers;
 
@@ -64,6 +71,7 @@ final class ClusterRounds implements AutoCloseable {
   }
 
   /// @return what clients were told and nobody can explain, or null
+  /// @throws AssertionError if a node lacks a write, or holds data that it must not have
   Anomaly round(Trouble trouble) throws InterruptedException {
     boolean needsReplica = trouble == Trouble.HANDED_OVER || trouble == Trouble.PRIMARY_LOST;
     int from = owner();
@@ -72,6 +80,21 @@ final class ClusterRounds implements AutoCloseable {
       from = FIRST;
     }
     int to = (from + 1 + random.nextInt(2)) % ClusterProcesses.PRIMARIES;
+    // After a takeover, only the writes that WAIT has confirmed are guaranteed.
+    int confirmations = trouble == Trouble.PRIMARY_LOST ? 1 : 0;
+    try (var workload = audit.startRound(cluster.seeds(), random.nextLong(), confirmations)) {
+      workload.awaitWrites(WRITES);
+      Anomaly anomaly = judged(trouble, from, to);
+      workload.awaitWrites(WRITES);
+      int owner = owner();
+      audit.check(workload, ClusterAudit.shardAddresses(cluster, owner));
+      ClusterAudit.checkAllNodes(cluster, SLOT, owner);
+      return anomaly;
+    }
+  }
+
+  /// Injects the fault while clients record a history, and checks that history.
+  private Anomaly judged(Trouble trouble, int from, int to) throws InterruptedException {
     Clients clients = new Clients("{" + TAG + "}round" + ++rounds + ":", cluster.seeds());
     clients.begin();
     clients.await(ANSWERS);

@@ -200,7 +200,19 @@ final class MixedRounds implements AutoCloseable {
     }
     start(victim);
     awaitCalm();
+    Poll.soon("each key is on one primary and one replica", this::isEachKeyOnTwoNodes);
     rounds++;
+  }
+
+  /// Compares keys instead of digests, because Redis computes DEBUG DIGEST in another way.
+  private boolean isEachKeyOnTwoNodes() {
+    Map<String, Integer> copies = new TreeMap<>();
+    for (int port : ports) {
+      try (var node = new MemberReader("127.0.0.1:" + port)) {
+        node.read("KEYS", "*").forEach(key -> copies.merge(key, 1, Integer::sum));
+      }
+    }
+    return copies.keySet().containsAll(keys) && copies.values().stream().allMatch(n -> n == 2);
   }
 
   /// Writes some keys that are on a replica afterwards, too.

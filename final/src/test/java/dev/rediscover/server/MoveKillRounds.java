@@ -215,6 +215,15 @@ final class MoveKillRounds implements AutoCloseable {
     moved += owner(0).equals(before) ? 0 : 1;
     rounds++;
     compare();
+    Poll.soon("no key is on two nodes", this::isEachKeyOnOneNode);
+  }
+
+  private boolean isEachKeyOnOneNode() {
+    List<String> keys = new ArrayList<>();
+    for (int node = 0; node < NODES; node++) {
+      keys.addAll(RespValues.of(ask(node, "KEYS", "client*")));
+    }
+    return keys.stream().distinct().count() == keys.size();
   }
 
   private String id(int node) {
@@ -267,6 +276,9 @@ final class MoveKillRounds implements AutoCloseable {
       for (int i = 0; i < Integer.parseInt(arguments[0]); i++) {
         rounds.round();
         System.out.println(rounds);
+      }
+      if (rounds.lost() > 0) {
+        throw new AssertionError(rounds + ". The data folders are in " + folder);
       }
     } catch (UncheckedIOException cannotStart) {
       throw cannotStart.getCause();

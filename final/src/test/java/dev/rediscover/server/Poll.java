@@ -18,6 +18,13 @@ final class Poll {
     }
   }
 
+  /// The same for a state that healthy, idle servers reach at once, with a limit of 30 seconds.
+  static void soon(String what, BooleanSupplier condition) {
+    if (!within(LIMIT.dividedBy(4), condition)) {
+      throw new AssertionError("expected that " + what);
+    }
+  }
+
   /// Returns whether the condition became true in time.
   static boolean within(Duration limit, BooleanSupplier condition) {
     long end = System.nanoTime() + limit.toNanos();

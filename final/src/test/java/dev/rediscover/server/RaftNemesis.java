@@ -143,7 +143,7 @@ final class RaftNemesis {
 
   /// Makes a member the leader.
   void transferTo(int node) {
-    group.await("node " + node + " is up", () -> group.ask(node, "RAFT", "LEADER").contains(":"));
+    group.awaitCaughtUp(List.of(node));
     repeat("TRANSFER", node, () -> group.acceptsWrite(node));
   }
 
@@ -210,6 +210,9 @@ final class RaftNemesis {
     group.await(
         "RAFT " + subcommand + " of node " + node + " takes effect",
         () -> {
+          if (isDone.getAsBoolean()) {
+            return true;
+          }
           group.ask(group.leader(), "RAFT", subcommand, group.address(node));
           return Poll.within(RETRY, isDone);
         });

@@ -214,9 +214,14 @@ final class RaftProcessGroup implements AutoCloseable {
 
   /// Waits until every member has applied a write that is sent now.
   void awaitCaughtUp() {
+    awaitCaughtUp(members);
+  }
+
+  /// Waits until these nodes have applied a write that is sent now.
+  void awaitCaughtUp(List<Integer> nodes) {
     leader();
     int written = probes;
-    for (int node : members) {
+    for (int node : nodes) {
       await("node " + node + " catches up", () -> lastProbe(node) >= written);
     }
   }

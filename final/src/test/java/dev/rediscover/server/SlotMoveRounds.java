@@ -156,14 +156,19 @@ final class SlotMoveRounds implements AutoCloseable {
         return violation;
       }
     }
-    return compareReplica();
+    return compareAllNodes();
   }
 
-  private String compareReplica() throws InterruptedException {
-    cluster.ask(0, "WAIT", "1", "5000");
-    String primary = cluster.ask(0, "DEBUG", "DIGEST");
-    String replica = cluster.ask(ClusterProcesses.REPLICA, "DEBUG", "DIGEST");
-    return primary.equals(replica) ? null : "the replica differs from its primary";
+  /// The writers have checked the primaries, so an equal digest covers the replica.
+  private String compareAllNodes() {
+    try {
+      for (int tag = 0; tag < TAGS.size(); tag++) {
+        ClusterAudit.checkAllNodes(cluster, slot(tag), owners[tag]);
+      }
+      return null;
+    } catch (AssertionError violation) {
+      return violation.getMessage();
+    }
   }
 
   long writes() {
@@ -207,6 +212,9 @@ final class SlotMoveRounds implements AutoCloseable {
       }
       String violation = rounds.compare();
       System.out.println(rounds + ": " + (violation == null ? "none lost" : violation));
+      if (violation != null) {
+        throw new AssertionError(violation + ". The data folders are in " + folder);
+      }
     }
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
