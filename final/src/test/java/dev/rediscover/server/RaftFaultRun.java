@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 /// Thread: one, besides its clients'.
 final class RaftFaultRun implements AutoCloseable {
   /// Small, so that members take snapshots by themselves and laggards need to install one.
-  private static final String ENTRIES_KEPT = "1000";
+  private static final String ENTRIES_KEPT = "300";
 
   private static final int HISTORY_CLIENTS = 4;
   private static final Duration HISTORY_PAUSE = Duration.ofMillis(60);
