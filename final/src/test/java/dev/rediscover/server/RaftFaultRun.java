@@ -98,7 +98,8 @@ final class RaftFaultRun implements AutoCloseable {
       workload.attempts().forEach(attempt -> writes.merge(attempt.outcome(), 1, Integer::sum));
       checkHistory(history);
     } catch (AssertionError failure) {
-      throw new AssertionError(failure.getMessage() + group.describe(), failure);
+      String logs = "\nThe logs are in " + faultLog.getParent();
+      throw new AssertionError(failure.getMessage() + logs + group.describe(), failure);
     }
   }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A short run of the Raft fault test. [RaftRounds] runs it for longer, with random faults.
@@ -22,7 +23,8 @@ class RaftHistoryTest {
   /// A busy machine must not mistake a slow leader for a dead one.
   private static final List<String> FLAGS = List.of("--raft-election-timeout", "1000");
 
-  @TempDir Path folder;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
 
   @Test
   void everyMember_hasEveryAcknowledgedWrite_afterFaults()
