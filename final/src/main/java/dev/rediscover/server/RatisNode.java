@@ -31,6 +31,7 @@ final class RatisNode {
         public void configure(RaftProperties properties, Parameters parameters) {
           RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
           RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
+          RatisReplication.configure(properties);
           RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
           RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("32MB"));
         }
