@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -113,7 +114,7 @@ final class RaftFaultRun implements AutoCloseable {
   }
 
   private void log(String event) throws IOException {
-    String line = "%s round %d: %s%n".formatted(LocalTime.now(), histories.size(), event);
+    String line = "%s round %d: %s%n".formatted(LocalTime.now(ZoneId.systemDefault()), histories.size(), event);
     Files.writeString(faultLog, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 

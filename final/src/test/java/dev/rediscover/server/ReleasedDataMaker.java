@@ -256,8 +256,8 @@ final class ReleasedDataMaker {
   }
 
   private static void loadLibrary(Wire wire, String name) {
-    String code = "#!lua name=%s\nredis.register_function('%<s', function() return '%<s' end)";
-    ask(wire, "FUNCTION", "LOAD", code.formatted(name));
+    String code = "#!lua name=%s\nredis.register_function('%<s', function() return '%<s' end)".formatted(name);
+    ask(wire, "FUNCTION", "LOAD", code);
   }
 
   private static void addUsers(Wire wire) {

@@ -59,9 +59,10 @@ final class ReplicationRounds implements AutoCloseable {
 
   private void start(int node) throws IOException {
     String settings =
-        "--bind %s --port %d --appendonly yes --appendfsync always --enable-debug-command yes"
+        "--appendonly yes --appendfsync always --enable-debug-command yes"
             + " --repl-diskless-sync-delay 0 --repl-backlog-size 256kb";
-    var flags = new ArrayList<>(List.of(settings.formatted(HOST, ports.get(node)).split(" ")));
+    var flags = new ArrayList<>(List.of(settings.split(" ")));
+    flags.addAll(List.of("--bind", HOST, "--port", "" + ports.get(node)));
     flags.addAll(List.of("--dir", Files.createDirectories(folder.resolve("" + node)).toString()));
     flags.addAll(List.of("--logfile", folder.resolve(node + ".log").toString()));
     if (node != primary) {
