@@ -266,7 +266,8 @@ final class RaftProcessGroup implements AutoCloseable {
     return disks.folder(node).resolveSibling(node + ".log");
   }
 
-  /// INFO raft and the last log lines of each node, for a failure message.
+  /// INFO raft and the last log lines of each node, for a failure message. Also appends a
+  /// thread dump to each log.
   String describe() throws IOException {
     var text = new StringBuilder();
     for (int node = 0; node < NODES; node++) {
@@ -277,6 +278,13 @@ final class RaftProcessGroup implements AutoCloseable {
         lines.stream()
             .skip(Math.max(0, lines.size() - LOG_LINES))
             .forEach(line -> text.append('\n').append(line));
+      }
+    }
+    for (int node = 0; node < NODES; node++) {
+      if (processes[node] != null && processes[node].isAlive()) {
+        signal(node, "QUIT");
+        // The reply comes after the JVM has paused to print the dump.
+        ask(node, "PING");
       }
     }
     return text.toString();
