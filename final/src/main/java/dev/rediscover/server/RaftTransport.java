@@ -145,6 +145,10 @@ final class RaftTransport implements AgreedLogs.Customizer {
     try {
       for (String name : List.of("asyncStub", "hbAsyncStub", "blockingStub")) {
         Field field = field(client.getClass(), name);
+        if (name.equals("hbAsyncStub") && field.get(client) == null) {
+          // Heartbeats share the channel of the other calls.
+          continue;
+        }
         var stub = (AbstractStub<?>) Objects.requireNonNull(field.get(client), name);
         field.set(client, stub.withInterceptors(interceptor));
       }

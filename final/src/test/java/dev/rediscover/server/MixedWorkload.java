@@ -154,7 +154,8 @@ final class MixedWorkload implements AutoCloseable {
     }
 
     private void consume() {
-      String read = "XREADGROUP GROUP %s %s COUNT 1 BLOCK 100 STREAMS @stream >".formatted(GROUP, name);
+      String read =
+          "XREADGROUP GROUP %s %s COUNT 1 BLOCK 100 STREAMS @stream >".formatted(GROUP, name);
       List<String> reply = send(Kind.XREADGROUP, words(read));
       if (!reply.isEmpty() && random.nextBoolean()) {
         id = reply.get(1);

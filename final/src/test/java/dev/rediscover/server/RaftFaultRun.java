@@ -114,7 +114,9 @@ final class RaftFaultRun implements AutoCloseable {
   }
 
   private void log(String event) throws IOException {
-    String line = "%s round %d: %s%n".formatted(LocalTime.now(ZoneId.systemDefault()), histories.size(), event);
+    String line =
+        "%s round %d: %s%n"
+            .formatted(LocalTime.now(ZoneId.systemDefault()), histories.size(), event);
     Files.writeString(faultLog, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 

@@ -4,6 +4,7 @@ import static dev.rediscover.server.RaftFault.DEPOSED_LEADER_RESTARTED;
 import static dev.rediscover.server.RaftFault.FOLLOWER_FROZEN;
 import static dev.rediscover.server.RaftFault.MEMBER_REPLACED;
 import static dev.rediscover.server.RaftFault.SNAPSHOT;
+import static dev.rediscover.server.RaftFault.WIPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -32,7 +33,7 @@ class RaftHistoryTest {
     try (var run =
         new RaftFaultRun(ServerBuild.current(), Disks.none(folder), links, FLAGS, SEED)) {
       run.round(List.of(DEPOSED_LEADER_RESTARTED));
-      run.round(List.of(FOLLOWER_FROZEN, SNAPSHOT, MEMBER_REPLACED));
+      run.round(List.of(FOLLOWER_FROZEN, SNAPSHOT, WIPED, MEMBER_REPLACED));
       run.checkAllHistories();
       assertThat(run.acknowledgedWrites()).isPositive();
     }

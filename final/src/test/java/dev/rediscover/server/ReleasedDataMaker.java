@@ -256,7 +256,9 @@ final class ReleasedDataMaker {
   }
 
   private static void loadLibrary(Wire wire, String name) {
-    String code = "#!lua name=%s\nredis.register_function('%<s', function() return '%<s' end)".formatted(name);
+    String code =
+        "#!lua name=%s\nredis.register_function('%<s', function() return '%<s' end)"
+            .formatted(name);
     ask(wire, "FUNCTION", "LOAD", code);
   }
 

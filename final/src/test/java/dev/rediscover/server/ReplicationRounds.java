@@ -43,7 +43,8 @@ final class ReplicationRounds implements AutoCloseable {
 
   private final Path folder;
   private final SplittableRandom random;
-  private final List<Integer> ports = IntStream.range(0, NODES).map(_ -> FreePorts.next()).boxed().toList();
+  private final List<Integer> ports =
+      IntStream.range(0, NODES).map(_ -> FreePorts.next()).boxed().toList();
   private final List<String> addresses = ports.stream().map(port -> HOST + ":" + port).toList();
   private final ServerProcess[] nodes = new ServerProcess[NODES];
   private final MemberAudit audit = new MemberAudit("audit:");
