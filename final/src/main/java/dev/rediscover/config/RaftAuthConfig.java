@@ -10,11 +10,13 @@ public final class RaftAuthConfig {
   final SettingGroup settings = new SettingGroup();
 
   public final Setting<String> raftSecret =
-      settings.atStart(
-          "raft-secret",
-          SettingKind.text(),
-          "",
-          "shared secret that authenticates members on the Raft port");
+      settings
+          .atStart(
+              "raft-secret",
+              SettingKind.text(),
+              "",
+              "shared secret that authenticates members on the Raft port")
+          .secret();
 
   public final Setting<Boolean> raftSecretRequired =
       settings.atStart(

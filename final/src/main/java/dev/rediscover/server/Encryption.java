@@ -93,7 +93,7 @@ final class Encryption {
     boolean hasMap =
         config.cluster.clusterEnabled.get() || !config.raft.raftMembers.get().isEmpty();
     if (hasMap && encrypts != clusterEncrypts) {
-      throw new IllegalArgumentException("changing it in cluster or Raft mode requires a restart");
+      throw new IllegalArgumentException("changing it in cluster or Raft mode needs a restart");
     }
   }
 

@@ -73,8 +73,15 @@ final class ConfigSyntaxTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "port: 07000", "timeout: 1:30", "requirepass: #secret", "requirepass: &secret",
-        "requirepass: !secret", "requirepass: [secret]", "requirepass: {secret}", "bind: &a [*a]"
+        "port: 07000",
+        "timeout: 1:30",
+        "requirepass: #secret",
+        "raft-secret: #secret",
+        "requirepass: &secret",
+        "requirepass: !secret",
+        "requirepass: [secret]",
+        "requirepass: {secret}",
+        "bind: &a [*a]"
       })
   void ambiguousYamlIsRejectedWithItsLine(String line) {
     assertThatThrownBy(() -> read("a.yaml", "hz: 10\n" + line + "\n"))

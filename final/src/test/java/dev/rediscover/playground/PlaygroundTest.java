@@ -105,7 +105,7 @@ class PlaygroundTest {
       try (Wire wire = Wire.to(ports.getFirst())) {
         String id = wire.ask("CLUSTER", "MYID").split("\r\n")[1];
         int page = Integer.parseInt(table.replaceAll("(?s).*localhost:(\\d+)/.*", "$1"));
-        assertThat(post(page, "add", "nonsense")).contains("a JSON object is wanted");
+        assertThat(post(page, "add", "nonsense")).contains("expected a flat JSON object");
         press(page, "stop", id);
         assertThat(playground.children()).hasSize(1);
         press(page, "start", id);
