@@ -146,6 +146,9 @@ final class SlotMoveRounds implements AutoCloseable {
   ///
   /// @return what is wrong, or null
   String compare() throws InterruptedException {
+    // A full resynchronization hides earlier damage, so the replica must also apply some writes.
+    long wanted = writes() + 100;
+    Poll.within(Duration.ofSeconds(30), () -> writes() >= wanted);
     writers.forEach(SlotWriter::stop);
     for (Thread thread : threads) {
       thread.join();
