@@ -120,7 +120,7 @@ public final class CommandReader {
     engine.beginBatch();
     client.activity().resumes(engine.nowMillis());
     runAll(client, client.state().release());
-    if (!client.state().isHeld()) {
+    if (!client.state().isHeld() && client.channel().isActive()) {
       client.channel().config().setAutoRead(true);
     }
   }
