@@ -12,6 +12,8 @@
 
   <properties>
     <luajava.version>4.0.2</luajava.version>
+    <!-- JVMs that run the tests in parallel. -->
+    <final.forks>1</final.forks>
     <!-- The last one is for Netty's native transport. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
@@ -163,6 +165,12 @@
   <build>
     <finalName>rediscover</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>${final.forks}</forkCount>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- target/rediscover.jar finds what it stands on in target/lib: java -jar is all it takes. -->
         <artifactId>maven-jar-plugin</artifactId>
