@@ -43,6 +43,12 @@
     <!-- A class of learners, in a word that its instructor chooses: docs/grading.md. -->
     <cohort></cohort>
 
+    <!-- Which tests a build of all modules runs: slow (coursekit/slow-tests.txt), fast (the others)
+         or full. -->
+    <tier>fast</tier>
+    <surefire.includes>**/*Test.java,**/*Properties.java</surefire.includes>
+    <surefire.excludes>**/*$*</surefire.excludes>
+
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- What exec:exec starts: this JDK 25, or the one that find-jdk-25 selects. -->
@@ -191,10 +197,6 @@
             <statelessTestsetInfoReporter>
               <disable>true</disable>
             </statelessTestsetInfoReporter>
-            <includes>
-              <include>**/*Test.java</include>
-              <include>**/*Properties.java</include>
-            </includes>
           </configuration>
         </plugin>
         <plugin>
@@ -275,6 +277,20 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn verify -Pfull: every test, the slow ones included. -->
+      <id>full</id>
+      <properties>
+        <tier>full</tier>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The proof of the course, in coursekit/workshop, reads the reports of all tests. -->
+      <id>course</id>
+      <properties>
+        <tier>full</tier>
+      </properties>
+    </profile>
     <profile>
       <!-- Measures a structure with JMH: mvn -q test-compile -pl solutions/week01-cache
            -Dbench=StoreBench -->

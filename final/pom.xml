@@ -15,7 +15,7 @@
     <!-- JVMs that run the tests in parallel. -->
     <final.forks>1</final.forks>
     <!-- The last one is for Netty's native transport. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
 
   <dependencies>
