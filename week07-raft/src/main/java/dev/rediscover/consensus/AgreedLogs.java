@@ -1,6 +1,7 @@
 package dev.rediscover.consensus;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,8 +20,10 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -234,10 +237,24 @@ public final class AgreedLogs implements AutoCloseable {
   /// Ends this server's part in all groups.
   @Override
   public void close() throws IOException {
-    try {
-      server.close();
+    try (server) {
+      for (RaftGroupId group : server.getGroupIds()) {
+        stopCacheEviction(group);
+      }
     } finally {
       customizers.forEach(Customizer::closed);
+    }
+  }
+
+  /// Ratis 3.3.0 holds the log's lock while it waits for the thread that evicts cached segments, and
+  /// deadlocks if that thread is waiting for the lock. So the thread is stopped beforehand.
+  private void stopCacheEviction(RaftGroupId group) throws IOException {
+    try {
+      Field field = SegmentedRaftLog.class.getDeclaredField("cacheEviction");
+      field.setAccessible(true);
+      ((AwaitToRun) field.get(server.getDivision(group).getRaftLog())).close();
+    } catch (ReflectiveOperationException changed) {
+      throw new IOException("unsupported version of Ratis", changed);
     }
   }
 }
