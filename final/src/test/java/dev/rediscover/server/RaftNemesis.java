@@ -220,6 +220,8 @@ final class RaftNemesis {
 
   /// Writes 3 MB, which is more than the log has preallocated.
   private void fillDisk(int node) throws IOException {
+    // A member that is still starting would exit, as it should on a full disk.
+    group.awaitCaughtUp(List.of(node));
     disks.fill(node);
     for (int i = 0; i < 30; i++) {
       group.ask(group.leader(), "SET", "large", LARGE);
