@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.RunningServer;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,7 @@ final class LuaSandboxTest {
   }
 
   @Test
+  @Timeout(180)
   void load_refusesAChunkAboveTheSizeLimit() {
     // After the first two pieces the chunk is too large, so nothing is concatenated or parsed.
     String script =
@@ -170,6 +172,8 @@ final class LuaSandboxTest {
         collectgarbage()
         return why
         """;
+    // Lua builds a string of 512 MiB here.
+    wire.patience(Duration.ofMinutes(2));
     assertThat(eval(script)).contains("chunk is too large");
     assertThat(wire.ask("SCRIPT", "FLUSH")).isEqualTo("+OK\r\n");
   }
