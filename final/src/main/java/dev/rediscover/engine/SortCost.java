@@ -3,6 +3,7 @@ package dev.rediscover.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.collection.CollectionValue;
 import dev.rediscover.collection.HashValue;
 import dev.rediscover.collection.ListValue;
 import dev.rediscover.collection.SetValue;
@@ -22,15 +23,18 @@ final class SortCost {
   private SortCost() {}
 
   /// Returns the size of the working copy plus that of the result.
-  static long of(Words words, Keyspace keyspace) {
+  ///
+  /// @param limit the most elements that are stored
+  /// @param elementBytes what an element takes besides its own bytes
+  static long of(Words words, Keyspace keyspace, long limit, int elementBytes) {
     int handle = keyspace.record(words.word(1));
     if (handle == Keyspace.NONE || keyspace.object(handle) == null) {
       return 0;
     }
     Value source = keyspace.object(handle);
-    long size = WriteCost.size(source);
-    long elements = source.bytes() + size * WriteCost.ELEMENT_BYTES;
-    long stored = Math.min(size, WriteCost.option(words, 2, "LIMIT", 2));
+    long size = source instanceof CollectionValue collection ? collection.size() : 0;
+    long elements = source.bytes() + size * elementBytes;
+    long stored = Math.min(size, limit);
     double share = (double) stored / Math.max(1, size);
     long sum = elements + (long) (share * elements);
     for (int i = 2; i + 1 < words.count(); i++) {

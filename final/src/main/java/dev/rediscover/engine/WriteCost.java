@@ -119,7 +119,10 @@ final class WriteCost {
       case UNION, INTERSECTION, DIFFERENCE -> setOperation(kind, words, keyspace);
       case ZRANGESTORE -> rangeStore(words, keyspace);
       case GEO_STORE -> onlyReads(kind, words) ? 0 : geoStore(words, keyspace);
-      case SORT -> onlyReads(kind, words) ? 0 : SortCost.of(words, keyspace);
+      case SORT ->
+          onlyReads(kind, words)
+              ? 0
+              : SortCost.of(words, keyspace, option(words, 2, "LIMIT", 2), ELEMENT_BYTES);
       case SPOP -> logCopies * elements(object(keyspace, words.word(1)), number(words, 2, 1));
       case MIGRATE -> payloads(words, keyspace);
       case XREADGROUP -> delivery(words, keyspace, logCopies);

@@ -311,6 +311,7 @@ class RoomsTest {
           boolean known =
               target.isPrimitive()
                   || target.getName().startsWith("java.")
+                  || target.getName().startsWith("com.sun.management.")
                   || target.getName().startsWith("org.jspecify.annotations.");
           if (!known && !target.getName().startsWith(ROOT)) {
             broken.add(place(dependency));
