@@ -22,7 +22,7 @@ test('the leader is partitioned, another one is elected, and the minority refuse
   await sees(page, '#detail', new RegExp(`(?!${old})\\d+ is the leader in term \\d+. 2 of 3 nodes are reachable`));
   const next = await leader();
   assert.notEqual(next, old);
-  await sees(page, '#log', `${next} leads, term`);
+  await sees(page, '#log', `${next} was elected leader, term`);
   await button(`Write to ${old}`).click();
   await sees(page, '#log', `${old} is asked to write: CLUSTERDOWN The group has no leader`);
   await button(`Write to ${next}`).click();
