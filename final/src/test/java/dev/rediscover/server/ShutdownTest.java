@@ -137,8 +137,12 @@ final class ShutdownTest {
       disk.holdSyncs(true);
       wire.ask("CONFIG", "SET", "appendonly", "yes");
       disk.awaitHeldSync();
-      assertThat(wire.ask("SHUTDOWN")).isEqualTo(FAILED);
-      disk.holdSyncs(false);
+      try {
+        assertThat(wire.ask("SHUTDOWN")).isEqualTo(FAILED);
+      } finally {
+        // Otherwise a failure here would make closing the server wait for the disk.
+        disk.holdSyncs(false);
+      }
       wire.sendCommand("SHUTDOWN");
       server.await("the log has begun", () -> !server.node().log.isBeginning());
       wire.sendCommand("SHUTDOWN");
