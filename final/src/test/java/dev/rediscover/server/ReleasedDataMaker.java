@@ -1,6 +1,7 @@
 package dev.rediscover.server;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RespValues;
@@ -22,14 +23,15 @@ import java.util.stream.Stream;
 /// Makes the fixtures of [ReleasedDataTest] with a released server. Each one is a zip file of the
 /// server's data folders, plus `expected.txt`, which lists what the server held before it stopped.
 ///
-/// Arguments: the released `rediscover.jar`, and the folder to write the zip files to.
+/// Arguments: the released `rediscover.jar`, the jar of that release's `examples/bloom`, and the
+/// folder to write the zip files to.
 ///
 /// Thread: one.
 final class ReleasedDataMaker {
-  /// Raft logs and `nodes.conf` contain addresses, so the fixtures use one that nothing else does.
-  static final String HOST = "127.83.202.1";
+  /// The newest release. The fixtures of earlier ones are never made again.
+  private static final Release RELEASE = Release.FORMAT_2;
 
-  static final int FIRST_PORT = 7911;
+  private static final String HOST = RELEASE.host();
 
   /// The settings that CONFIG SET changes before CONFIG REWRITE, as names and values.
   private static final List<String> CHANGES =
@@ -52,12 +54,14 @@ final class ReleasedDataMaker {
   private static final String LATER = "4102444800123";
 
   private final String jar;
+  private final String bloom;
   private final Path target;
   private final List<Process> running = new ArrayList<>();
   private Path work;
 
-  private ReleasedDataMaker(String jar, Path target) throws IOException {
-    this.jar = jar;
+  private ReleasedDataMaker(Path jar, Path bloom, Path target) throws IOException {
+    this.jar = jar.toAbsolutePath().toString();
+    this.bloom = bloom.toAbsolutePath().toString();
     this.target = Files.createDirectories(target);
     this.work = Files.createTempDirectory("released");
   }
@@ -68,17 +72,9 @@ final class ReleasedDataMaker {
         .toList();
   }
 
-  static String address(int node) {
-    return HOST + ":" + (FIRST_PORT + node);
-  }
-
-  static String members(int count) {
-    return String.join(" ", IntStream.range(0, count).mapToObj(i -> address(i)).toList());
-  }
-
   public static void main(String... arguments) throws IOException {
-    String jar = Path.of(arguments[0]).toAbsolutePath().toString();
-    var maker = new ReleasedDataMaker(jar, Path.of(arguments[1]));
+    var maker =
+        new ReleasedDataMaker(Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]));
     try {
       maker.rdb();
       maker.aof("aof", "yes");
@@ -95,7 +91,7 @@ final class ReleasedDataMaker {
   }
 
   private void rdb() throws IOException {
-    Wire wire = start(0);
+    Wire wire = startWithPlugin(0);
     fill(wire);
     change(wire);
     run(wire, "SAVE");
@@ -104,7 +100,7 @@ final class ReleasedDataMaker {
 
   private void aof(String name, String preamble) throws IOException {
     String flags = "--appendonly yes --appendfsync always --aof-timestamp-enabled yes";
-    Wire wire = start(0, (flags + " --aof-use-rdb-preamble " + preamble).split(" "));
+    Wire wire = startWithPlugin(0, (flags + " --aof-use-rdb-preamble " + preamble).split(" "));
     fill(wire);
     run(wire, "BGREWRITEAOF");
     await(wire, "aof_rewrite_in_progress:0", "INFO");
@@ -142,13 +138,15 @@ final class ReleasedDataMaker {
       run(nodes.get(i), "CLUSTER SET-CONFIG-EPOCH " + (i + 5));
     }
     Wire first = nodes.getFirst();
+    run(nodes.get(1), "CONFIG SET cluster-announce-hostname second-primary");
     run(first, "CLUSTER ADDSLOTSRANGE 0 99 101 8000 16383 16383");
     run(nodes.get(1), "CLUSTER ADDSLOTSRANGE 100 100 8001 16382");
-    run(first, "CLUSTER MEET " + address(1).replace(':', ' '));
-    run(first, "CLUSTER MEET " + address(2).replace(':', ' '));
+    run(first, "CLUSTER MEET " + RELEASE.address(1).replace(':', ' '));
+    run(first, "CLUSTER MEET " + RELEASE.address(2).replace(':', ' '));
     await(nodes.get(2), ids.getFirst(), "CLUSTER", "NODES");
     run(nodes.get(2), "CLUSTER REPLICATE " + ids.getFirst());
     await(first, "slave", "CLUSTER", "NODES");
+    await(first, "second-primary", "CLUSTER", "NODES");
     await(first, "cluster_state:ok", "CLUSTER", "INFO");
     run(first, "CLUSTER SETSLOT 7 MIGRATING " + ids.get(1));
     run(first, "CLUSTER SETSLOT 9000 IMPORTING " + ids.get(1), "CLUSTER SAVECONFIG");
@@ -158,13 +156,14 @@ final class ReleasedDataMaker {
   /// The leader has a snapshot and later entries, and is killed. With three members, one follower
   /// is killed with only a log, and the other one shuts down cleanly.
   private void raft(int count) throws IOException {
+    String members = RELEASE.members(count);
     List<Wire> nodes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      nodes.add(start(i, "--raft-members", members(count), "--raft-election-timeout", "5000"));
+      nodes.add(startWithPlugin(i, "--raft-members", members, "--raft-election-timeout", "5000"));
     }
     await(nodes.getFirst(), HOST, "RAFT", "LEADER");
     String address = ask(nodes.getFirst(), "RAFT", "LEADER").getFirst();
-    int leader = List.of(members(count).split(" ")).indexOf(address);
+    int leader = List.of(members.split(" ")).indexOf(address);
     Wire wire = nodes.get(leader);
     await(wire, "+OK", "SET", "probe", "1");
     fill(wire);
@@ -231,7 +230,32 @@ final class ReleasedDataMaker {
         "RPUSH last x y",
         "PEXPIREAT last " + LATER,
         "SELECT 0");
+    fillFieldTtls(wire);
+    fillPluginValues(wire);
     loadLibrary(wire, "first");
+  }
+
+  /// A compact hash and a large one, in which only some fields have a TTL.
+  private static void fillFieldTtls(Wire wire) {
+    run(
+        wire,
+        "HSET ttl-small a 1 b two c 3 d four e 5",
+        "HPEXPIREAT ttl-small " + LATER + " FIELDS 3 a d e",
+        "HPEXPIREAT ttl-small 4200000000456 FIELDS 1 b",
+        "PEXPIREAT ttl-small 4300000000789",
+        "HSET ttl-large" + many(600, " f# v#"),
+        "HPEXPIREAT ttl-large " + LATER + " FIELDS 300" + many(300, " f#"),
+        "HPEXPIREAT ttl-large 4200000000456 FIELDS 2 f7 f599");
+  }
+
+  /// A Bloom filter that has grown to several layers, and one with a TTL.
+  private static void fillPluginValues(Wire wire) {
+    run(
+        wire,
+        "BF.RESERVE bloom-layers 0.05 50 EXPANSION 3",
+        "BF.MADD bloom-layers" + many(400, " item#"),
+        "BF.ADD bloom-expiring item1",
+        "PEXPIREAT bloom-expiring " + LATER);
   }
 
   /// Writes that follow the snapshot. The large value spans three Raft log entries.
@@ -249,6 +273,13 @@ final class ReleasedDataMaker {
         "XADD stream 300-1 n 300",
         "XCLAIM stream readers bob 0 1-1",
         "EXPIRE set-small 3000000000",
+        "HEXPIRE ttl-large 3000000000 FIELDS 2 f8 f400",
+        "HPERSIST ttl-small FIELDS 1 d",
+        "HSET ttl-small e overwritten",
+        "HSETEX ttl-new PXAT " + LATER + " FIELDS 2 a 1 b 2",
+        "HGETEX ttl-new EX 3000000000 FIELDS 1 b",
+        "BF.MADD bloom-layers item500 item501",
+        "BF.INSERT bloom-new CAPACITY 10 ERROR 0.1 NONSCALING ITEMS item2 item3",
         "MULTI",
         "INCR in-transaction",
         "SELECT 1",
@@ -298,11 +329,15 @@ final class ReleasedDataMaker {
     return Files.createDirectories(work.resolve("" + node));
   }
 
+  private Wire startWithPlugin(int node, String... flags) throws IOException {
+    return start(node, ConfiguredServer.concat(flags, "--loadmodule", bloom));
+  }
+
   private Wire start(int node, String... flags) throws IOException {
     String java = ProcessHandle.current().info().command().orElse("java");
     var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-jar", jar));
     command.addAll(List.of(flags));
-    command.addAll(List.of("--bind", HOST, "--port", "" + (FIRST_PORT + node), "--save", ""));
+    command.addAll(List.of("--bind", HOST, "--port", "" + RELEASE.port(node), "--save", ""));
     command.addAll(List.of("--protected-mode", "no", "--enable-debug-command", "yes"));
     var builder = new ProcessBuilder(command).directory(folder(node).toFile());
     running.add(builder.inheritIO().start());
@@ -311,7 +346,7 @@ final class ReleasedDataMaker {
         "the server accepts connections",
         () -> {
           try {
-            wire[0] = Wire.to(address(node)).patience(Duration.ofMinutes(1));
+            wire[0] = Wire.to(RELEASE.address(node)).patience(Duration.ofMinutes(1));
             return true;
           } catch (UncheckedIOException notYet) {
             return false;
@@ -328,11 +363,21 @@ final class ReleasedDataMaker {
     running.forEach(Process::destroyForcibly);
     running.forEach(process -> process.onExit().join());
     running.clear();
+    emptyRatisLocks();
     Path zip = target.resolve(name + ".zip");
     Files.deleteIfExists(zip);
     try (FileSystem files = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
       FileTrees.copy(work, files.getPath("/"));
     }
     work = Files.createTempDirectory("released");
+  }
+
+  /// Ratis writes the name of the machine into its lock file.
+  private void emptyRatisLocks() throws IOException {
+    try (Stream<Path> files = Files.walk(work)) {
+      for (Path lock : files.filter(file -> file.endsWith("in_use.lock")).toList()) {
+        Files.write(lock, new byte[0]);
+      }
+    }
   }
 }

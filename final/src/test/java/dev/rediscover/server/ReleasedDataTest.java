@@ -1,7 +1,5 @@
 package dev.rediscover.server;
 
-import static dev.rediscover.server.ReleasedDataMaker.FIRST_PORT;
-import static dev.rediscover.server.ReleasedDataMaker.HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
@@ -40,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// [ReleasedDataMaker] made the zip files in `src/test/resources/released` by running that
 /// commit's `rediscover.jar`. The `expected.txt` in each one is what that server reported before it
-/// stopped. Never regenerate them with a newer build: add fixtures for a new release instead.
+/// stopped. Never regenerate them with a newer build: add fixtures for a new release instead,
+/// with a subclass such as [ReleasedDataFormat2Test].
 @Timeout(300)
 class ReleasedDataTest {
   private static final String ONE_ADDRESS = "macOS has only the loopback address 127.0.0.1";
@@ -49,6 +48,15 @@ class ReleasedDataTest {
   @TempDir Path folder;
 
   private final List<RunningServer> servers = new ArrayList<>();
+
+  Release release() {
+    return Release.FORMAT_1;
+  }
+
+  /// The settings that load the plugins whose values are in the fixtures.
+  Stream<String> pluginSettings() {
+    return Stream.empty();
+  }
 
   @AfterEach
   void stopServers() {
@@ -101,7 +109,7 @@ class ReleasedDataTest {
     List<String> expected = unpack("cluster");
     // The other nodes are absent, and must not be flagged as failing during the test.
     startAtRecordedAddress(0, "cluster-enabled", "yes", "cluster-node-timeout", "600000");
-    try (Wire wire = Wire.to(ReleasedDataMaker.address(0))) {
+    try (Wire wire = Wire.to(release().address(0))) {
       assertThat(ServerContents.cluster(wire)).containsExactlyElementsOf(expected);
     }
   }
@@ -111,12 +119,12 @@ class ReleasedDataTest {
   @DisabledOnOs(value = OS.MAC, disabledReason = ONE_ADDRESS)
   void raftFolders(int members) throws IOException {
     List<String> expected = unpack("raft-" + members);
-    String all = ReleasedDataMaker.members(members);
+    String all = release().members(members);
     for (int i = 0; i < members; i++) {
       startAtRecordedAddress(i, "raft-members", all, "raft-election-timeout", "5000");
     }
     for (int i = 0; i < members; i++) {
-      Wire wire = Wire.to(ReleasedDataMaker.address(i));
+      Wire wire = Wire.to(release().address(i));
       // The library "second" is the last entry of the log.
       RaftGroup.await(
           "member " + i + " has applied its log",
@@ -143,7 +151,8 @@ class ReleasedDataTest {
   }
 
   private RunningServer start(int node, String... settings) {
-    var all = Stream.of("dir", folder.resolve("" + node).toString());
+    var all =
+        Stream.concat(Stream.of("dir", folder.resolve("" + node).toString()), pluginSettings());
     servers.add(
         RunningServer.startedNow(Stream.concat(all, Stream.of(settings)).toArray(String[]::new)));
     return servers.getLast();
@@ -151,14 +160,14 @@ class ReleasedDataTest {
 
   /// Waits for the address first, because another run of this test may be using it.
   private void startAtRecordedAddress(int node, String... settings) {
-    int port = FIRST_PORT + node;
+    int port = release().port(node);
     RaftGroup.await("port " + port, () -> isFree(port) && isFree(port + PEER_PORT_OFFSET));
-    var address = Stream.of("bind", HOST, "port", "" + port, "protected-mode", "no");
+    var address = Stream.of("bind", release().host(), "port", "" + port, "protected-mode", "no");
     start(node, Stream.concat(address, Stream.of(settings)).toArray(String[]::new));
   }
 
-  private static boolean isFree(int port) {
-    try (var socket = new ServerSocket(port, 1, InetAddress.ofLiteral(HOST))) {
+  private boolean isFree(int port) {
+    try (var socket = new ServerSocket(port, 1, InetAddress.ofLiteral(release().host()))) {
       return socket.isBound();
     } catch (IOException taken) {
       return false;
@@ -166,9 +175,9 @@ class ReleasedDataTest {
   }
 
   /// Unpacks a fixture into the test's folder and returns the lines of its `expected.txt`.
-  private List<String> unpack(String name) throws IOException {
+  List<String> unpack(String name) throws IOException {
     Path zip = folder.resolve("fixture.zip");
-    try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".zip")) {
+    try (InputStream in = getClass().getResourceAsStream(release().resources() + name + ".zip")) {
       Files.copy(in, zip);
     }
     try (FileSystem files = FileSystems.newFileSystem(zip)) {

@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
 /// Builds the jars of the test plugins and of `examples/bloom`, once per JVM.
-final class PluginJars {
+public final class PluginJars {
   private static final Path FOLDER = Path.of("target", "plugins " + ProcessHandle.current().pid());
 
   static final String NOTES = fixture("notes", NotesPlugin.class.getName());
@@ -38,7 +38,7 @@ final class PluginJars {
   }
 
   /// Compiles the example against the plugin API alone.
-  static synchronized String bloom() {
+  public static synchronized String bloom() {
     if (bloom == null) {
       Path main = Path.of("..", "examples", "bloom", "src", "main");
       try (Stream<Path> files = Files.walk(main.resolve("java"))) {

@@ -12,12 +12,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Describes the state of a server as lines of text, using only ordinary commands, so that two
 /// builds can be compared.
 public final class ServerContents {
   private static final int DATABASES = 16;
   private static final int LONGEST_VALUE = 400;
+  private static final int BLOOM_PROBES = 2000;
 
   private ServerContents() {}
 
@@ -45,11 +47,40 @@ public final class ServerContents {
       case "string" -> ask(wire, "GET", key);
       case "list" -> ask(wire, "LRANGE", key, "0", "-1");
       case "set" -> sorted(ask(wire, "SMEMBERS", key), 1);
-      case "hash" -> sorted(ask(wire, "HGETALL", key), 2);
+      case "hash" -> hash(wire, key);
       case "zset" -> with17Digits(ask(wire, "ZRANGE", key, "0", "-1", "WITHSCORES"));
       case "stream" -> stream(ask(wire, "XINFO", "STREAM", key, "FULL", "COUNT", "0"));
+      case "bloom-red" -> bloomFilter(wire, key);
       default -> throw new AssertionError(key + " has the type " + type);
     };
+  }
+
+  /// The fields with their values, followed by the expiry time of each field that has one.
+  private static List<String> hash(Wire wire, String key) {
+    List<String> values = new ArrayList<>(sorted(ask(wire, "HGETALL", key), 2));
+    List<String> fields = sorted(ask(wire, "HKEYS", key), 1);
+    var command = Stream.of("HPEXPIRETIME", key, "FIELDS", "" + fields.size());
+    List<String> times = ask(wire, Stream.concat(command, fields.stream()).toArray(String[]::new));
+    for (int i = 0; i < fields.size(); i++) {
+      if (!times.get(i).equals("-1")) {
+        values.add(fields.get(i) + " expires " + times.get(i));
+      }
+    }
+    return values;
+  }
+
+  /// The parameters of a filter of `examples/bloom`, without its size in memory, and the numbers
+  /// `n` for which it reports `item<n>`. The false positives among them depend on its bits.
+  private static List<String> bloomFilter(Wire wire, String key) {
+    List<String> values = new ArrayList<>(sorted(ask(wire, "BF.INFO", key), 2));
+    values.removeIf(value -> value.startsWith("Size="));
+    var items = IntStream.range(0, BLOOM_PROBES).mapToObj(i -> "item" + i);
+    List<String> found =
+        ask(wire, Stream.concat(Stream.of("BF.MEXISTS", key), items).toArray(String[]::new));
+    IntStream.range(0, BLOOM_PROBES)
+        .filter(i -> found.get(i).equals("1"))
+        .forEach(i -> values.add("" + i));
+    return values;
   }
 
   /// Drops the fields that depend on the memory layout or on the time of a replay.
