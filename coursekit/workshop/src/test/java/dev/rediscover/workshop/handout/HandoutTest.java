@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import static dev.rediscover.workshop.handout.CourseCopy.ORIGINAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,7 +44,6 @@ import org.yaml.snakeyaml.Yaml;
 /// Builds a handout from a copy of this course, first with week 1 and then with weeks 1 to 3.
 @Timeout(1800)
 class HandoutTest {
-  private static final Path ORIGINAL = Path.of("../..").toAbsolutePath().normalize();
   private static final String STORE = "week01-cache/src/main/java/dev/rediscover/store/";
   private static final String DICT = STORE + "Dict.java";
   private static final String WORKFLOW = ".github/workflows/board.yml";
@@ -60,7 +60,7 @@ class HandoutTest {
   @Timeout(900)
   static void release() throws Exception {
     TestShell.require("mvn");
-    course = Course.at(copyOfTheCourse());
+    course = CourseCopy.in(folder.resolve("course"));
     handout = folder.resolve("handout");
     command().run(handout, "1", "autumn-27", handout.toString());
 
@@ -75,31 +75,6 @@ class HandoutTest {
     }
     command().run(handout, "3", "", "");
     search = new SolutionSearch(course);
-  }
-
-  private static Path copyOfTheCourse() throws IOException {
-    Path copy = folder.resolve("course");
-    var paths = new ArrayList<String>();
-    new TestShell(ORIGINAL)
-        .git("ls-files", "--cached", "--others", "--exclude-standard", ":!final/src")
-        .lines()
-        .forEach(paths::add);
-    for (String module :
-        ReactorPom.read(ORIGINAL).withDependencies(List.of("final", "benchmark"))) {
-      String classes = module + "/target/classes/";
-      CourseModule.files(ORIGINAL.resolve(classes)).keySet().forEach(p -> paths.add(classes + p));
-    }
-    for (String path : paths) {
-      if (Files.isRegularFile(ORIGINAL.resolve(path))) {
-        Files.createDirectories(copy.resolve(path).getParent());
-        Files.copy(ORIGINAL.resolve(path), copy.resolve(path));
-      }
-    }
-    // The starter generator overwrites only committed files.
-    new TestShell(copy).git("init", "--quiet");
-    new TestShell(copy).git("add", "week*/src/main/*");
-    new TestShell(copy).git("commit", "--quiet", "--message", "The starters");
-    return copy;
   }
 
   private static HandoutCommand command() {

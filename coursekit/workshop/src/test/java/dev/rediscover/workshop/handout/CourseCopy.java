@@ -1,0 +1,40 @@
+package dev.rediscover.workshop.handout;
+
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.CourseModule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Copies this course with its compiled classes, so that a test can turn it into a cohort.
+final class CourseCopy {
+  static final Path ORIGINAL = Path.of("../..").toAbsolutePath().normalize();
+
+  private CourseCopy() {}
+
+  static Course in(Path copy) throws IOException {
+    var paths = new ArrayList<String>();
+    new TestShell(ORIGINAL)
+        .git("ls-files", "--cached", "--others", "--exclude-standard", ":!final/src")
+        .lines()
+        .forEach(paths::add);
+    for (String module :
+        ReactorPom.read(ORIGINAL).withDependencies(List.of("final", "benchmark"))) {
+      String classes = module + "/target/classes/";
+      CourseModule.files(ORIGINAL.resolve(classes)).keySet().forEach(p -> paths.add(classes + p));
+    }
+    for (String path : paths) {
+      if (Files.isRegularFile(ORIGINAL.resolve(path))) {
+        Files.createDirectories(copy.resolve(path).getParent());
+        Files.copy(ORIGINAL.resolve(path), copy.resolve(path));
+      }
+    }
+    // The starter generator overwrites only committed files.
+    new TestShell(copy).git("init", "--quiet");
+    new TestShell(copy).git("add", "week*/src/main/*");
+    new TestShell(copy).git("commit", "--quiet", "--message", "The starters");
+    return Course.at(copy);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.rediscover.workshop.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.variant.ClassCopy;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A handout of release 1.1.0, commit 43442734, takes the next release, and so does its clone.
+///
+/// `released/1.1.0/handout.bundle` is a git bundle of the repository that this commit's
+/// [HandoutCommand] wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`. To keep it
+/// small, files were removed from its only commit with `git rm` and `git commit --amend --no-edit`.
+/// The commit message and these files remain as they were written:
+///
+/// - the files at the root, `.mvn`, `.github` and `coursekit/handout.properties`;
+/// - week 1's POM, starters, outlines and compiled reference;
+/// - the sources of the learner tools, because a clone updates itself with its own version of them.
+///
+/// Never regenerate it with a newer build.
+@Timeout(900)
+class ReleasedHandoutTest {
+  private static final String STORE =
+      "week01-cache/src/main/java/dev/rediscover/store/FirstStore.java";
+  private static final String UPDATE =
+      "coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java";
+  private static final String PLACEHOLDER = "throw new UnsupportedOperationException\\([^;]*\\);";
+
+  @TempDir private Path folder;
+
+  @Test
+  void nextReleaseReachesAStudentWhoKeepsAllWork() throws Exception {
+    TestShell.require("git");
+    try (InputStream bundle = getClass().getResourceAsStream("/released/1.1.0/handout.bundle")) {
+      Files.copy(bundle, folder.resolve("handout.bundle"));
+    }
+    TestShell handout = cloneOf("handout.bundle", "handout");
+    String released = handout.git("rev-parse", "HEAD");
+    var repository = new HandoutRepository(handout.folder());
+    assertThat(repository.settings()).contains(new HandoutSettings(1, "autumn-27", "../handout"));
+
+    TestShell student = cloneOf("handout", "student");
+    Path store = student.folder().resolve(STORE);
+    Texts.write(store, Texts.read(store).replaceFirst(PLACEHOLDER, "values.put(key, value);"));
+    student.commitAll("Solve half of 1.0");
+    String committed = student.git("rev-parse", "HEAD");
+    Texts.write(store, Texts.read(store).replaceFirst(PLACEHOLDER, "return values.get(key);"));
+    Texts.write(student.folder().resolve("notes.md"), "Not committed");
+
+    Course course = CourseCopy.in(folder.resolve("course"));
+    assertThat(ClassCopy.write(course, "autumn-27", _ -> {})).isEmpty();
+    new HandoutCommand(course, _ -> {}).run(handout.folder(), "2", "", "");
+
+    assertThat(handout.git("log", "--format=%P")).isEqualTo(released);
+    assertThat(repository.settings()).contains(new HandoutSettings(2, "autumn-27", "../handout"));
+
+    String output = student.succeed("\"$JAVA_HOME/bin/java\" " + UPDATE + " .");
+
+    assertThat(output).contains("Updated to the version").doesNotContain(" ! ");
+    assertThat(Texts.read(store)).contains("values.put(key, value);", "return values.get(key);");
+    assertThat(student.folder().resolve("notes.md")).hasContent("Not committed");
+    assertThat(student.folder().resolve("week02-ttl-lru/week2/README.md")).exists();
+    assertThat(student.git("rev-list", "HEAD").lines()).contains(committed);
+    assertThat(student.git("diff", "--name-only", handout.git("rev-parse", "HEAD")).lines())
+        .containsExactly("notes.md", STORE);
+  }
+
+  private TestShell cloneOf(String source, String name) {
+    new TestShell(folder).git("clone", "--quiet", "--branch", "main", source, name);
+    return new TestShell(folder.resolve(name));
+  }
+}
