@@ -1,0 +1,86 @@
+package dev.rediscover.workshop.grade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.proof.ToyCourse;
+import dev.rediscover.workshop.score.ExerciseGrade;
+import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.Settings;
+import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.worker.TestResult;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// An instructor's folder with a toy course, a grading file, submissions and a report folder.
+record GradingFolder(Path root) {
+  /// The result of one run of the grader.
+  ///
+  /// @param lines every grade and test result; each line starts with the name of its submission
+  /// @param output what the grader printed
+  record Outcome(List<String> lines, String output) {}
+
+  Path course() {
+    return root.resolve("course");
+  }
+
+  Path policy() {
+    return root.resolve("grading.yaml");
+  }
+
+  Path submissions() {
+    return root.resolve("submissions");
+  }
+
+  Path report() {
+    return root.resolve("report");
+  }
+
+  /// The [Outcome#lines] of the released grader.
+  Path expected() {
+    return root.resolve("expected.txt");
+  }
+
+  /// Submits a class of the reference solution, with one text in it replaced.
+  void submit(String student, String type, String from, String to) {
+    String path = ToyCourse.COUNTER.replace("Counter", type);
+    Texts.write(
+        submissions().resolve(path.replace("solutions/", student + "/")),
+        Texts.read(course().resolve(path)).replace(from, to));
+  }
+
+  /// Grades week 1 for a cohort, which makes the grader keep a secret in the report folder.
+  Outcome grade() throws IOException {
+    Course course = Course.at(course());
+    var output = new ByteArrayOutputStream();
+    var out = new PrintStream(output, true, UTF_8);
+    var run = new Grade.Run(course, Settings.read(policy()), "autumn-27", report());
+    var lines = new ArrayList<String>();
+    for (Grades grades : run.grade(course.only("week01").modules(), submissions(), 1, out, false)) {
+      for (String line : describe(grades.weeks().getFirst())) {
+        lines.add(grades.submission() + " " + line.replaceAll("\\R", "\\\\n"));
+      }
+    }
+    return new Outcome(lines, output.toString(UTF_8));
+  }
+
+  private static List<String> describe(WeekGrade week) {
+    var lines = new ArrayList<>(List.of("problem: " + week.problem(), "notes: " + week.notes()));
+    for (ExerciseGrade grade : week.exercises()) {
+      String points = grade.points() + "/" + grade.pointsMax();
+      lines.add(String.join(" ", grade.exercise(), grade.state().name(), points));
+      for (TestResult test : grade.results()) {
+        lines.add(
+            "%s %s, runs: %s, unfinished: %s, message: %s"
+                .formatted(
+                    test.test(), test.verdict(), test.runs(), test.exercise(), test.message()));
+      }
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.rediscover.workshop.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.grade.GradingFolder.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The grader resumes from the `records` folder that release 1.1.0, commit 43442734, wrote.
+///
+/// [ReleasedGradingMaker] made `released/1.1.0/grading.zip` with that commit's grader. A record is
+/// valid only for the same tests, limits and sources, so the zip also has the toy course, the
+/// grading file and the submissions. Its `expected.txt` lists that grader's results. Never
+/// regenerate it with a newer build.
+@Timeout(600)
+class ReleasedGradingTest {
+  /// The modification time of the unpacked files, which shows whether the grader wrote one again.
+  private static final FileTime UNPACKED = FileTime.fromMillis(1_000_000_000_000L);
+
+  private GradingFolder folder;
+  private Path records;
+
+  @BeforeEach
+  void unpack(@TempDir Path root) throws IOException {
+    try (var zip =
+        new ZipInputStream(getClass().getResourceAsStream("/released/1.1.0/grading.zip"))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path file = root.resolve(entry.getName());
+        Files.createDirectories(file.getParent());
+        Files.copy(zip, file);
+        Files.setLastModifiedTime(file, UNPACKED);
+      }
+    }
+    folder = new GradingFolder(root);
+    records = folder.report().resolve("records");
+  }
+
+  @Test
+  void recordsGiveTheSameGradesAndOnlyANewSubmissionRuns() throws IOException {
+    List<Path> released = Texts.walk(records);
+    List<String> expected = Files.readAllLines(folder.expected());
+    folder.submit("late", "Counter", ">= MOST", "> MOST - 1");
+
+    Outcome outcome = folder.grade();
+
+    assertThat(outcome.lines())
+        .filteredOn(line -> !line.startsWith("late "))
+        .containsExactlyElementsOf(expected);
+    assertThat(outcome.lines()).contains("late 1.1 DONE 1.0/1.0", "late 1.2 DONE 1.0/1.0");
+    assertThat(outcome.output()).doesNotContain("reference solution");
+    for (Path file : released) {
+      assertThat(Files.getLastModifiedTime(file)).as("%s", file).isEqualTo(UNPACKED);
+    }
+  }
+
+  /// These two affect how later submissions run, but no grade shows them.
+  @Test
+  void unrestrictedTestsAndClassListAreFound() {
+    Path week = records.resolve("week01");
+    var json = JsonParser.parseString(Texts.read(week.resolve(".tests.json"))).getAsJsonObject();
+    var reader = new Records(week);
+
+    assertThat(reader.tried(json.get("print").getAsString()).orElseThrow().open())
+        .containsExactly("dev.rediscover.toy.CounterTest#failsOnTheReference");
+    assertThat(reader.classList()).content().contains("java/lang/Object");
+  }
+}
