@@ -1,4 +1,4 @@
-/// The one way Java looks in this repository: google-java-format, as a test and as a command.
+/// The one way Java looks in this repository: google-java-format, as a check of the linter and as a command.
 ///
 /// `mvn -q compile -Pformat -pl coursekit/workshop` formats every file. What stands between `//
 /// formatter:off` and `// formatter:on` stays as it is: tables of commands, for example, whose

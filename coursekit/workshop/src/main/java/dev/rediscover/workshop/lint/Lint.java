@@ -1,5 +1,7 @@
 package dev.rediscover.workshop.lint;
 
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.format.JavaStyle;
 import dev.rediscover.workshop.format.Repository;
 import java.io.File;
 import java.io.IOException;
@@ -7,14 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
 /// Compiles every file in the [LintScope] with Error Prone, treating warnings as errors. Main
-/// sources must be `@NullMarked`, which makes NullAway check them.
+/// sources must be `@NullMarked`, which makes NullAway check them. All files must be formatted.
 ///
-/// Thread: main.
+/// Thread: main. The format check runs on a second thread.
 @NullMarked
 public final class Lint {
   private static final int COLUMNS_MAX = 100;
@@ -37,15 +41,34 @@ public final class Lint {
 
   /// Exits with status 1 if there is a finding. The modules must have been compiled.
   public static void main(String[] args) throws IOException {
+    CompletableFuture<List<String>> format =
+        CompletableFuture.supplyAsync(
+            () -> Repository.javaFiles().stream().flatMap(Lint::checkFormat).toList());
     List<Path> files = LintScope.lintedFiles();
     List<String> findings = new ArrayList<>();
     for (Path file : files) {
       findings.addAll(checkText(LintScope.name(file), Files.readAllLines(file)));
     }
+    boolean compiles = compile(files);
+    findings.addAll(format.join());
     findings.forEach(System.out::println);
-    boolean isClean = compile(files) && findings.isEmpty();
+    boolean isClean = compiles && findings.isEmpty();
     System.out.println("lint: " + files.size() + " files, " + (isClean ? "clean" : "see above"));
     System.exit(isClean ? 0 : 1);
+  }
+
+  private static Stream<String> checkFormat(Path file) {
+    return checkFormat(LintScope.name(file), Texts.read(file)).stream();
+  }
+
+  static Optional<String> checkFormat(String name, String source) {
+    try {
+      return JavaStyle.formatted(source).equals(source)
+          ? Optional.empty()
+          : Optional.of(name + ": run `mvn -q compile -Pformat -pl coursekit/workshop`");
+    } catch (IllegalArgumentException syntaxError) {
+      return Optional.of(name + ":" + syntaxError.getMessage());
+    }
   }
 
   /// The findings that need no compiler.

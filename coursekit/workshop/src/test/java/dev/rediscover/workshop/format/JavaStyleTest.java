@@ -3,34 +3,9 @@ package dev.rediscover.workshop.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class JavaStyleTest {
-  @Test
-  @Timeout(300)
-  void everyFile_ofTheRepository_isFormatted() throws Exception {
-    List<String> others = new ArrayList<>();
-    for (Path file : Repository.javaFiles()) {
-      String name = Repository.root().relativize(file).toString();
-      String source = Files.readString(file);
-      try {
-        if (!JavaStyle.formatted(source).equals(source)) {
-          others.add(name);
-        }
-      } catch (IllegalArgumentException e) {
-        others.add(name + ":" + e.getMessage());
-      }
-    }
-    assertThat(others)
-        .as("not formatted; `mvn -q compile -Pformat -pl coursekit/workshop` does it")
-        .isEmpty();
-  }
-
   @Test
   void source_untidy_isFormatted() {
     String tidy = "class A {\n  int b = 1;\n}\n";

@@ -31,6 +31,15 @@ class LintTest {
   }
 
   @Test
+  void unformattedOrInvalidSource_isAFinding() {
+    assertThat(Lint.checkFormat("A.java", "class A {}\n")).isEmpty();
+    assertThat(Lint.checkFormat("A.java", "class  A {}\n"))
+        .contains("A.java: run `mvn -q compile -Pformat -pl coursekit/workshop`");
+    assertThat(Lint.checkFormat("A.java", "class A {\n  int = 1;\n}\n"))
+        .hasValueSatisfying(finding -> assertThat(finding).startsWith("A.java:2:"));
+  }
+
+  @Test
   void mainSource_needsNullMarked_andEveryFileShortLines() {
     assertThat(Lint.checkText("a/src/main/A.java", List.of("class A {}", "x".repeat(101))))
         .containsExactly(
