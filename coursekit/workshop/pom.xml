@@ -23,6 +23,7 @@
     <!-- For the profiles below, on the command line: -Dweek=week01. See docs/authoring.md. -->
     <week></week>
     <proof></proof>
+    <proof.skip></proof.skip>
     <workers></workers>
     <limit></limit>
     <force></force>
@@ -358,6 +359,7 @@
                     <argument>-Dcourse.root=${project.basedir}/../..</argument>
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dproof=${proof}</argument>
+                    <argument>-Dskip=${proof.skip}</argument>
                     <argument>-Dworkers=${workers}</argument>
                     <argument>-Dlimit=${limit}</argument>
                     <argument>dev.rediscover.workshop.proof.Prove</argument>

@@ -75,16 +75,12 @@ final class KillMatrix implements Proof {
         problems.add(Problem.warn(mutant.where(), "took %.0f s".formatted(result.seconds())));
       }
       if (result.tests().stream().anyMatch(test -> test.verdict() == Verdict.PASSED)) {
-        if (isKilledBy(result.job(), mutant, bench)) {
+        if (onlySurvived(mutant, result) && isKilledBy(result.job(), mutant, bench)) {
           problems.add(Problem.warn(mutant.where(), "survived once: its test depends on luck"));
           wrong = List.of();
         } else {
           survivors.add(result);
         }
-      } else if (module.isServer() && !wrong.isEmpty() && isKilledBy(result.job(), mutant, bench)) {
-        // A test with real servers can lose its port to another worker.
-        problems.add(Problem.warn(mutant.where(), "first try: " + wrong.getFirst().text()));
-        wrong = List.of();
       }
       killed += wrong.isEmpty() ? 1 : 0;
       problems.addAll(wrong);
@@ -131,11 +127,22 @@ final class KillMatrix implements Proof {
   /// True if another try kills the mutant as its entry says.
   private static boolean isKilledBy(Job job, Mutant mutant, Workbench bench) {
     for (int tries = 0; tries < TRIES_MORE; tries++) {
-      if (judge(mutant, bench.pool().run(job)).isEmpty()) {
+      JobResult result = bench.pool().run(job);
+      if (judge(mutant, result).isEmpty()) {
         return true;
+      }
+      if (!onlySurvived(mutant, result)) {
+        return false;
       }
     }
     return false;
+  }
+
+  /// True if each named test either passed or killed the mutant as its entry says. A mutant that
+  /// died for another reason is never tried again, because that would hide a faulty test.
+  private static boolean onlySurvived(Mutant mutant, JobResult result) {
+    long passed = result.tests().stream().filter(test -> test.verdict() == Verdict.PASSED).count();
+    return judge(mutant, result).size() == passed;
   }
 
   private static boolean hangs(Mutant mutant) {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 /// Proves the course, or says what is untrue: the program behind `mvn verify -Pcourse`.
 ///
 /// System properties: `course.root` (the repository), `week` and `proof` to narrow it down,
+/// `skip` (a comma-separated list of proofs, such as `sync`, or rows, such as `mutants:week01`),
 /// `workers` (processes, default: one for each processor) and `limit` (seconds that a test may take).
 public final class Prove {
   private static final List<Proof> PROOFS =
@@ -34,10 +36,16 @@ public final class Prove {
   private final PrintStream out;
   private final List<Problem> problems = new ArrayList<>();
   private final Set<String> built = new HashSet<>();
+  private final Set<String> skip;
+
+  /// The proofs and rows that ran without an error, named as in `skip`.
+  private final Set<String> held = new LinkedHashSet<>();
+
   private int passed;
   private int failed;
 
-  private Prove(PrintStream out) {
+  private Prove(Set<String> skip, PrintStream out) {
+    this.skip = skip;
     this.out = out;
   }
 
@@ -53,7 +61,9 @@ public final class Prove {
       String week = Options.text("week", "");
       Course judged = week.isEmpty() ? course : course.only(week);
       String proof = Options.text("proof", "");
-      boolean held = prove(judged, proof, Options.workers(), Options.seconds("limit", 30), out);
+      Set<String> skip = Set.copyOf(List.of(Options.text("skip", "").split(",")));
+      double limit = Options.seconds("limit", 30);
+      boolean held = prove(judged, proof, skip, Options.workers(), limit, out);
       System.exit(held ? 0 : UNTRUE);
     } catch (IllegalArgumentException e) {
       out.println(e.getMessage());
@@ -70,29 +80,57 @@ public final class Prove {
   /// @throws IllegalArgumentException if there is no such proof
   public static boolean prove(
       Course course, String only, int workers, double limitSeconds, PrintStream out) {
+    return prove(course, only, Set.of(), workers, limitSeconds, out);
+  }
+
+  /// The same without the proofs and rows in `skip`. Lists the others that hold in
+  /// `coursekit/workshop/target/course/held.txt`, for `.ci/run`.
+  static boolean prove(
+      Course course,
+      String only,
+      Set<String> skip,
+      int workers,
+      double limitSeconds,
+      PrintStream out) {
     List<Proof> proofs =
         PROOFS.stream().filter(proof -> only.isEmpty() || proof.name().equals(only)).toList();
     if (proofs.isEmpty()) {
       List<String> names = PROOFS.stream().map(Proof::name).toList();
       throw new IllegalArgumentException("no proof \"" + only + "\"; there are " + names);
     }
-    var prove = new Prove(out);
+    var prove = new Prove(skip, out);
     out.printf(ROW, " ", "proof", "module", "what was proved", "seconds");
     try (var bench = new Workbench(course, workers, limitSeconds)) {
       for (Proof proof : proofs) {
-        for (CourseModule module : course.modules()) {
-          prove.row(proof.name(), module.key(), () -> proof.judge(module, bench));
-        }
-        if (proof instanceof LessonsAreTrue) {
-          prove.row(proof.name(), "all pages", () -> LessonsAreTrue.links(bench));
-        }
+        prove.run(proof, bench);
       }
     }
     prove.end(course);
     return prove.failed == 0;
   }
 
+  private void run(Proof proof, Workbench bench) {
+    if (skip.contains(proof.name())) {
+      return;
+    }
+    int failedBefore = failed;
+    for (CourseModule module : bench.course().modules()) {
+      row(proof.name(), module.key(), () -> proof.judge(module, bench));
+    }
+    if (proof instanceof LessonsAreTrue) {
+      row(proof.name(), "all pages", () -> LessonsAreTrue.links(bench));
+    }
+    if (failed == failedBefore) {
+      held.add(proof.name());
+    }
+  }
+
   private void row(String proof, String module, Supplier<Finding> work) {
+    String name = proof + ":" + module;
+    if (skip.contains(name)) {
+      built.add(module);
+      return;
+    }
     long start = System.nanoTime();
     Finding finding;
     try {
@@ -108,6 +146,7 @@ public final class Prove {
       mark = "✗";
     } else if (finding.built()) {
       passed++;
+      held.add(name);
       mark = "✓";
     }
     if (finding.built()) {
@@ -134,7 +173,9 @@ public final class Prove {
     list("Errors:", false);
     String last = "%d passed, %d failed".formatted(passed, failed);
     out.printf("%n%s%n", last);
-    Texts.write(course.root().resolve("coursekit/workshop/target/course/result.txt"), last);
+    Path results = course.root().resolve("coursekit/workshop/target/course");
+    Texts.write(results.resolve("result.txt"), last);
+    Texts.write(results.resolve("held.txt"), String.join("\n", held));
   }
 
   private void list(String title, boolean warnings) {

@@ -3,7 +3,9 @@ package dev.rediscover.workshop.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +42,17 @@ class ProveTest {
     assertThat(toy.prove("sync")).contains("sync").doesNotContain("lessons");
     assertThatThrownBy(() -> toy.prove("snyc"))
         .hasMessage("no proof \"snyc\"; there are [sync, red, green, order, mutants, lessons]");
+  }
+
+  @Test
+  void prove_leavesOutWhatIsSkipped_andListsOnlyWhatHeld() {
+    toy.change(ToyCourse.WEEK + "1.1-add.md", "(3 tests)", "(4 tests)");
+    assertThat(toy.prove("", "red", "green:week01", "order:week01", "mutants:week01"))
+        .doesNotContain("red for that reason", "tests passed", "needed", "killed")
+        .endsWith("2 passed, 1 failed\n");
+    assertThat(toy.read("coursekit/workshop/target/course/held.txt").lines())
+        .contains("sync", "sync:week01")
+        .doesNotContain("red", "red:week01", "mutants:week01", "lessons", "lessons:week01");
   }
 
   @Test
@@ -210,6 +223,34 @@ class ProveTest {
         .contains(
             "\"exits\": CounterTest#isFull_whenItIs_isTrue found it out the wrong way: the process")
         .contains("the process ended while the test ran (exit code 3)");
+  }
+
+  @Test
+  void mutants_thatDieForTheWrongReasonOnce_areNotTriedAgain() throws IOException {
+    toy.write("final/pom.xml", "<project/>");
+    for (String tree : List.of("src/main", "target")) {
+      toy.copy("solutions/week01-toy/" + tree, "final/" + tree);
+    }
+    toy.copy("week01-toy/src/test", "final/src/test");
+    toy.write(
+        ToyCourse.MUTANTS.replace("week01", "final"),
+        """
+        mistake: crashes once
+        file: Counter.java
+        find: count + by;
+        put: count + (new java.io.File("crashed").mkdir() ? by / 0 : 2 * by);
+        killed by: CounterTest#add_one_countsOne
+
+        mistake: survives, then crashes
+        file: Counter.java
+        find: count + by;
+        put: count + (new java.io.File("1").mkdir() ? by : new java.io.File("2").mkdir() ? by / 0 : 2);
+        killed by: CounterTest#add_one_countsOne
+        """);
+    assertThat(toy.prove("mutants", "mutants:week01"))
+        .contains("0 of 2 wrong solutions killed")
+        .contains("\"crashes once\": CounterTest#add_one_countsOne found it out the wrong way")
+        .contains("\"survives, then crashes\": SURVIVED");
   }
 
   @Test

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// A course of one week with three exercises, in a folder of its own: what the proof is tried on.
 ///
@@ -94,6 +96,15 @@ public final class ToyCourse {
     Texts.write(root.resolve(path), text);
   }
 
+  /// Copies the files of a folder.
+  void copy(String from, String to) throws IOException {
+    for (Path file : Texts.walk(root.resolve(from))) {
+      Path copy = root.resolve(to).resolve(root.resolve(from).relativize(file));
+      Files.createDirectories(copy.getParent());
+      Files.copy(file, copy);
+    }
+  }
+
   /// The text of a file.
   public String read(String path) {
     return Texts.read(root.resolve(path));
@@ -142,10 +153,10 @@ public final class ToyCourse {
   }
 
   /// Runs a proof, or all with an empty name, and gives what it prints.
-  public String prove(String proof) {
+  public String prove(String proof, String... skip) {
     var out = new ByteArrayOutputStream();
     var print = new PrintStream(out, true, StandardCharsets.UTF_8);
-    boolean held = Prove.prove(course(), proof, 2, 6, print);
+    boolean held = Prove.prove(course(), proof, Set.of(skip), 2, 6, print);
     String text = out.toString(StandardCharsets.UTF_8);
     if (held != text.contains(" passed, 0 failed\n")) {
       throw new AssertionError("the result and the last line differ:\n" + text);
