@@ -12,10 +12,8 @@
 
   <properties>
     <internal>false</internal>
-    <!-- A learner's run stays short; the reference is tried for longer. -->
-    <seeds>20000</seeds>
-    <!-- Runs of that length repay the optimizing JIT compiler, which other tests turn off. -->
-    <test.jvm>-XX:+UseSerialGC -Xmx1g</test.jvm>
+    <!-- At least as many seeds as a learner runs. .ci/soak runs many more. -->
+    <seeds>1000</seeds>
   </properties>
 
   <dependencies>

@@ -12,11 +12,9 @@
 
   <properties>
     <internal>false</internal>
-    <!-- A learner's run stays short; the reference is tried for longer. -->
-    <seeds>20000</seeds>
-    <!-- Runs of that length repay the optimizing JIT compiler, which other tests turn off. -->
-    <test.jvm>-XX:+UseSerialGC -Xmx1g</test.jvm>
-    <clusterSeeds>100</clusterSeeds>
+    <!-- At least as many seeds as a learner runs. .ci/soak runs many more. -->
+    <seeds>1000</seeds>
+    <clusterSeeds>30</clusterSeeds>
   </properties>
 
   <dependencies>
@@ -61,7 +59,7 @@
           <systemPropertyVariables>
             <seeds>${seeds}</seeds>
             <clusterSeeds>${clusterSeeds}</clusterSeeds>
-            <!-- So many seeds take longer than the 30 s that a learner's endless loop gets. -->
+            <!-- The seeds of .ci/soak take longer than the 30 s that a learner's endless loop gets. -->
             <junit.jupiter.execution.timeout.default>300 s</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>

@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 ///
 /// The first seed that breaks something is run again with its trace kept, shrunk to a short schedule,
 /// drawn as a page under `target/simulation`, and thrown as a [BrokenInvariant]. `-Dseed=7` runs that
-/// seed alone. A cohort ([Cohort]) has seeds of its own.
+/// seed alone. A cohort ([Cohort]) has seeds of its own, and `-Drediscover.seedOffset=500` adds
+/// 500 to every seed.
 ///
 /// Thread: one.
 public final class Simulation {
@@ -65,6 +66,7 @@ public final class Simulation {
       count = 1;
     } else {
       from += (long) Cohort.vary("seeds", 0, 1, COHORTS) * SEEDS_OF_A_COHORT;
+      from += Long.getLong("rediscover.seedOffset", 0);
     }
     Sweep sweep = new Sweep(scenarios, from, count);
     RunResult broken = sweep.run(threads);

@@ -101,6 +101,18 @@ class SimulationTest {
   }
 
   @Test
+  void seedOffset_shiftsTheSeeds_andTheFailureNamesTheShiftedSeed() {
+    BrokenInvariant expected = found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 5_001);
+    System.setProperty("rediscover.seedOffset", "5000");
+    try {
+      assertThat(found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 1).flags())
+          .isEqualTo(" -Dseed=" + expected.seed());
+    } finally {
+      System.clearProperty("rediscover.seedOffset");
+    }
+  }
+
+  @Test
   void aFailure_hasTheRowsOfTheScreen() {
     BrokenInvariant broken = found(Register.Mistake.ANSWERS_AFTER_ONE_COPY, 1);
 
