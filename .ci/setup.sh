@@ -1,0 +1,108 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Installs the programs that the tests need, and sets jdk and tools. Sourced by run and soak.
+export CI=true
+
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+has() {
+  command -v "$1" >/dev/null 2>&1
+}
+
+here=$PWD
+# shellcheck source=/dev/null
+. .mvn/find-jdk25.sh
+
+packages=()
+has mvn || packages+=(maven)
+has redis-server || packages+=(redis-server)
+has redis-cli && has redis-benchmark || packages+=(redis-tools)
+# The page and the book are tested in a real browser.
+has chromium || packages+=(chromium)
+has node || packages+=(nodejs)
+has npm || packages+=(npm)
+# For the acceptance tests.
+has ip || packages+=(iproute2)
+has openssl || packages+=(openssl)
+has unzip || packages+=(unzip)
+has systemd-analyze || packages+=(systemd)
+if [ ${#packages[@]} -gt 0 ] || ! find_jdk25; then
+  find_jdk25 || missing="a JDK 25"
+  has apt-get || { echo "Please install first: ${packages[*]} ${missing:-}"; exit 1; }
+  as_root apt-get update -q
+fi
+if [ ${#packages[@]} -gt 0 ]; then
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q "${packages[@]}"
+  case " ${packages[*]} " in
+    # The package starts a server of its own; the tests start theirs where they want them.
+    *" redis-server "*) as_root service redis-server stop || true ;;
+  esac
+fi
+if ! find_jdk25; then
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q openjdk-25-jdk-headless || true
+  find_jdk25 || need_jdk25
+fi
+
+# Programs that Debian lacks or has only in an older version.
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/rediscover-ci
+from_conda() {
+  local prefix=$tools/$1
+  shift
+  if [ "$(cat "$prefix/packages" 2>/dev/null)" != "$*" ]; then
+    has micromamba || { echo "Please install micromamba, which provides: $*"; exit 1; }
+    rm -rf "$prefix"
+    micromamba create -y -q -p "$prefix" -c conda-forge "$@"
+    echo "$*" >"$prefix/packages"
+  fi
+}
+
+# Unpacked instead of installed, because the package would start a service.
+from_debian() {
+  if [ ! -d "$tools/$1/usr" ]; then
+    as_root apt-get update -q
+    mkdir -p "$tools/$1"
+    (cd "$tools/$1" && apt-get download -q "$1" && dpkg -x ./*.deb .)
+  fi
+}
+
+if ! redis-server --version | grep -q 'v=7\.0\.'; then
+  from_conda redis-7.0 redis-server=7.0
+  PATH=$tools/redis-7.0/bin:$PATH
+fi
+from_conda redis-7.4 redis-server=7.4.7
+from_conda redis-8 redis-server=8.8
+from_conda valkey valkey-server=9.1
+export REDISCOVER_REDIS_7_4=$tools/redis-7.4/bin/redis-server
+export REDISCOVER_REDIS_8=$tools/redis-8/bin/redis-server
+export REDISCOVER_VALKEY=$tools/valkey/bin/valkey-server
+from_conda validators actionlint shellcheck docker-compose
+from_debian prometheus
+PATH=$PATH:$tools/validators/bin:$tools/prometheus/usr/bin
+from_conda python python=3.12 jpype1 pytest redis-py ruff mypy pip setuptools
+
+# The marker is a copy of the lock file that the packages were installed from.
+for folder in final/src/test/page book; do
+  if ! cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed"; then
+    npm ci --prefix "$folder" --no-audit --no-fund
+    cp "$folder/package-lock.json" "$folder/node_modules/.installed"
+  fi
+done
+
+# Prints the versions and settings that a result may depend on, apart from the repository's files.
+describe_machine() {
+  uname -srm
+  id -u
+  cat "$jdk/release"
+  mvn -B --version
+  git --version
+  redis-server --version
+  redis-cli --version
+  node --version
+  chromium --version
+  openssl version
+  systemd-analyze --version
+  prometheus --version
+  (cd "$tools" && echo ./*/conda-meta/*.json)
+  env | sed -nE '/^(LANG|LC_[A-Z]+|TZ|MAVEN_[A-Z]+|[A-Z_]*JAVA_[A-Z_]*OPT[A-Z]+|REDISCOVER_.*)=/p' | sort
+}

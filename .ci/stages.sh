@@ -1,0 +1,89 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# The stages of run, cheapest first. A stage calls `step` for each part that can be skipped.
+
+stages=(lint test server course project proofs acceptance)
+
+# A second try tells a flaky test from a broken one. A step with a flaky test is not recorded.
+retry=-Dsurefire.rerunFailingTestsCount=1
+
+# Maven on JDK 25 compiles in its own JVM, instead of starting javac for each module.
+maven() {
+  echo "== mvn $*"
+  JAVA_HOME=$jdk mvn -B "$@"
+}
+
+with_python() {
+  PATH=$tools/python/bin:$PATH "$@"
+}
+
+stage_lint() {
+  step check_style lint
+}
+
+check_style() {
+  printf '%s\n' '**/CommandReferenceTest.java' '**/SettingsPageTest.java' >"$scratch/tests"
+  shellcheck .ci/* &&
+    with_python python/lint &&
+    maven verify -Plint,course -Dproof=sync -Dtier=slow "-Dsurefire.includesFile=$scratch/tests"
+}
+
+# The README's command, on the JDK that the user's shell selects. It is never skipped.
+stage_test() {
+  always mvn -B verify "$retry"
+}
+
+stage_server() {
+  step run_slow_tests server
+  step run_with_io_threads io-threads
+}
+
+# The tests that depend most on the network path.
+run_with_io_threads() {
+  maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 "$retry" \
+    -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
+}
+
+stage_course() {
+  step run_slow_tests weeks workshop book handout other
+}
+
+stage_project() {
+  step run_slow_tests project project-on-server
+}
+
+# Runs the slow tests of the given steps in one build. Many of the server's tests wait for timeouts,
+# so they get more JVMs than there are cores.
+run_slow_tests() {
+  local name
+  for name; do slow_tests_of "$name"; done >"$scratch/tests"
+  if [ -s "$scratch/tests" ]; then
+    maven verify -Dtier=slow "-Dsurefire.includesFile=$scratch/tests" \
+      -DforkCount=2 -Dfinal.forks=3 "$retry"
+  fi
+}
+
+stage_proofs() {
+  # shellcheck disable=SC2046
+  step prove lessons $(proof_steps)
+}
+
+# The lint stage has run the sync proof. A proof that held is recorded even if another one failed.
+prove() {
+  local IFS=, held=coursekit/workshop/target/course/held.txt status=0
+  rm -f "$held"
+  local options=(-Dworkers=4 "-Dproof.skip=sync,${skipped[*]-}")
+  unset IFS
+  maven -q verify -Pcourse -DskipTests "${options[@]}" || status=$?
+  if [ -f "$held" ]; then
+    read -r -d '' -a passed < <(printf '%s\n' "$@" | grep -Fx -f "$held") || true
+  fi
+  return $status
+}
+
+stage_acceptance() {
+  step run_acceptance acceptance
+}
+
+run_acceptance() {
+  with_python maven test -Pacceptance -pl acceptance "$retry"
+}

@@ -1,0 +1,31 @@
+# Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
+#   MACHINE   the description of the machine
+#   FAIL_ON   Maven fails if its arguments contain this text
+#   DURING    a command that runs during each build
+jdk=/none
+tools=/none
+
+describe_machine() {
+  echo "${MACHINE:-}"
+}
+
+shellcheck() {
+  :
+}
+
+mvn() {
+  eval "${DURING:-}"
+  case $* in
+    *-Dproof=sync*) ;;
+    *-Dsurefire.includesFile=*) cat "$scratch/tests" >>../slow-tests-run ;;
+  esac
+  [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]]
+}
+
+# Writes a Surefire report with a class name, its seconds and its content.
+report() {
+  mkdir -p final/target/surefire-reports
+  echo "<testsuite version=\"3\" name=\"$1\" time=\"$2\" tests=\"1\">${3:-}" \
+    >"final/target/surefire-reports/TEST-$1.xml"
+  touch -t 209901010000 "final/target/surefire-reports/TEST-$1.xml"
+}
