@@ -1,0 +1,24 @@
+package dev.rediscover.playground;
+
+import dev.rediscover.acl.Visitors;
+import dev.rediscover.web.Access;
+import dev.rediscover.web.AdminPort;
+import dev.rediscover.web.ClusterWatch;
+import dev.rediscover.web.Marks;
+import dev.rediscover.web.Routes;
+import java.io.IOException;
+
+/// Serves the playground's own HTTP routes without starting any node.
+public final class PlaygroundPage {
+  private PlaygroundPage() {}
+
+  public static AdminPort listen(int port) throws IOException {
+    Playground playground = new ClusterPlayground(PlaygroundOptions.parse("--cluster"));
+    ClusterWatch watch = new ClusterWatch(playground::report, playground::credentials, Marks.NONE);
+    Routes routes = new Routes();
+    Buttons.addTo(routes, playground, watch);
+    Access access = new Access();
+    access.visitors(Visitors.withPassword(""));
+    return AdminPort.listen("127.0.0.1", port, routes, access, watch);
+  }
+}
