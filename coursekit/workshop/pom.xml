@@ -85,6 +85,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- This builds the embedded server, whose classes PublicApiTest reads. -->
+    <dependency>
+      <groupId>dev.rediscover</groupId>
+      <artifactId>rediscover-embedded</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
       <artifactId>google-java-format</artifactId>

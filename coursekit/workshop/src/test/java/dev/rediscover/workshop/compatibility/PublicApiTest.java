@@ -1,10 +1,11 @@
 package dev.rediscover.workshop.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.workshop.format.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,10 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Code written against the first release still compiles and links.
+/// Code written against any release still compiles and links.
+@Timeout(120)
 class PublicApiTest {
-  private static final String RELEASED =
-      "coursekit/workshop/src/test/resources/compatibility/api-v1.txt";
+  private static final Path ROOT = Repository.root();
 
   /// What was removed, and the abstract methods that an existing implementation would lack.
   private static List<String> breaks(Set<String> released, Set<String> current) {
@@ -37,14 +38,25 @@ class PublicApiTest {
     return line.contains(" requires ");
   }
 
+  private static void assertCompatible(String list, List<Path> classFiles) throws IOException {
+    Set<String> current = ApiSignatures.of(classFiles);
+    assertThat(ReleaseLists.read(ROOT, list))
+        .isNotEmpty()
+        .allSatisfy((release, released) -> {
+          assertThat(released).as("the API of " + release).isNotEmpty();
+          assertThat(breaks(released, current)).as("incompatible with " + release).isEmpty();
+        });
+  }
+
   @Test
-  @Timeout(120)
   void releasedApi_isStillThere() throws IOException {
-    Set<String> released = Set.copyOf(Files.readAllLines(Repository.root().resolve(RELEASED)));
-    assertThat(released).contains("store/Keyspace class");
-    assertThat(breaks(released, ApiSignatures.of(Repository.root())))
-        .as("incompatible changes to the public API")
-        .isEmpty();
+    assertCompatible("api", PublicClasses.ofLibraries(ROOT));
+  }
+
+  @Test
+  void releasedTestHelpers_areStillThere() throws IOException {
+    assumeTrue(PublicClasses.hasCompiledTests(ROOT), "-pl does not compile other modules' tests");
+    assertCompatible("test-helpers", PublicClasses.ofTestHelpers(ROOT));
   }
 
   @Test
