@@ -40,12 +40,14 @@ class PublicApiTest {
 
   private static void assertCompatible(String list, List<Path> classFiles) throws IOException {
     Set<String> current = ApiSignatures.of(classFiles);
-    assertThat(ReleaseLists.read(ROOT, list))
-        .isNotEmpty()
-        .allSatisfy((release, released) -> {
-          assertThat(released).as("the API of " + release).isNotEmpty();
-          assertThat(breaks(released, current)).as("incompatible with " + release).isEmpty();
-        });
+    var releases = ReleaseLists.read(ROOT, list);
+    assertThat(releases).isNotEmpty();
+    for (var release : releases.entrySet()) {
+      assertThat(release.getValue()).as("the API of " + release.getKey()).isNotEmpty();
+      assertThat(breaks(release.getValue(), current))
+          .as("changes that are incompatible with " + release.getKey())
+          .isEmpty();
+    }
   }
 
   @Test
