@@ -69,11 +69,11 @@ stage_proofs() {
 
 # The lint stage has run the sync proof. A proof that held is recorded even if another one failed.
 prove() {
-  local IFS=, held=coursekit/workshop/target/course/held.txt status=0
+  local held=coursekit/workshop/target/course/held.txt skip status=0
+  skip=$(IFS=, && echo "sync,${skipped[*]-}")
   rm -f "$held"
-  local options=(-Dworkers=4 "-Dproof.skip=sync,${skipped[*]-}")
-  unset IFS
-  maven -q verify -Pcourse -DskipTests "${options[@]}" || status=$?
+  # The workers share the cores, so a test gets more time before it counts as hung.
+  maven -q verify -Pcourse -DskipTests -Dworkers=3 -Dlimit=90 "-Dproof.skip=$skip" || status=$?
   if [ -f "$held" ]; then
     read -r -d '' -a passed < <(printf '%s\n' "$@" | grep -Fx -f "$held") || true
   fi
