@@ -5,8 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,11 +115,9 @@ public final class RealRedis implements BeforeAllCallback, AfterAllCallback, Aut
     return redis;
   }
 
-  /// A port on the loopback address that nobody uses at the moment.
+  /// A free port on the loopback address, reserved with [ReservedPorts].
   public static int freePort() throws IOException {
-    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
+    return ReservedPorts.next();
   }
 
   /// Whether a redis-server is on the PATH.
