@@ -70,7 +70,7 @@ final class ClusterRounds implements AutoCloseable {
   private long answers;
 
   ClusterRounds(Path folder, long seed) throws IOException {
-    cluster = new ClusterProcesses(folder, seed, NODE_TIMEOUT_MILLIS);
+    cluster = new ClusterProcesses(folder, NODE_TIMEOUT_MILLIS);
     random = new SplittableRandom(seed);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -112,7 +113,7 @@ final class MainTest {
             .formatted(folder));
     try (ServerProcess server = ServerProcess.startOn(conf)) {
       while (!Files.exists(pid) || Files.size(pid) == 0) {
-        Thread.onSpinWait();
+        Poll.pause();
       }
       assertThat(Files.readString(pid).strip()).isEqualTo("" + server.pid());
       server.signal("TERM");

@@ -1,6 +1,7 @@
 package dev.rediscover.server;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.server.testing.faults.CountingClient;
@@ -73,7 +74,7 @@ final class PowerRounds implements AutoCloseable {
     }
     int enough = 1 + random.nextInt(WRITES_MAX);
     while (all.sum() < enough) {
-      Thread.onSpinWait();
+      Poll.pause();
     }
     disk = disk.powerLoss(random, PowerLoss.ANY);
     server.close();

@@ -58,7 +58,7 @@ final class SlotMoveRounds implements AutoCloseable {
 
   SlotMoveRounds(Path folder, long seed) throws IOException {
     random = new SplittableRandom(seed);
-    cluster = new ClusterProcesses(folder, seed);
+    cluster = new ClusterProcesses(folder);
     client =
         ClusterClient.connect(
             ClientSettings.of(cluster.seeds().toArray(String[]::new))

@@ -6,6 +6,7 @@ import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.CommandMaker;
 import dev.rediscover.types.testing.MadeUpWrites;
@@ -46,11 +47,11 @@ final class ReplicatedPolicyTest {
       ask(primary.port(), "CONFIG", "SET", "maxmemory", "" + (used + ROOM_BYTES));
       ask(primary.port(), "CONFIG", "SET", "maxmemory-policy", policy.redisName());
       write(primary.port(), new Random(SEED + policy.ordinal()));
-      await("nobody waits", () -> value(primary.port(), "blocked_clients").equals("0"));
+      Poll.until("nobody waits", () -> value(primary.port(), "blocked_clients").equals("0"));
       // Whatever still dies by itself does so before anybody looks.
       ask(primary.port(), "CONFIG", "SET", "maxmemory", "0");
       ask(primary.port(), "SET", "dies", "1", "PX", "1");
-      await("a key dies", () -> !value(primary.port(), "expired_keys").equals("0"));
+      Poll.until("a key dies", () -> !value(primary.port(), "expired_keys").equals("0"));
       awaitSame(primary.port(), ours.port());
       awaitSame(primary.port(), redis.port());
       assertSame(primary.port(), ours.port(), redis.port(), judge.port());
@@ -113,25 +114,13 @@ final class ReplicatedPolicyTest {
 
   private static void follow(int who, int whom) {
     assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + whom)).isEqualTo("+OK\r\n");
-    await("the link is up", () -> value(who, "master_link_status").equals("up"));
+    Poll.until("the link is up", () -> value(who, "master_link_status").equals("up"));
   }
 
   private static void awaitSame(int primary, int replica) {
-    await(
+    Poll.until(
         "the same offset",
         () -> value(replica, "slave_repl_offset").equals(value(primary, "master_repl_offset")));
-  }
-
-  private interface Condition {
-    boolean isTrue();
-  }
-
-  private static void await(String what, Condition condition) {
-    long end = WaitLimit.endNanos();
-    while (!condition.isTrue()) {
-      assertThat(System.nanoTime()).as("waited in vain: " + what).isLessThan(end);
-      Thread.onSpinWait();
-    }
   }
 
   private static String ask(int port, String... words) {
@@ -141,7 +130,7 @@ final class ReplicatedPolicyTest {
   }
 
   private static String value(int port, String name) {
-    for (String line : ask(port, "INFO", "everything").split("\r\n")) {
+    for (String line : ask(port, "INFO").split("\r\n")) {
       if (line.startsWith(name + ":")) {
         return line.substring(name.length() + 1);
       }

@@ -3,8 +3,8 @@ package dev.rediscover.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.MadeUpWrites;
 import java.util.Random;
@@ -95,12 +95,12 @@ final class ReplicationDifferentialTest {
 
   private static void follow(int who, int whom) {
     assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + whom)).isEqualTo("+OK\r\n");
-    await("the link is up", () -> value(who, "master_link_status").equals("up"));
+    Poll.until("the link is up", () -> value(who, "master_link_status").equals("up"));
   }
 
   /// Waits until a replica has all that its primary has, and both are linked.
   private static void awaitSame(int primary, int replica) {
-    await(
+    Poll.until(
         "the same offset",
         () ->
             value(replica, "master_link_status").equals("up")
@@ -110,20 +110,8 @@ final class ReplicationDifferentialTest {
 
   /// A key that dies just now is gone from a replica a moment later.
   private static void awaitEqual(int one, int other, String... command) {
-    await(
+    Poll.until(
         String.join(" ", command) + " alike", () -> ask(one, command).equals(ask(other, command)));
-  }
-
-  private interface Condition {
-    boolean isTrue();
-  }
-
-  private static void await(String what, Condition condition) {
-    long end = WaitLimit.endNanos();
-    while (!condition.isTrue()) {
-      assertThat(System.nanoTime()).as("waited in vain: " + what).isLessThan(end);
-      Thread.onSpinWait();
-    }
   }
 
   /// Made-up commands of all types. Whether they do something does not matter.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.ThreadMXBean;
 import dev.rediscover.connection.Client;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.transport.Transport;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -137,7 +138,7 @@ final class LargeValueTest {
     String echoed = value(500);
     wire.send(request("EVAL", "while true do end", "0") + request("ECHO", echoed));
     while (!other.ask("ECHO", value(1000)).startsWith("-BUSY")) {
-      Thread.onSpinWait();
+      Poll.pause();
     }
     other.ask("SCRIPT", "KILL");
     assertThat(wire.reply()).contains("killed");

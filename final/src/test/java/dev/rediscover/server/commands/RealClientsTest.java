@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.LettuceFutures;
@@ -248,7 +249,7 @@ final class RealClientsTest {
       long end = WaitLimit.endNanos();
       while (cache.get("cached").equals("1")) {
         assertThat(System.nanoTime()).as("the cache hears of the change").isLessThan(end);
-        Thread.onSpinWait();
+        Poll.pause();
       }
       assertThat(kept).containsEntry("cached", "2");
     } finally {

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,12 +158,7 @@ final class RenameCommandTest {
 
   @Test
   void raftLogIsReplayedAndEveryShardHasTheRenames() throws IOException {
-    int port =
-        IntStream.generate(FreePorts::next)
-            .filter(
-                each -> IntStream.of(100, 10_000, 10_100).allMatch(d -> FreePorts.isFree(each + d)))
-            .findFirst()
-            .orElseThrow();
+    int port = RaftGroup.freePort();
     String member = "port %d\nraft-members 127.0.0.1:%d\nraft-shards 2\n".formatted(port, port);
     try (ConfiguredServer server = start("a", RENAMES + member)) {
       RaftGroup.await("the write commits", () -> server.ask("PUT", "k", "v").equals(OK));

@@ -3,11 +3,10 @@ package dev.rediscover.server.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.HttpAnswer;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,10 +27,7 @@ final class AlertMetricsTest {
 
   @Test
   void metrics_reportCurrentSettingsAndTheSlowLog(@TempDir Path dir) throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     try (RunningServer server =
             RunningServer.startedNow("admin-port", "" + port, "dir", dir.toString());
         Wire wire = server.connect()) {

@@ -3,6 +3,7 @@ package dev.rediscover.server.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;
@@ -93,7 +94,7 @@ final class AlwaysTest {
       clients.getLast().sendCommand("INCR", "all");
     }
     while (!other.ask("GET", "all").equals("$2\r\n20\r\n")) {
-      Thread.onSpinWait();
+      Poll.pause();
     }
     disk.holdSyncs(false);
     for (Wire client : clients) {

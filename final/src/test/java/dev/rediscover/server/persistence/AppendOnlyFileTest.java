@@ -3,6 +3,7 @@ package dev.rediscover.server.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class AppendOnlyFileTest {
     wire.ask("SET", "mortal", "value", "PX", "100000");
     wire.ask("SET", "dead", "value", "PX", "1");
     while (!wire.ask("GET", "dead").equals("$-1\r\n")) {
-      Thread.onSpinWait();
+      Poll.pause();
     }
     wire.ask("RPUSH", "list", "a", "b", "c");
     wire.ask("LPOP", "list");

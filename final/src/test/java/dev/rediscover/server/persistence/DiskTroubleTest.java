@@ -3,6 +3,7 @@ package dev.rediscover.server.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;
@@ -55,6 +56,7 @@ final class DiskTroubleTest {
               name + " is not " + value + ": " + wire.ask("INFO", "persistence"));
         }
       }
+      Poll.pause();
       uptime.addAndGet(200);
       server.clock().advance(200);
     }

@@ -9,6 +9,7 @@ import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.cluster.ClusterEffects;
 import dev.rediscover.server.testing.FakeReplica;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -288,7 +289,7 @@ final class ReplicationTest {
     awaitSame();
     try (Wire wire = replica.connect()) {
       while (!wire.ask("GET", "k").equals("$-1\r\n")) {
-        Thread.onSpinWait();
+        Poll.pause();
       }
       assertThat(wire.ask("DBSIZE")).isEqualTo(":1\r\n");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +27,7 @@ final class BusyScriptTest {
     long end = WaitLimit.endNanos();
     while (!other.ask("PING").equals(BUSY)) {
       assertThat(System.nanoTime()).as("the script becomes busy").isLessThan(end);
+      Poll.pause();
     }
   }
 
@@ -188,7 +190,7 @@ final class BusyScriptTest {
       long end = WaitLimit.endNanos();
       while (server.death() == null) {
         assertThat(System.nanoTime()).as("the server ends").isLessThan(end);
-        Thread.onSpinWait();
+        Poll.pause();
       }
       assertThat(server.death()).isEqualTo("exit");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,6 +113,7 @@ final class FunctionsAreDataTest {
     long end = WaitLimit.endNanos();
     while (!wire.ask(command, argument).contains(wanted)) {
       assertThat(System.nanoTime()).as(command + " says " + wanted).isLessThan(end);
+      Poll.pause();
     }
   }
 

@@ -1,38 +1,30 @@
 package dev.rediscover.server.testing;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
+import dev.rediscover.lessons.ReservedPorts;
+import java.util.stream.IntStream;
 
-/// Ports for servers that need several, or are told them before they start. None is given twice, none is one that the
-/// system gives to connections, which might have it before the server does, and none is one that a [RaftGroup] takes.
+/// Ports for servers that must know them before they start. See [ReservedPorts].
 ///
 /// Thread: any.
 public final class FreePorts {
-  private static final int MIN = 8_200;
-  private static final int COUNT = 2_800;
-  private static final AtomicInteger NEXT =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
+  /// From a client port to its cluster bus port or Raft port.
+  private static final int PEER_OFFSET = 10_000;
 
   private FreePorts() {}
 
+  /// Reserves a port, together with the port on which its server would listen for peers.
   public static int next() {
-    while (true) {
-      int port = MIN + NEXT.getAndIncrement() % COUNT;
-      if (isFree(port)) {
-        return port;
-      }
-    }
+    return ReservedPorts.next(PEER_OFFSET);
   }
 
-  /// Whether nobody listens there at the moment.
-  public static boolean isFree(int port) {
-    try (var free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return free.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
+  /// The same for several nodes or shards, whose ports lie `distance` apart.
+  ///
+  /// @return the first port
+  public static int series(int count, int distance) {
+    return ReservedPorts.next(
+        IntStream.range(0, count)
+            .flatMap(i -> IntStream.of(i * distance, i * distance + PEER_OFFSET))
+            .skip(1)
+            .toArray());
   }
 }

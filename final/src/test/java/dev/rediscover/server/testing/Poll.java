@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// Waits for a condition in a fault test, where the servers need the CPU more than the test does.
+/// Waits for a condition without taking the CPU from the servers.
 public final class Poll {
   private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Duration INTERVAL = Duration.ofMillis(20);
+  private static final long MIN_PAUSE_NANOS = 1_000_000;
+  private static final long MAX_PAUSE_NANOS = 20_000_000;
 
   private Poll() {}
 
@@ -25,14 +26,21 @@ public final class Poll {
     }
   }
 
-  /// Returns whether the condition became true in time.
+  /// Yields the CPU for a millisecond, in a loop that waits for something that is about to happen.
+  public static void pause() {
+    LockSupport.parkNanos(MIN_PAUSE_NANOS);
+  }
+
+  /// Returns whether the condition became true in time. The pauses between tries grow.
   public static boolean within(Duration limit, BooleanSupplier condition) {
     long end = System.nanoTime() + limit.toNanos();
+    long pause = MIN_PAUSE_NANOS;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
         return false;
       }
-      LockSupport.parkNanos(INTERVAL.toNanos());
+      LockSupport.parkNanos(pause);
+      pause = Math.min(2 * pause, MAX_PAUSE_NANOS);
     }
     return true;
   }

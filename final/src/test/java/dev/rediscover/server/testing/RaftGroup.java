@@ -7,26 +7,18 @@ import dev.rediscover.server.raft.shards.ShardSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Servers that agree on every write, in this JVM.
 ///
 /// Thread: the test's.
 public final class RaftGroup implements AutoCloseable {
-  /// Below those that the system gives to connections.
-  private static final int PORT_MIN = 11_000;
-
-  private static final int PORT_MAX = 21_000;
-  private static final int LOG_DISTANCE = 10_000;
   private static final int SHARDS_MAX = 3;
 
   private final Path folder;
@@ -51,11 +43,7 @@ public final class RaftGroup implements AutoCloseable {
 
   /// A client port that is free, together with its Raft port.
   public static int freePort() {
-    return new SplittableRandom()
-        .ints(PORT_MIN, PORT_MAX)
-        .filter(RaftGroup::areFree)
-        .findFirst()
-        .orElseThrow();
+    return FreePorts.series(SHARDS_MAX, ShardSettings.PORT_DISTANCE);
   }
 
   private void choosePort() {
@@ -71,13 +59,6 @@ public final class RaftGroup implements AutoCloseable {
   private boolean collides(int port) {
     int distance = ShardSettings.PORT_DISTANCE;
     return ports.stream().anyMatch(other -> other % distance == port % distance);
-  }
-
-  /// Whether a server can have all the ports that it needs, also if it has some shards.
-  private static boolean areFree(int port) {
-    return IntStream.range(0, SHARDS_MAX)
-        .map(shard -> port + shard * ShardSettings.PORT_DISTANCE)
-        .allMatch(each -> FreePorts.isFree(each) && FreePorts.isFree(each + LOG_DISTANCE));
   }
 
   public int size() {
@@ -227,12 +208,8 @@ public final class RaftGroup implements AutoCloseable {
 
   public static void await(String what, BooleanSupplier condition) {
     // Elections take their time where much else is to be done.
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(3 * WaitLimit.seconds());
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("waited in vain: " + what);
-      }
-      LockSupport.parkNanos(2_000_000);
+    if (!Poll.within(Duration.ofSeconds(3 * WaitLimit.seconds()), condition)) {
+      throw new AssertionError("waited in vain: " + what);
     }
   }
 

@@ -36,10 +36,7 @@ public final class RaftHosts implements AutoCloseable {
 
   /// A free client port whose Raft port is free too.
   public static int freePort() {
-    return IntStream.generate(FreePorts::next)
-        .filter(port -> FreePorts.isFree(new Member("", port).raftPort()))
-        .findFirst()
-        .orElseThrow();
+    return FreePorts.next();
   }
 
   public Member member(int i) {

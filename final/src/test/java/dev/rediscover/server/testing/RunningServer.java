@@ -203,7 +203,7 @@ public final class RunningServer
       if (System.nanoTime() > end) {
         throw new AssertionError("waited in vain: " + what);
       }
-      Thread.onSpinWait();
+      Poll.pause();
     }
   }
 

@@ -101,6 +101,7 @@ public final class Script implements AutoCloseable {
       if (System.nanoTime() > end) {
         throw new AssertionError("waited in vain for " + count + " to wait, not " + blocked);
       }
+      Poll.pause();
       blocked = RunningServer.value(control.ask("INFO", "clients"), "blocked_clients");
     }
   }

@@ -8,6 +8,7 @@ import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ final class MigrationBufferTest {
     long end = WaitLimit.endNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as(what).isLessThan(end);
-      Thread.onSpinWait();
+      Poll.pause();
     }
   }
 

@@ -2,16 +2,14 @@ package dev.rediscover.server.testing.faults;
 
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /// A cluster of our servers, each a process that can be killed, frozen and started again: three primaries, and a
@@ -28,31 +26,24 @@ public final class ClusterProcesses implements AutoCloseable {
 
   private static final int SLOTS = 16_384;
 
-  /// Below those that the system gives to whoever connects: a node must find its port free again.
-  private static final int PORT_MIN = 12_000;
-
-  private static final int PORT_MAX = 32_000;
-
   private final Path folder;
   private final int timeoutMillis;
-  private final SplittableRandom random;
   private final int[] ports = new int[REPLICA + 1];
   private final int[] busPorts = new int[REPLICA + 1];
   private final ServerProcess[] nodes = new ServerProcess[REPLICA + 1];
 
-  public ClusterProcesses(Path folder, long seed) throws IOException {
-    this(folder, seed, NODE_TIMEOUT_MILLIS);
+  public ClusterProcesses(Path folder) throws IOException {
+    this(folder, NODE_TIMEOUT_MILLIS);
   }
 
   /// @param timeoutMillis after how long a silent node counts as failed. For twice as long nobody votes again about
   ///     who takes over from the same primary.
-  public ClusterProcesses(Path folder, long seed, int timeoutMillis) throws IOException {
+  public ClusterProcesses(Path folder, int timeoutMillis) throws IOException {
     this.folder = folder;
     this.timeoutMillis = timeoutMillis;
-    this.random = new SplittableRandom(seed);
     for (int node = 0; node <= REPLICA; node++) {
-      ports[node] = freePort();
-      busPorts[node] = freePort();
+      ports[node] = FreePorts.next();
+      busPorts[node] = FreePorts.next();
     }
     for (int node = 0; node <= REPLICA; node++) {
       Path own = Files.createDirectories(folder.resolve("node" + node));
@@ -63,17 +54,6 @@ public final class ClusterProcesses implements AutoCloseable {
       nodes[node].port();
     }
     awaitAll();
-  }
-
-  private int freePort() {
-    while (true) {
-      int port = random.nextInt(PORT_MIN, PORT_MAX);
-      try (var free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return free.getLocalPort();
-      } catch (IOException taken) {
-        // The next one may be free.
-      }
-    }
   }
 
   public static String id(int node) {
@@ -114,6 +94,8 @@ public final class ClusterProcesses implements AutoCloseable {
             "" + timeoutMillis,
             "--cluster-replica-no-failover",
             "yes",
+            "--repl-diskless-sync-delay",
+            "0",
             "--appendonly",
             "yes",
             "--appendfsync",
@@ -166,7 +148,6 @@ public final class ClusterProcesses implements AutoCloseable {
         if (System.nanoTime() > end) {
           throw new AssertionError("node " + node + " does not serve: " + nodes[node].output());
         }
-        Thread.onSpinWait();
       }
     }
   }

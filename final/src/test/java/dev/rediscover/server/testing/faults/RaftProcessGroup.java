@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -27,7 +26,6 @@ public final class RaftProcessGroup implements AutoCloseable {
   public static final int NODES = 4;
 
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
-  private static final int PEER_PORT_OFFSET = 10_000;
   private static final int LOG_LINES = 25;
 
   private final Disks disks;
@@ -49,19 +47,13 @@ public final class RaftProcessGroup implements AutoCloseable {
   /// @param flags more flags for every server
   RaftProcessGroup(ServerBuild build, Disks disks, Links links, List<String> flags) {
     // With this property a server takes partition orders on its standard input.
-    this.build = build.with("-Drediscover.playground=faults");
+    this.build = build.with("-Xms96m").with("-Drediscover.playground=faults");
     this.disks = disks;
     this.links = links;
     this.flags = flags;
-    var random = new SplittableRandom();
     while (addresses.size() < NODES) {
-      // Below the ephemeral range, so that a restarted server finds its ports free.
-      int port = random.nextInt(11_000, 21_000);
-      boolean isTaken = addresses.stream().anyMatch(other -> other.endsWith(":" + port));
-      if (!isTaken && FreePorts.isFree(port) && FreePorts.isFree(port + PEER_PORT_OFFSET)) {
-        addresses.add(links.host(addresses.size()) + ":" + port);
-        initialMembers.add(members());
-      }
+      addresses.add(links.host(addresses.size()) + ":" + FreePorts.next());
+      initialMembers.add(members());
     }
     Runtime.getRuntime().addShutdownHook(cleanup);
   }
