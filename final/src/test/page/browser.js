@@ -7,7 +7,8 @@ import {FakeCluster} from './fake-cluster.js';
 import {FakePort} from './fake-port.js';
 
 const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], {encoding: 'utf8'}).trim();
-const browser = await chromium.launch({executablePath});
+// Without a GPU, Chromium would emulate one, which costs more CPU than drawing in software.
+const browser = await chromium.launch({executablePath, args: ['--disable-gpu', '--disable-software-rasterizer']});
 
 export const close = () => browser.close();
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.ServerBuild;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -27,15 +29,12 @@ class PlaygroundTest {
       Pattern.compile("127\\.0\\.0\\.1:(\\d+) +primary .* of 16384");
 
   @TempDir private Path folder;
+  private final int firstPort = FreePorts.series(2, 1);
 
   private Process start() throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(ProcessHandle.current().info().command().orElse("java"));
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m"));
-    command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Xshare:auto", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.addAll(List.of("dev.rediscover.playground.Main", "--cluster", "2"));
-    command.addAll(List.of("--cluster-replicas", "0", "--port", "21000", "--admin-port", "22000"));
+    List<String> command = ServerBuild.cached().with("-Xmx128m").command(Main.class);
+    command.addAll(List.of("--cluster", "2", "--cluster-replicas", "0"));
+    command.addAll(List.of("--port", "" + firstPort, "--admin-port", "" + FreePorts.next()));
     command.addAll(List.of("--dir", folder.toString()));
     return new ProcessBuilder(command).redirectErrorStream(true).start();
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A short run of the Raft fault test. [RaftRounds] runs it for longer, with random faults.
 @Timeout(600)
 class RaftHistoryTest {
-  private static final long SEED = 1;
+  private static final long SEED = Long.getLong("seed", 1);
 
   /// A busy machine must not mistake a slow leader for a dead one.
   private static final List<String> FLAGS = List.of("--raft-election-timeout", "1000");
@@ -35,8 +35,7 @@ class RaftHistoryTest {
   void everyMember_hasEveryAcknowledgedWrite_afterFaults()
       throws IOException, InterruptedException {
     Links links = Links.none(RaftProcessGroup.NODES);
-    try (var run =
-        new RaftFaultRun(ServerBuild.current(), Disks.none(folder), links, FLAGS, SEED)) {
+    try (var run = new RaftFaultRun(ServerBuild.cached(), Disks.none(folder), links, FLAGS, SEED)) {
       run.round(List.of(DEPOSED_LEADER_RESTARTED));
       run.round(List.of(FOLLOWER_FROZEN, SNAPSHOT, WIPED, MEMBER_REPLACED));
       run.checkAllHistories();

@@ -2,9 +2,12 @@ package dev.rediscover.web;
 
 import dev.rediscover.lessons.NodeTests;
 import dev.rediscover.playground.Main;
+import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.ServerBuild;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// The page in a real browser. The tests themselves are JavaScript, in `src/test/page`.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class PageTest {
+  /// Three primaries, their replicas, and the nodes that a test adds.
+  private static final int NODES_MAX = 8;
+
   private final NodeTests tests = NodeTests.in(Path.of("src/test/page"));
 
   @Test
@@ -36,25 +42,13 @@ final class PageTest {
   /// @param kind of playground, which has three nodes
   private void runTests(String file, String kind, Path folder)
       throws IOException, InterruptedException {
-    Process playground =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx200m",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                kind,
-                "3",
-                "--dir",
-                folder.toString(),
-                // However busy the machine is, nobody deposes the leader but the test.
-                "--raft-election-timeout",
-                "1500")
-            .redirectErrorStream(true)
-            .start();
+    List<String> command = ServerBuild.cached().with("-Xmx200m").command(Main.class);
+    command.addAll(List.of(kind, "3", "--dir", folder.toString()));
+    command.addAll(List.of("--port", "" + FreePorts.series(NODES_MAX, 1)));
+    command.addAll(List.of("--admin-port", "" + FreePorts.next()));
+    // However busy the machine is, nobody deposes the leader but the test.
+    command.addAll(List.of("--raft-election-timeout", "1500"));
+    Process playground = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
       tests.run(Map.of("PAGE", addressOfPage(playground.inputReader())), file);
     } finally {

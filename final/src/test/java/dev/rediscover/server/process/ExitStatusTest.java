@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.ServerBuild;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -27,11 +27,8 @@ final class ExitStatusTest {
   private Process process;
 
   private void start(String heap, String fault) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(ProcessHandle.current().info().command().orElse("java"));
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx" + heap));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(FaultyMain.class.getName(), fault, "--port", "0"));
+    List<String> command = ServerBuild.cached().with("-Xmx" + heap).command(FaultyMain.class);
+    command.addAll(List.of(fault, "--port", "0"));
     command.addAll(List.of("--bind", "127.0.0.1", "--dir", folder.toString(), "--save", "3600 1"));
     process = new ProcessBuilder(command).redirectErrorStream(true).start();
   }

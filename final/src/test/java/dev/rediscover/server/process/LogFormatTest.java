@@ -10,13 +10,13 @@ import com.google.gson.Strictness;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RaftHosts;
+import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,12 +49,8 @@ class LogFormatTest {
   void everyLineOfBothStreamsIsAnObject() throws Exception {
     String port = String.valueOf(RaftHosts.freePort());
     Path output = folder.resolve("output");
-    List<String> command = new ArrayList<>();
-    command.add(ProcessHandle.current().info().command().orElseThrow());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
-    command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "-XX:+UseSerialGC"));
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), NoisyMain.class.getName()));
+    List<String> command =
+        ServerBuild.cached().with("--sun-misc-unsafe-memory-access=allow").command(NoisyMain.class);
     command.addAll(List.of("--log-format", "json", "--loglevel", "debug", "--port", port));
     command.addAll(List.of("--dir", folder.toString(), "--raft-members", "127.0.0.1:" + port));
     Process server =

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.Main;
 import dev.rediscover.server.Server;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftGroup;
+import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.DomainSocketAddress;
@@ -32,21 +32,9 @@ final class SupervisionTest {
 
   /// Starts a server JVM that reads its configuration from standard input.
   private Process launch(String configuration) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Process process =
-        new ProcessBuilder(
-                java,
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx128m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "-",
-                "--dir",
-                folder.toString())
-            .redirectErrorStream(true)
-            .start();
+    List<String> command = ServerBuild.cached().with("-Xmx128m").command();
+    command.addAll(List.of("-", "--dir", folder.toString()));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (OutputStream input = process.getOutputStream()) {
       input.write(("save ''\ndaemonize yes\npidfile pid\n" + configuration).getBytes(UTF_8));
     }

@@ -1,5 +1,6 @@
 package dev.rediscover.server.testing;
 
+import dev.rediscover.server.Main;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -21,7 +22,6 @@ public record ServerBuild(String classPath, List<String> jvmOptions) {
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC",
           "-XX:-UsePerfData",
-          "-Xms96m",
           "-Xmx384m",
           "--enable-native-access=ALL-UNNAMED");
 
@@ -34,6 +34,12 @@ public record ServerBuild(String classPath, List<String> jvmOptions) {
     return of(System.getProperty("java.class.path"));
   }
 
+  /// The same with a shared AOT cache, if one is ready. Tests start their child JVMs from this.
+  public static ServerBuild cached() {
+    return StartupCache.currentBuild();
+  }
+
+  /// Adds a JVM option, which overrides an earlier one of the same name.
   public ServerBuild with(String jvmOption) {
     return new ServerBuild(
         classPath, Stream.concat(jvmOptions.stream(), Stream.of(jvmOption)).toList());
@@ -41,26 +47,38 @@ public record ServerBuild(String classPath, List<String> jvmOptions) {
 
   /// The command line that starts the server, without the server's own flags.
   public List<String> command() {
+    return command(Main.class);
+  }
+
+  /// The command line that starts another main class. The caller may append arguments to it.
+  public List<String> command(Class<?> main) {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElse("java"));
     command.addAll(jvmOptions);
-    command.addAll(List.of("-cp", classPath, "dev.rediscover.server.Main"));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     return command;
   }
 
   /// The same build with its class directories copied into one jar. An AOT cache accepts only jars,
   /// and a copy is not affected if the sources are compiled again during a long run.
   public ServerBuild packedInto(Path jar) throws IOException {
-    List<String> jars = new ArrayList<>(List.of(jar.toString()));
-    try (FileSystem packed = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
-      for (String entry : classPath.split(File.pathSeparator, -1)) {
-        if (Files.isDirectory(Path.of(entry))) {
-          FileTrees.copy(Path.of(entry), packed.getPath("/"));
-        } else {
-          jars.add(entry);
-        }
+    var options = Map.of("create", "true", "noCompression", "true");
+    try (FileSystem packed = FileSystems.newFileSystem(jar, options)) {
+      for (Path directory : entries().filter(Files::isDirectory).toList()) {
+        FileTrees.copy(directory, packed.getPath("/"));
       }
     }
-    return new ServerBuild(String.join(File.pathSeparator, jars), jvmOptions);
+    return packedIn(jar);
+  }
+
+  /// The build that [#packedInto] returned for this jar.
+  ServerBuild packedIn(Path jar) {
+    Stream<Path> jars = Stream.concat(Stream.of(jar), entries().filter(Files::isRegularFile));
+    return new ServerBuild(
+        String.join(File.pathSeparator, jars.map(Path::toString).toList()), jvmOptions);
+  }
+
+  private Stream<Path> entries() {
+    return Stream.of(classPath.split(File.pathSeparator, -1)).map(Path::of);
   }
 }

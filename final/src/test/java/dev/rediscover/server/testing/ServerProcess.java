@@ -20,14 +20,6 @@ public final class ServerProcess implements AutoCloseable {
   private static final String LISTENING = "Listening on port ";
   private static final String READY = "Ready to accept connections on port ";
 
-  private static final List<String> SMALL_AND_SOON_THERE =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:+UseSerialGC",
-          "-Xmx128m",
-          "--enable-native-access=ALL-UNNAMED",
-          "-Xshare:auto");
-
   /// A test run that is interrupted leaves no server behind.
   private static final Set<Process> ALL = ConcurrentHashMap.newKeySet();
 
@@ -60,12 +52,12 @@ public final class ServerProcess implements AutoCloseable {
     if (!all.contains("--save")) {
       all.addAll(List.of("--save", ""));
     }
-    return run(program, SMALL_AND_SOON_THERE, all);
+    return run(program, all);
   }
 
   /// Starts a server on a file of settings alone.
   public static ServerProcess startOn(Path file) {
-    return run(List.of(), SMALL_AND_SOON_THERE, List.of(file.toString()));
+    return run(List.of(), List.of(file.toString()));
   }
 
   /// Starts a server as users do, so that it is as fast as they have it. The working directory is the module's, or
@@ -79,13 +71,9 @@ public final class ServerProcess implements AutoCloseable {
     return begin(command);
   }
 
-  private static ServerProcess run(
-      List<String> program, List<String> jvmFlags, List<String> arguments) {
+  private static ServerProcess run(List<String> program, List<String> arguments) {
     List<String> command = new ArrayList<>(program);
-    command.add(ProcessHandle.current().info().command().orElse("java"));
-    command.addAll(jvmFlags);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add("dev.rediscover.server.Main");
+    command.addAll(ServerBuild.cached().with("-Xmx128m").command());
     command.addAll(arguments);
     return begin(command);
   }
