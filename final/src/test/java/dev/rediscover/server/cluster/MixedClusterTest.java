@@ -85,6 +85,8 @@ class MixedClusterTest {
     }
     replicate(ourReplica, theirs);
     replicate(theirReplica, ours);
+    ClusterFolder.awaitElectable(ourReplica, ours, third);
+    ClusterFolder.awaitElectable(theirReplica, ourReplica, third);
     await("all serve", () -> isOk(theirs) && isOk(ours) && isOk(third));
 
     theirPrimary.close();
@@ -106,6 +108,7 @@ class MixedClusterTest {
     int replica = cluster.ours("replica").port();
     assertThat(tool("add-node", at(replica), at(ours))).contains("New node added correctly");
     replicate(replica, theirs);
+    ClusterFolder.awaitElectable(replica, theirs, ours, voter);
     assertThat(ask(replica, "CLUSTER", "FAILOVER")).isEqualTo("OK");
     await("ours is the primary", () -> isPrimary(replica) && !isPrimary(theirs));
     await("theirs follows", () -> isInSync(theirs));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +63,8 @@ final class SlotMovesTest {
         "yes",
         "cluster-port",
         "" + freePort(),
+        "repl-diskless-sync-delay",
+        "0",
         "cluster-node-timeout",
         "10000");
   }
@@ -248,6 +251,7 @@ final class SlotMovesTest {
       await("they meet", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
       ask(replica, "CLUSTER", "REPLICATE", primary);
       await("it has all keys", () -> ask(replica, "DBSIZE").equals(":2000\r\n"));
+      ClusterFolder.awaitElectable(replica.port(), first.port(), second.port());
       migrateHalf();
       ask(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
       await("the source gives up", () -> moves(first, "failed") == 1);

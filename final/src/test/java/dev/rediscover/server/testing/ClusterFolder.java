@@ -80,6 +80,7 @@ public final class ClusterFolder {
     List<String> settings = new ArrayList<>();
     settings.addAll(List.of("cluster-enabled", "yes", "cluster-port", "" + FreePorts.next()));
     settings.addAll(List.of("cluster-node-timeout", timeoutMillis));
+    settings.addAll(List.of("repl-diskless-sync-delay", "0"));
     if (!encryption.isEmpty()) {
       settings.addAll(List.of("tls-cluster", "yes", "tls-replication", "yes"));
       settings.addAll(List.of("tls-port", "" + FreePorts.next()));
@@ -135,6 +136,24 @@ public final class ClusterFolder {
     for (int port : ports) {
       await("a node serves", () -> ask(port, "CLUSTER", "INFO").contains("cluster_state:ok"));
     }
+  }
+
+  /// Waits until a replica can win a failover at its first attempt: the other nodes know it as a
+  /// replica, and it knows every slot's owner and the current epoch.
+  public static void awaitElectable(int replica, int... others) throws InterruptedException {
+    String listed = "(?s).*" + id(replica) + " \\S+ slave .*";
+    for (int other : others) {
+      await("a node knows the replica", () -> ask(other, "CLUSTER", "NODES").matches(listed));
+    }
+    awaitOk(replica);
+    for (int other : others) {
+      await("the replica knows the epoch", () -> currentEpoch(replica) >= currentEpoch(other));
+    }
+  }
+
+  private static long currentEpoch(int port) {
+    return Long.parseLong(
+        RunningServer.value(ask(port, "CLUSTER", "INFO"), "cluster_current_epoch"));
   }
 
   /// What one of Redis' programs says.

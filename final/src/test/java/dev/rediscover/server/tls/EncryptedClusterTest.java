@@ -176,6 +176,7 @@ class EncryptedClusterTest {
         () -> ask(replica, "INFO", "replication").contains("master_link_status:up"));
     String own = id(replica);
     await("others know it", () -> ask(first, "CLUSTER", "REPLICAS", id).contains(own));
+    ClusterFolder.awaitElectable(replica, first, second);
     // The slot of "b" is 3300: the first node's.
     ClusterFolder.write(primary.port(), "SET", "b", "v");
     primary.close();

@@ -133,6 +133,7 @@ final class ComingSlotsTest {
     ask(replica, "CLUSTER", "REPLICATE", primary);
     ask(target, "SET", OWN, "1");
     await("the replica has a key", () -> keysIn(replica, OWN).equals("1"));
+    ClusterFolder.awaitElectable(replica, source, target);
     try (Wire _ = halfWay()) {
       await("it has the arriving one", () -> keysIn(replica, ARRIVING).equals("1"));
       assertThat(ask(replica, "DBSIZE")).isEqualTo("1");
