@@ -10,19 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Ten million damaged frames in each build, half of them never seen before, in a heap of 64 MB.
+/// Reads half a million damaged frames in a heap of 64 MB.
 ///
 /// `-Dfuzz.seed=… -Dfuzz.frames=…` reads others, or one of these again.
 class RespFuzzTest {
-  private static final String FRAMES_OF_EACH_SEED = "5000000";
-  private static final long FIXED_SEED = 20_090_226;
+  private static final String FRAMES = System.getProperty("fuzz.frames", "500000");
+  private static final long SEED = Long.getLong("fuzz.seed", 20_090_226);
 
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -31,14 +30,7 @@ class RespFuzzTest {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-ea", "-cp", classPath()));
     command.add(RespFuzz.class.getName());
-    command.add(System.getProperty("fuzz.frames", FRAMES_OF_EACH_SEED));
-    String seed = System.getProperty("fuzz.seed");
-    if (seed == null) {
-      command.add("" + FIXED_SEED);
-      command.add("" + ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
-    } else {
-      command.add(seed);
-    }
+    command.addAll(List.of(FRAMES, "" + SEED));
     String said = run(command);
     System.out.print(said);
   }

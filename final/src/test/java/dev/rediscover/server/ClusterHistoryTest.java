@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What clients of a cluster are told while the slot that they use moves.
 @Timeout(600)
 class ClusterHistoryTest {
-  private static final long SEED = 7;
+  private static final long SEED = Long.getLong("seed", 7);
 
   @TempDir Path folder;
 

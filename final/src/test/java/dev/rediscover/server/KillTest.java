@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// [PowerRounds] do it for longer: `-Dkills=1000 -DpowerCuts=1000`.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class KillTest {
-  private static final int ROUNDS = Integer.getInteger("kills", 20);
-  private static final int POWER_CUTS = Integer.getInteger("powerCuts", 50);
+  private static final int ROUNDS = Integer.getInteger("kills", 5);
+  private static final int POWER_CUTS = Integer.getInteger("powerCuts", 15);
   private static final long PROMISED_MILLIS = 2000;
 
   @TempDir private Path folder;

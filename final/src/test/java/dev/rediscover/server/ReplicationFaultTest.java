@@ -17,7 +17,7 @@ class ReplicationFaultTest {
 
   @Test
   void everyMember_hasEveryGuaranteedWrite_afterFaults() throws IOException {
-    try (var rounds = new ReplicationRounds(folder, 1)) {
+    try (var rounds = new ReplicationRounds(folder, Long.getLong("seed", 1))) {
       for (Fault fault : List.of(Fault.BACKLOG_OVERRUN, Fault.PRIMARY_LOST)) {
         assertThat(rounds.round(fault)).as("acknowledged writes").isPositive();
       }

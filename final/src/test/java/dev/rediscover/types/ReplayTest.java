@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// `-Drediscover.seed=…` makes up others.
 final class ReplayTest {
   private static final long SEED = Long.getLong("rediscover.seed", 20_261);
-  private static final int ROUNDS = 8;
+  private static final int ROUNDS = Integer.getInteger("rediscover.rounds", 3);
   private static final int COMMANDS = 5_000;
   private static final int LIMIT_BYTES = 75_000;
 

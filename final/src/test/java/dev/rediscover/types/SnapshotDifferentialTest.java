@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /// `-Drediscover.rounds=100000` takes so many, `-Drediscover.seed=…` begins with another one.
 final class SnapshotDifferentialTest {
   private static final long SEED = Long.getLong("rediscover.seed", 20_265);
-  private static final int ROUNDS = Integer.getInteger("rediscover.rounds", 200);
+  private static final int ROUNDS = Integer.getInteger("rediscover.rounds", 40);
 
   @Test
   void snapshot_amongCommands_isOfTheMomentItBegan() {

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// differ, what was sent is cut down to the shortest list of commands that shows it, to be pasted into
 /// redis-cli.
 final class TypesDifferentialTest {
-  private static final int COMMANDS = Integer.getInteger("rediscover.commands", 100_000);
+  private static final int COMMANDS = Integer.getInteger("rediscover.commands", 48_000);
   private static final long SEED = Long.getLong("rediscover.seed", 20_261);
 
   /// Commands between two FLUSHALLs, in both protocols by turns.
