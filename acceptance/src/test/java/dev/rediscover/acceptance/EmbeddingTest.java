@@ -59,8 +59,7 @@ class EmbeddingTest {
     output =
         ReleaseBuild.get()
             .maven(projects, "test", "-T2", "--fail-at-end")
-            .env("JAVA_HOME", System.getProperty("java.home"))
-            .env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+            .env("JAVA_TOOL_OPTIONS", ExternalCommand.QUICK_JVM + " -XX:+UseSerialGC")
             .succeed();
   }
 

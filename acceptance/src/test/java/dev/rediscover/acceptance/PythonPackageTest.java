@@ -60,11 +60,7 @@ final class PythonPackageTest {
     EXAMPLES.forEach(text -> examples.append(Checkout.codeBlock(PAGE, text)));
     Files.writeString(directory.resolve("tests/test_page.py"), examples);
 
-    String output =
-        python("-m", "pytest", "-q")
-            .in(directory)
-            .env("REDISCOVER_JVM_OPTS", "-XX:TieredStopAtLevel=1")
-            .succeed();
+    String output = python("-m", "pytest", "-q").in(directory).succeed();
 
     assertThat(output).containsPattern("(?m)^\\d+ passed in ");
     assertThat(directory.resolve("cache-data/appendonlydir")).isDirectory();

@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/// Runs each compose file, and changes the IP addresses of its members.
+/// Runs each compose file, and changes the IP addresses of its members. This class takes the
+/// longest and often waits, so it starts first.
+@Order(1)
 class ComposeTopologiesTest {
   private static final List<String> NODES =
       List.of("node-1", "node-2", "node-3", "node-4", "node-5", "node-6");

@@ -1,5 +1,6 @@
 package dev.rediscover.acceptance.containers;
 
+import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,8 +18,7 @@ final class ContainerOptions {
   ContainerOptions(ContainerImage image) {
     this.image = image;
     environment.addAll(image.environment);
-    // The optimizing compiler would only slow these short runs down.
-    environment.add("REDISCOVER_JVM_OPTS=-XX:TieredStopAtLevel=1");
+    environment.add("REDISCOVER_JVM_OPTS=" + ExternalCommand.QUICK_JVM);
     command.addAll(image.entryPoint);
   }
 

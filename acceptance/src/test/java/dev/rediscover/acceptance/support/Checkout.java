@@ -17,12 +17,6 @@ public final class Checkout {
     return Path.of("").toAbsolutePath().getParent();
   }
 
-  /// Clones the last commit from its `file:` URL into a new directory.
-  public static Path cloneTo(Path directory) {
-    ExternalCommand.of("git", "clone", "--quiet", "--depth=1", root().toUri(), directory).succeed();
-    return directory;
-  }
-
   /// The one code block of a page, such as `docs/install.md`, that contains the text.
   public static String codeBlock(String page, String text) {
     List<String> blocks =

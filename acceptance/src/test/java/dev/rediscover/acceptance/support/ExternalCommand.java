@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /// A command line to run with a deadline. Its `JAVA_HOME`, and the first `java` on its PATH, are
 /// the JDK that runs the tests.
 public final class ExternalCommand {
+  /// The optimizing compiler would only slow these short runs down.
+  public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1";
+
   private final ProcessBuilder builder;
   private Duration deadline = Duration.ofMinutes(5);
 
@@ -28,7 +31,8 @@ public final class ExternalCommand {
     }
     environment.put("JAVA_HOME", jdk);
     environment.put("PATH", Path.of(jdk, "bin") + File.pathSeparator + environment.get("PATH"));
-    environment.keySet().removeAll(List.of("JAVA_OPTS", "REDISCOVER_JVM_OPTS", "MAVEN_BASEDIR"));
+    environment.keySet().removeAll(List.of("JAVA_OPTS", "MAVEN_BASEDIR"));
+    environment.put("REDISCOVER_JVM_OPTS", QUICK_JVM);
   }
 
   /// A program and its arguments, each converted with `toString`.

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /// The build that all acceptance tests share: a clone of the last commit, installed into a private
 /// Maven repository and packed into the release archives. Tests must not change it.
+/// It is made with an unusual time zone and umask, which must not affect the archives.
 ///
 /// With `-Dacceptance.build=DIR`, the build in that directory is reused, or created and kept.
 public final class ReleaseBuild {
@@ -110,7 +111,7 @@ public final class ReleaseBuild {
   }
 
   private void install() throws IOException {
-    Checkout.cloneTo(sources());
+    unusual("git", "clone", "--quiet", "--depth=1", Checkout.root().toUri(), sources()).succeed();
     String usual = System.getProperty("user.home") + "/.m2/repository";
     Path shared = Path.of(System.getProperty("maven.repo.local", usual));
     linkAllBut("dev", shared, repository());
@@ -122,8 +123,16 @@ public final class ReleaseBuild {
         modules.add(module.getFileName().toString());
       }
     }
-    maven(sources(), "install", "-Dmaven.test.skip", "-Pdist", "-pl", String.join(",", modules))
+    withRepository(unusual("mvn", "-B", "install", "-Dmaven.test.skip", "-Pdist"))
+        .with("-pl", String.join(",", modules))
+        .in(sources())
         .succeed();
+  }
+
+  private static ExternalCommand unusual(Object... words) {
+    return ExternalCommand.shell("umask g+w; exec \"$0\" \"$@\"")
+        .with(words)
+        .env("TZ", "Pacific/Chatham");
   }
 
   /// Shares the user's downloads, while Rediscover's own artifacts stay private.

@@ -51,8 +51,9 @@ public final class RunningCommand implements AutoCloseable {
   /// Waits for a condition. Fails with the output if the process exits or the deadline passes.
   public void await(String what, BooleanSupplier condition) {
     long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      if (hasExited(Duration.ofMillis(20)) && !condition.getAsBoolean()) {
+    // Many conditions start a process, so frequent polling would starve the awaited server.
+    for (long pause = 20; !condition.getAsBoolean(); pause = Math.min(2 * pause, 250)) {
+      if (hasExited(Duration.ofMillis(pause)) && !condition.getAsBoolean()) {
         throw failure("exited with status " + process.exitValue() + " before " + what);
       } else if (System.nanoTime() - start > deadline.toNanos()) {
         throw failure("timed out waiting for " + what);
