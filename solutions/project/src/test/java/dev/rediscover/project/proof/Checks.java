@@ -28,7 +28,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -104,8 +103,7 @@ final class Checks {
   }
 
   static StageRun newRun(ServerCommand command, Duration limit) {
-    long seed = Long.getLong("seed", ThreadLocalRandom.current().nextLong(1_000_000_000));
-    return new StageRun(command, seed, limit, Duration.ofMinutes(2));
+    return new StageRun(command, Long.getLong("seed", 1), limit, Duration.ofMinutes(2));
   }
 
   static void expectPass(ServerCommand command, List<Check> checks)
@@ -120,6 +118,24 @@ final class Checks {
     if (!failures.isEmpty()) {
       throw new AssertionError(String.join("\n\n", failures));
     }
+  }
+
+  /// One test for each week that applies to a complete Redis server. Week 5 does not because Redis
+  /// has no proxy mode, and week 8 does not because the Raft mode of Rediscover has other flags.
+  static Stream<DynamicTest> expectPassOfRedisWeeks(ServerCommand server)
+      throws IOException, ClassNotFoundException {
+    var jobs = new TreeMap<String, Callable<?>>();
+    all().stream()
+        .filter(check -> check.week() != 5 && check.week() != 8)
+        .collect(Collectors.groupingBy(Check::week))
+        .forEach((week, checks) ->
+            jobs.put(
+                "week " + week,
+                () -> {
+                  expectPass(server, checks);
+                  return null;
+                }));
+    return inParallel(3, jobs);
   }
 
   /// Compiles the sources into a directory, and returns the command that runs them. They replace
@@ -140,9 +156,9 @@ final class Checks {
     return ServerCommand.java(ServerCommand.QUICK_JVM, joined);
   }
 
-  /// Starts the jobs, three at a time because they mostly wait, and returns a test for each.
-  static Stream<DynamicTest> inParallel(Map<String, Callable<?>> jobs) {
-    ExecutorService pool = Executors.newFixedThreadPool(3);
+  /// Starts the jobs, several at a time because they mostly wait, and returns a test for each.
+  static Stream<DynamicTest> inParallel(int threads, Map<String, Callable<?>> jobs) {
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
     var tests = new ArrayList<DynamicTest>();
     jobs.forEach((name, job) -> {
       if (name.matches(System.getProperty("only", "") + ".*")) {

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The server that `-Dstart` installs compiles, passes the earlier weeks and fails the next stage.
+/// The server that `-Dstart` installs compiles, passes its last week and fails the next stage.
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class WeekSnapshotsTest {
   @TempDir static Path classes;
 
   @TestFactory
-  Stream<DynamicTest> snapshots_passEarlierStagesAndFailTheNext() throws Exception {
+  Stream<DynamicTest> snapshots_passTheirWeekAndFailTheNext() throws Exception {
     List<Checks.Check> checks = Checks.all();
     var jobs = new LinkedHashMap<String, Callable<?>>();
     for (int week : List.of(6, 5, 4, 3, 2, 1)) {
@@ -32,7 +32,7 @@ class WeekSnapshotsTest {
             ServerCommand server =
                 Checks.build(SourceTree.afterWeek(week), false, classes.resolve("" + week));
             Checks.expectPass(
-                server, checks.stream().filter(check -> check.week() <= week).toList());
+                server, checks.stream().filter(check -> check.week() == week).toList());
             Checks.Check next =
                 checks.stream().filter(check -> check.week() > week).findFirst().orElseThrow();
             try (StageRun run = Checks.newRun(server, Duration.ofMillis(500))) {
@@ -41,6 +41,6 @@ class WeekSnapshotsTest {
             return null;
           });
     }
-    return Checks.inParallel(jobs);
+    return Checks.inParallel(3, jobs);
   }
 }

@@ -8,12 +8,9 @@ import dev.rediscover.project.harness.StageRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WrongSolutionsTest {
   /// Many mistakes show as a missing reply, so the first attempt does not wait long.
   private static final Duration SHORT_LIMIT = Duration.ofSeconds(2);
-
-  private static final Object RAFT_GROUP = new Object();
 
   @TempDir static Path classes;
 
@@ -48,13 +43,12 @@ class WrongSolutionsTest {
   Stream<DynamicTest> wrongSolutions_areCaught() throws Exception {
     SourceTree reference = SourceTree.reference();
     List<Checks.Check> checks = Checks.all();
-    var jobs = new LinkedHashMap<String, Callable<?>>();
-    // Spreads the slow cases of week 8 over the run.
-    var entries = new ArrayList<>(entries());
-    Collections.shuffle(entries, new Random(0));
-    for (List<SourceTree.Instruction> entry : entries) {
+    var raftJobs = new LinkedHashMap<String, Callable<?>>();
+    var otherJobs = new LinkedHashMap<String, Callable<?>>();
+    for (List<SourceTree.Instruction> entry : entries()) {
       String caughtBy = entry.get(1).value();
-      Path directory = classes.resolve("" + jobs.size());
+      Path directory = classes.resolve("" + (raftJobs.size() + otherJobs.size()));
+      var jobs = caughtBy.startsWith("p8.") ? raftJobs : otherJobs;
       jobs.put(
           caughtBy.split(" ")[0] + " " + entry.getFirst().value(),
           () -> {
@@ -62,14 +56,12 @@ class WrongSolutionsTest {
             assertThat(named).as("the check " + caughtBy).hasSize(1);
             SourceTree wrong = reference.edited(entry.subList(3, entry.size()));
             ServerCommand server = Checks.build(wrong.changedSince(reference), true, directory);
-            // Several Raft groups at once would starve each other into election timeouts.
-            synchronized (named.getFirst().week() == 8 ? RAFT_GROUP : entry) {
-              expectCaught(server, named.getFirst(), entry.get(2).value());
-            }
+            expectCaught(server, named.getFirst(), entry.get(2).value());
             return null;
           });
     }
-    return Checks.inParallel(jobs);
+    // Several Raft groups at once would starve each other into election timeouts.
+    return Stream.concat(Checks.inParallel(2, otherJobs), Checks.inParallel(1, raftJobs));
   }
 
   /// On a busy machine the short limit can fail an earlier step, so a second attempt waits longer.
