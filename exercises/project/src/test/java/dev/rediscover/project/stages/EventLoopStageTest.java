@@ -10,6 +10,8 @@ import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageRun;
 import dev.rediscover.project.harness.StageServer;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,9 +70,20 @@ class EventLoopStageTest extends Stage {
         run.limit(),
         () -> {
           Duration before = server.process().cpuTime().orElse(Duration.ZERO);
-          StageRun.pause(300);
+          computeFor(Duration.ofMillis(100));
+          StageRun.pause(200);
           long used = server.process().cpuTime().orElse(before).minus(before).toMillis();
           return used <= 20 ? null : used + " ms";
         });
+  }
+
+  /// Uses this much processor time. On a busy machine that takes longer than a pause, so a server
+  /// that spins gets its share of the processor too, and cannot pass for idle.
+  private static void computeFor(Duration time) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long end = threads.getCurrentThreadCpuTime() + time.toNanos();
+    while (threads.getCurrentThreadCpuTime() < end) {
+      Thread.onSpinWait();
+    }
   }
 }
