@@ -52,13 +52,13 @@ stage_project() {
 }
 
 # Runs the slow tests of the given steps in one build. Many of the server's tests wait for timeouts,
-# so they get more JVMs than there are cores.
+# so they get more JVMs than there are cores. The order starts the longest one, web.PageTest, first.
 run_slow_tests() {
   local name
   for name; do slow_tests_of "$name"; done >"$scratch/tests"
   if [ -s "$scratch/tests" ]; then
     maven verify -Dtier=slow "-Dsurefire.includesFile=$scratch/tests" \
-      -DforkCount=2 -Dfinal.forks=3 "$retry"
+      -DforkCount=2 -Dfinal.forks=4 -Dsurefire.runOrder=reversealphabetical "$retry"
   fi
 }
 
@@ -73,7 +73,7 @@ prove() {
   skip=$(IFS=, && echo "sync,${skipped[*]-}")
   rm -f "$held"
   # The workers share the cores, so a test gets more time before it counts as hung.
-  maven -q verify -Pcourse -DskipTests -Dworkers=3 -Dlimit=90 "-Dproof.skip=$skip" || status=$?
+  maven -q verify -Pcourse -DskipTests -Dworkers=4 -Dlimit=90 "-Dproof.skip=$skip" || status=$?
   if [ -f "$held" ]; then
     read -r -d '' -a passed < <(printf '%s\n' "$@" | grep -Fx -f "$held") || true
   fi
