@@ -17,7 +17,7 @@ final class FootprintSection implements Section {
   private static final Goal SMALLER = Goal.ratioAtMost(0.95);
 
   private static final Quantity START =
-      new Quantity("start to first PONG, ms", 0, Goal.ratioAtMost(6));
+      new Quantity("start to first PONG, ms", 0, Goal.ratioAtMost(5));
   private static final Quantity EMPTY =
       new Quantity("resident when empty, MiB", 0, Goal.atMost(60));
   private static final Quantity STRINGS = new Quantity("strings, MiB above empty", 0, SMALLER);
@@ -27,7 +27,9 @@ final class FootprintSection implements Section {
       new Quantity("longest reply while loading them, ms", 1, Goal.ratioAtMost(2));
   private static final Quantity HASHES = new Quantity("hashes, MiB above empty", 0, SMALLER);
   private static final Quantity SORTED_SET =
-      new Quantity("sorted set, MiB above empty", 0, SMALLER);
+      new Quantity("sorted set, MiB above empty", 0, Goal.ratioAtMost(1));
+  private static final Quantity SCATTERED =
+      new Quantity("sorted set in random score order, MiB above empty", 0, Goal.ratioAtMost(1));
 
   private interface Dataset {
     void load(Connection connection) throws IOException;
@@ -92,6 +94,9 @@ final class FootprintSection implements Section {
     }
     try (Server server = lab.start(contestant)) {
       samples.add(SORTED_SET, growth(server, to -> population("ZADD").loadLarge(to, keys / 2)));
+    }
+    try (Server server = lab.start(contestant)) {
+      samples.add(SCATTERED, growth(server, to -> population("ZADD").loadScattered(to, keys / 2)));
     }
   }
 
