@@ -1,5 +1,6 @@
 package dev.rediscover.compare;
 
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +18,16 @@ final class BullMqLoad {
   static boolean isInstalled() {
     String modules = System.getenv("NODE_PATH");
     return modules != null && Files.isDirectory(Path.of(modules, "bullmq"));
+  }
+
+  /// The version of the installed package.
+  static String version() throws IOException {
+    Path manifest =
+        Path.of(Objects.requireNonNull(System.getenv("NODE_PATH")), "bullmq", "package.json");
+    return JsonParser.parseString(Files.readString(manifest))
+        .getAsJsonObject()
+        .get("version")
+        .getAsString();
   }
 
   /// Returns the server's CPU nanoseconds per job.

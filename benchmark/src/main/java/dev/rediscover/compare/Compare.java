@@ -1,5 +1,6 @@
 package dev.rediscover.compare;
 
+import dev.rediscover.compare.FootprintSection.Dataset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,11 @@ import java.util.stream.Stream;
 
 /// The program behind `./compare`: measures what was asked for and prints it as Markdown.
 public final class Compare {
+  private static final String INSTALL_REDIS =
+      "install Redis (Debian and Ubuntu: redis-server and redis-tools, macOS: brew install redis).";
+  private static final String INSTALL_VALKEY =
+      "install Valkey, and put it on the PATH or set REDISCOVER_VALKEY to its valkey-server.";
+
   private Compare() {}
 
   /// Progress goes to standard error, the report to standard output; ends with status 1 and one
@@ -29,13 +35,19 @@ public final class Compare {
   }
 
   private static void compare(Options options) throws IOException, InterruptedException {
-    requireProgram("redis-benchmark");
+    requireProgram("redis-benchmark", INSTALL_REDIS);
     Contestant redis = Contestant.of(Lab.REDIS, options.redis());
-    requireProgram(redis.command().getFirst());
+    requireProgram(redis.command().getFirst(), options.isReport() ? INSTALL_VALKEY : INSTALL_REDIS);
     Contestant ours = ours(options);
     try (Children children = new Children()) {
       try {
-        run(new Lab(options, ours, redis, children, new Benchmark(children)));
+        var guard = new LoadGuard(options.maxLoad());
+        var lab = new Lab(options, ours, redis, children, new Benchmark(children), guard);
+        if (options.isReport()) {
+          ReportCommand.run(lab);
+        } else {
+          run(lab);
+        }
       } catch (CannotCompare | IOException e) {
         if (!children.areEnding()) {
           throw e;
@@ -67,7 +79,7 @@ public final class Compare {
     }
   }
 
-  private static void write(Map<String, Object> figures, Path json) {
+  static void write(Map<String, Object> figures, Path json) {
     if (json == null) {
       return;
     }
@@ -81,12 +93,12 @@ public final class Compare {
   private static Section section(String name) {
     return switch (name) {
       case "speed" -> new SpeedSection();
-      case "network" -> new NetworkSection();
+      case "network" -> NetworkSection.complete();
       case "scripts" -> new ScriptsSection();
       case "cold" -> new ColdSection();
       case "memory" -> new MemorySection();
       case "collections" -> new CollectionsSection();
-      case "footprint" -> new FootprintSection();
+      case "footprint" -> new FootprintSection(Dataset.values());
       case "pause" -> new PauseSection();
       case "log" -> Trials.LOG;
       case "snapshot" -> Trials.SNAPSHOT;
@@ -107,17 +119,14 @@ public final class Compare {
     return new Contestant(Lab.OURS, List.of(serve, "--port", "{port}", "--save", ""), Map.of());
   }
 
-  private static void requireProgram(String program) {
+  static void requireProgram(String program, String advice) {
     boolean found =
         program.contains("/")
             ? Files.isExecutable(Path.of(program))
             : Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     if (!found) {
-      throw new CannotCompare(
-          program
-              + " was not found: install Redis (Debian and Ubuntu: redis-server and redis-tools,"
-              + " macOS: brew install redis).");
+      throw new CannotCompare(program + " was not found: " + advice);
     }
   }
 }

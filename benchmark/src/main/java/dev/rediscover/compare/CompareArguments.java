@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 
 /// The command line of `./compare`.
 @NullMarked
@@ -36,13 +37,23 @@ import picocli.CommandLine.Parameters;
       "  snapshot     SAVE, BGSAVE and loading an RDB file",
       "  replication  writes with a replica, full resync and manual failover",
       "  raft         writes in Raft mode, compared with WAIT and etcd",
+      "  report       the figures of docs/performance.md; needs Linux, Valkey",
+      "               (on the PATH or in REDISCOVER_VALKEY), etcd and BullMQ",
       ""
     })
 final class CompareArguments {
+  private static final List<String> WORKLOAD_OPTIONS =
+      List.of("--tests", "--depths", "--keys", "--only", "--seconds");
+  private static final List<String> REPORT_OPTIONS = List.of("--out", "--max-load");
+  private static final double MAX_LOAD = 0.25;
+
   @Parameters(paramLabel = "SECTION", description = "sections to run, or all (default: speed)")
   private List<String> sections = new ArrayList<>();
 
-  @Option(names = "--pairs", paramLabel = "N", description = "pairs of runs (default: 5)")
+  @Option(
+      names = "--pairs",
+      paramLabel = "N",
+      description = "pairs of runs (default: 5; report: 3 or more, depending on the row)")
   private @Nullable String pairs;
 
   @Option(
@@ -84,11 +95,25 @@ final class CompareArguments {
   @Option(
       names = "--redis",
       paramLabel = "COMMAND",
-      description = "starts the peer on {port} (default: redis-server)")
-  private String redis = Options.REDIS;
+      description = "starts the peer on {port} (default: redis-server; report: valkey-server)")
+  private @Nullable String redis;
 
   @Option(names = "--json", paramLabel = "FILE", description = "also write every figure to FILE")
   private @Nullable Path json;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "in report, update DIR/performance.md, its chart, and the marked region of DIR/../README.md")
+  private @Nullable Path out;
+
+  @Option(
+      names = "--max-load",
+      paramLabel = "CORES",
+      description =
+          "in report, repeat a pair if other processes used more CPU than this (default: 0.25; no limit with --quick)")
+  private @Nullable String maxLoad;
 
   private CompareArguments() {}
 
@@ -101,23 +126,78 @@ final class CompareArguments {
   static Options parse(List<String> words) {
     var arguments = new CompareArguments();
     try {
-      new picocli.CommandLine(arguments)
-          .setOverwrittenOptionsAllowed(true)
-          .setExpandAtFiles(false)
-          .parseArgs(words.toArray(String[]::new));
+      ParseResult parsed =
+          new picocli.CommandLine(arguments)
+              .setOverwrittenOptionsAllowed(true)
+              .setExpandAtFiles(false)
+              .parseArgs(words.toArray(String[]::new));
+      arguments.checkCombination(parsed);
     } catch (ParameterException e) {
       throw new CannotCompare(e.getMessage() + ". See ./compare --help.");
     }
     return arguments.toOptions();
   }
 
+  private boolean isReport() {
+    return sections.contains(Options.REPORT);
+  }
+
+  private void checkCombination(ParseResult parsed) {
+    if (isReport() && sections.size() > 1) {
+      throw new CannotCompare("report cannot be combined with other sections.");
+    }
+    for (String option : isReport() ? WORKLOAD_OPTIONS : REPORT_OPTIONS) {
+      if (parsed.hasMatchedOption(option)) {
+        throw new CannotCompare(
+            option
+                + (isReport()
+                    ? " does not apply to report, whose workloads are fixed."
+                    : " applies only to report."));
+      }
+    }
+  }
+
+  private Options reportOptions() {
+    int least = quick ? 1 : ReportPlan.MIN_PAIRS;
+    int count = pairs != null ? positive("--pairs", pairs) : least;
+    if (count < least) {
+      throw new CannotCompare("report needs at least " + least + " pairs, except with --quick.");
+    }
+    if (maxLoad != null && !maxLoad.matches("[0-9]+(\\.[0-9]+)?")) {
+      throw new CannotCompare(
+          "--max-load needs a number of cores, such as 0.5, not " + maxLoad + ".");
+    }
+    double limit =
+        maxLoad != null ? Double.parseDouble(maxLoad) : quick ? Double.POSITIVE_INFINITY : MAX_LOAD;
+    String valkey = System.getenv().getOrDefault("REDISCOVER_VALKEY", "valkey-server");
+    String peer = redis != null ? redis : Options.REDIS.replace("redis-server", '"' + valkey + '"');
+    // Each step of the plan sets the number of keys, and no step uses the seconds.
+    return new Options(
+        sections,
+        ours,
+        peer,
+        testNames(),
+        List.of(1, 16),
+        count,
+        0,
+        0,
+        quick,
+        only,
+        json,
+        out,
+        limit);
+  }
+
   private Options toOptions() {
+    if (isReport()) {
+      return reportOptions();
+    }
     return new Options(
         sections.isEmpty()
             ? List.of("speed")
             : sections.stream().flatMap(CompareArguments::expand).distinct().toList(),
         ours,
-        redis,
+        redis != null ? redis : Options.REDIS,
         testNames(),
         Stream.of(depths.split(",")).map(depth -> positive("--depths", depth)).toList(),
         pairs != null ? positive("--pairs", pairs) : quick ? 2 : 5,
@@ -125,7 +205,9 @@ final class CompareArguments {
         seconds != null ? positive("--seconds", seconds) : quick ? 5 : 60,
         quick,
         only,
-        json);
+        json,
+        null,
+        Double.POSITIVE_INFINITY);
   }
 
   private static Stream<String> expand(String section) {

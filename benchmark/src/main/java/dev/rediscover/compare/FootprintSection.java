@@ -3,7 +3,6 @@ package dev.rediscover.compare;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,37 +30,40 @@ final class FootprintSection implements Section {
   private static final Quantity SCATTERED =
       new Quantity("sorted set in random score order, MiB above empty", 0, Goal.ratioAtMost(1));
 
-  private interface Dataset {
-    void load(Connection connection) throws IOException;
+  /// What is loaded into a new server.
+  enum Dataset {
+    NONE,
+    STRINGS,
+    HASHES,
+    ASCENDING_SCORES,
+    RANDOM_SCORES
   }
 
-  /// One server's figures, by quantity and then by round.
-  private static final class Samples {
-    final Map<Quantity, List<Double>> byQuantity = new LinkedHashMap<>();
+  private interface Load {
+    void into(Connection connection) throws IOException;
+  }
 
-    void add(Quantity quantity, double value) {
-      byQuantity.computeIfAbsent(quantity, _ -> new ArrayList<>()).add(value);
-    }
+  private final List<Dataset> datasets;
 
-    double[] of(Quantity quantity) {
-      return byQuantity.getOrDefault(quantity, List.of()).stream().mapToDouble(x -> x).toArray();
-    }
+  FootprintSection(Dataset... datasets) {
+    this.datasets = List.of(datasets);
   }
 
   @Override
   public Report run(Lab lab) throws IOException, InterruptedException {
-    Samples ours = new Samples();
-    Samples peer = new Samples();
-    for (int round = 0; round < lab.options().pairs(); round++) {
-      lab.say("footprint, round " + (round + 1) + " ...");
-      boolean isOursFirst = round % 2 == 0;
-      measure(lab, isOursFirst ? lab.ours() : lab.redis(), isOursFirst ? ours : peer);
-      measure(lab, isOursFirst ? lab.redis() : lab.ours(), isOursFirst ? peer : ours);
+    List<Finding> findings = new ArrayList<>();
+    for (Dataset dataset : datasets) {
+      lab.say(
+          "footprint, dataset: "
+              + dataset.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+              + " ...");
+      findings.addAll(
+          Finding.alternating(
+              lab,
+              quantities(dataset),
+              () -> measure(lab, lab.ours(), dataset),
+              () -> measure(lab, lab.redis(), dataset)));
     }
-    List<Finding> findings =
-        ours.byQuantity.keySet().stream()
-            .map(quantity -> new Finding(quantity, ours.of(quantity), peer.of(quantity)))
-            .toList();
     int keys = lab.options().keys();
     List<String> notes =
         List.of(
@@ -78,25 +80,32 @@ final class FootprintSection implements Section {
         "Footprint",
         notes,
         Finding.table(findings),
-        Map.of("rows", findings.stream().map(Finding::figures).toList()));
+        Map.of("rows", findings.stream().map(Finding::figures).toList()),
+        findings);
   }
 
-  private static void measure(Lab lab, Contestant contestant, Samples samples)
+  private static List<Quantity> quantities(Dataset dataset) {
+    return switch (dataset) {
+      case NONE -> List.of(START, EMPTY);
+      case STRINGS -> List.of(TAIL, LONGEST, STRINGS);
+      case HASHES -> List.of(HASHES);
+      case ASCENDING_SCORES -> List.of(SORTED_SET);
+      case RANDOM_SCORES -> List.of(SCATTERED);
+    };
+  }
+
+  /// Returns a value for each of the dataset's quantities.
+  private static double[] measure(Lab lab, Contestant contestant, Dataset dataset)
       throws IOException, InterruptedException {
     int keys = lab.options().keys();
     try (Server server = lab.start(contestant)) {
-      samples.add(START, server.firstReplyMillis());
-      samples.add(EMPTY, server.residentBytes() / MEBIBYTE);
-      samples.add(STRINGS, growth(server, connection -> loadStrings(connection, keys, samples)));
-    }
-    try (Server server = lab.start(contestant)) {
-      samples.add(HASHES, growth(server, to -> population("HSET").loadSmall(to, keys / 4)));
-    }
-    try (Server server = lab.start(contestant)) {
-      samples.add(SORTED_SET, growth(server, to -> population("ZADD").loadLarge(to, keys / 2)));
-    }
-    try (Server server = lab.start(contestant)) {
-      samples.add(SCATTERED, growth(server, to -> population("ZADD").loadScattered(to, keys / 2)));
+      return switch (dataset) {
+        case NONE -> new double[] {server.firstReplyMillis(), server.residentBytes() / MEBIBYTE};
+        case STRINGS -> loadStrings(server, keys);
+        case HASHES -> growth(server, to -> population("HSET").loadSmall(to, keys / 4));
+        case ASCENDING_SCORES -> growth(server, to -> population("ZADD").loadLarge(to, keys / 2));
+        case RANDOM_SCORES -> growth(server, to -> population("ZADD").loadScattered(to, keys / 2));
+      };
     }
   }
 
@@ -108,19 +117,19 @@ final class FootprintSection implements Section {
   }
 
   /// The growth of the resident memory during a load, in MiB.
-  private static double growth(Server server, Dataset dataset) throws IOException {
+  private static double[] growth(Server server, Load load) throws IOException {
     double before = server.residentBytes();
     try (Connection connection = server.connect()) {
-      dataset.load(connection);
+      load.into(connection);
     }
-    return (server.residentBytes() - before) / MEBIBYTE;
+    return new double[] {(server.residentBytes() - before) / MEBIBYTE};
   }
 
-  private static void loadStrings(Connection connection, int keys, Samples samples)
-      throws IOException {
-    double[] millis = connection.load(keys, BATCH);
+  private static double[] loadStrings(Server server, int keys) throws IOException {
+    List<double[]> batches = new ArrayList<>();
+    double growth = growth(server, to -> batches.add(to.load(keys, BATCH)))[0];
+    double[] millis = batches.getFirst();
     Arrays.sort(millis);
-    samples.add(TAIL, millis[(int) (millis.length * 0.9999)]);
-    samples.add(LONGEST, millis[millis.length - 1]);
+    return new double[] {millis[(int) (millis.length * 0.9999)], millis[millis.length - 1], growth};
   }
 }

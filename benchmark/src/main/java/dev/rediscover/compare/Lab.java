@@ -6,10 +6,20 @@ import java.nio.file.Path;
 
 /// What every section works with: what was asked for, the two servers, the benchmark.
 record Lab(
-    Options options, Contestant ours, Contestant redis, Children children, Benchmark benchmark) {
+    Options options,
+    Contestant ours,
+    Contestant redis,
+    Children children,
+    Benchmark benchmark,
+    LoadGuard guard) {
 
   static final String OURS = "ours";
   static final String REDIS = "Redis";
+
+  /// The same lab with another dataset size and number of pairs.
+  Lab sized(int keys, int pairs) {
+    return new Lab(options.sized(keys, pairs), ours, redis, children, benchmark, guard);
+  }
 
   Server start(Contestant contestant) throws IOException, InterruptedException {
     return Server.start(contestant, children);

@@ -3,6 +3,7 @@ package dev.rediscover.compare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /// How busy the machine was, up to one moment: all its cores, and this program's part in it.
 ///
@@ -22,6 +23,24 @@ record MachineLoad(long busyNanos, long ownNanos, long wallNanos) {
       return new MachineLoad(busy * CpuClock.TICK_NANOS, own * CpuClock.TICK_NANOS, wall);
     } catch (IOException e) {
       return new MachineLoad(-1, 0, wall);
+    }
+  }
+
+  /// Like [#now()], but also counts the descendants that are still running as part of this program.
+  static MachineLoad withDescendants() {
+    long running = ProcessHandle.current().descendants().mapToLong(MachineLoad::ticks).sum();
+    MachineLoad load = now();
+    return new MachineLoad(
+        load.busyNanos, load.ownNanos + running * CpuClock.TICK_NANOS, load.wallNanos);
+  }
+
+  private static long ticks(ProcessHandle process) {
+    try {
+      String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
+      return Arrays.stream(CpuClock.statTicks(stat)).sum();
+    } catch (IOException ended) {
+      // Its time is now counted in its parent's.
+      return 0;
     }
   }
 

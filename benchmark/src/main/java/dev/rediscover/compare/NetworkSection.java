@@ -23,8 +23,23 @@ final class NetworkSection implements Section {
     double measure(Server server) throws IOException, InterruptedException;
   }
 
-  private final Table table = new Table("", "ours / peer", Lab.OURS, "peer");
+  private final Table table = new Table("", "ours / peer", Lab.OURS, "peer", "target");
   private final Map<String, Object> figures = new LinkedHashMap<>();
+  private final List<Finding> findings = new ArrayList<>();
+  private final boolean isComplete;
+
+  private NetworkSection(boolean isComplete) {
+    this.isComplete = isComplete;
+  }
+
+  static NetworkSection complete() {
+    return new NetworkSection(true);
+  }
+
+  /// Only the CPU time of GET and SET.
+  static NetworkSection getAndSet() {
+    return new NetworkSection(false);
+  }
 
   @Override
   public Report run(Lab lab) throws IOException, InterruptedException {
@@ -34,54 +49,59 @@ final class NetworkSection implements Section {
       for (String name : List.of("SET", "GET")) {
         BenchmarkTest small = BenchmarkTest.named(name);
         Run run = server -> micros(lab.benchmark().run(server, small, 16, 100_000L * scale));
-        compare(lab, name + " at -P 16, CPU µs", ours, peer, run);
+        compare(lab, name + " at -P 16, CPU µs", Goal.ratioAtMost(0.7), ours, peer, run);
       }
       for (String name : List.of("SET", "GET")) {
         BenchmarkTest large =
             new BenchmarkTest(name, List.of("-d", "100000", "-t", name), null, Target.CPU);
         Run run =
             server -> micros(lab.benchmark().run(server, large, 1, 1_500L * scale, LARGE_KEYS));
-        compare(lab, name + " of 100 KB, CPU µs", ours, peer, run);
+        compare(lab, name + " of 100 KB, CPU µs", Goal.ratioAtMost(1), ours, peer, run);
       }
-      Run run = server -> latencyBesideHugeReplies(lab, server, 200L * scale);
-      compare(lab, "GET next to 10 MB replies, p99.9 ms", ours, peer, run);
+      if (isComplete) {
+        Run run = server -> latencyBesideHugeReplies(lab, server, 200L * scale);
+        compare(lab, "GET next to 10 MB replies, p99.9 ms", Goal.NONE, ours, peer, run);
+      }
     }
-    try (Server ours = lab.start(lab.ours().set("io-threads", "4"));
-        Server peer = lab.start(lab.redis().set("io-threads", "4"))) {
-      Run run = server -> engineMicros(lab, server, 8_000L * scale);
-      compare(lab, "GET with io-threads 4, main thread's CPU µs", ours, peer, run);
+    if (isComplete) {
+      try (Server ours = lab.start(lab.ours().set("io-threads", "4"));
+          Server peer = lab.start(lab.redis().set("io-threads", "4"))) {
+        Run run = server -> engineMicros(lab, server, 8_000L * scale);
+        compare(lab, "GET with io-threads 4, main thread's CPU µs", Goal.NONE, ours, peer, run);
+      }
     }
     String note =
         String.format(
             Locale.ROOT,
             "Medians of %d alternating pairs after a warm-up, with 50 connections.",
             lab.options().pairs());
-    return new Report("Network I/O", List.of(note), table, figures);
+    return new Report("Network I/O", List.of(note), table, figures, findings);
   }
 
   private static double micros(Measurement measurement) {
     return measurement.cpuNanos() / 1e3;
   }
 
-  private void compare(Lab lab, String row, Server ours, Server peer, Run run)
+  private void compare(Lab lab, String row, Goal goal, Server ours, Server peer, Run run)
       throws IOException, InterruptedException {
     lab.say(row + " ...");
     for (int i = 0; i < WARM_UP_RUNS; i++) {
       run.measure(ours);
     }
     run.measure(peer);
-    List<double[]> pairs = new ArrayList<>();
-    for (int i = 0; i < lab.options().pairs(); i++) {
-      double[] pair = new double[2];
-      for (int side : new int[] {i % 2, 1 - i % 2}) {
-        pair[side] = run.measure(side == 0 ? ours : peer);
-      }
-      pairs.add(pair);
-    }
-    Spread ratio = Spread.of(pairs, pair -> pair[0] / pair[1]);
-    double our = Spread.of(pairs, pair -> pair[0]).median();
-    double their = Spread.of(pairs, pair -> pair[1]).median();
-    table.row(row, ratio.text(2), Figure.fixed(our, 2), Figure.fixed(their, 2));
+    Finding finding =
+        Finding.alternating(
+            lab, new Quantity(row, 2, goal), () -> run.measure(ours), () -> run.measure(peer));
+    findings.add(finding);
+    Spread ratio = finding.ratio();
+    double our = Spread.of(finding.ours()).median();
+    double their = Spread.of(finding.redis()).median();
+    table.row(
+        row,
+        ratio.text(2),
+        Figure.fixed(our, 2),
+        Figure.fixed(their, 2),
+        goal.judge(our, ratio.median()));
     figures.put(row, Map.of("ratio", ratio.median(), "ours", our, "redis", their));
   }
 

@@ -10,6 +10,8 @@ import java.util.List;
 /// @param seconds how long the section pause writes
 /// @param only what the names of trials must hold, empty: all trials
 /// @param json the file for the figures, null: none
+/// @param out the folder of the page that `report` updates, or null to update nothing
+/// @param maxLoad the cores that other processes may use before a pair of runs is repeated
 record Options(
     List<String> sections,
     String ours,
@@ -21,7 +23,11 @@ record Options(
     int seconds,
     boolean quick,
     String only,
-    Path json) {
+    Path json,
+    Path out,
+    double maxLoad) {
+  /// Measures the published figures. It is not part of `all`, because it runs other sections.
+  static final String REPORT = "report";
 
   static final List<String> SECTIONS =
       List.of(
@@ -40,4 +46,25 @@ record Options(
 
   static final String REDIS =
       "redis-server --port {port} --bind 127.0.0.1 --save '' --appendonly no";
+
+  boolean isReport() {
+    return sections.contains(REPORT);
+  }
+
+  Options sized(int otherKeys, int otherPairs) {
+    return new Options(
+        sections,
+        ours,
+        redis,
+        tests,
+        depths,
+        otherPairs,
+        otherKeys,
+        seconds,
+        quick,
+        only,
+        json,
+        out,
+        maxLoad);
+  }
 }

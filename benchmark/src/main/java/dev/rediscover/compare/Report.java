@@ -4,7 +4,17 @@ import java.util.List;
 import java.util.Map;
 
 /// What a section found: Markdown for people, every figure for programs.
-record Report(String title, List<String> notes, Table table, Map<String, Object> figures) {
+///
+/// @param findings the paired measurements that `./compare report` can publish
+record Report(
+    String title,
+    List<String> notes,
+    Table table,
+    Map<String, Object> figures,
+    List<Finding> findings) {
+  Report(String title, List<String> notes, Table table, Map<String, Object> figures) {
+    this(title, notes, table, figures, List.of());
+  }
 
   String markdown() {
     StringBuilder text = new StringBuilder("### ").append(title).append("\n\n");

@@ -73,7 +73,7 @@ final class ScriptsSection implements Section {
       }
     }
     Map<String, Object> figures = Map.of("rows", findings.stream().map(Finding::figures).toList());
-    return new Report("Scripts", notes, Finding.table(findings), figures);
+    return new Report("Scripts", notes, Finding.table(findings), figures, findings);
   }
 
   private static Workload eval(Lab lab, int requests, String script, String... keyAndArguments) {
@@ -93,14 +93,11 @@ final class ScriptsSection implements Section {
     for (Server server : both) {
       workload.run(server);
     }
-    double[][] micros = new double[2][lab.options().pairs()];
-    for (int round = 0; round < lab.options().pairs(); round++) {
-      for (int turn = 0; turn < 2; turn++) {
-        int side = (round + turn) % 2;
-        micros[side][round] = workload.run(both.get(side)) / 1000;
-      }
-    }
     Quantity quantity = new Quantity(name + ": CPU, µs", 2, Goal.ratioAtMost(goal));
-    return new Finding(quantity, micros[0], micros[1]);
+    return Finding.alternating(
+        lab,
+        quantity,
+        () -> workload.run(both.getFirst()) / 1000,
+        () -> workload.run(both.getLast()) / 1000);
   }
 }

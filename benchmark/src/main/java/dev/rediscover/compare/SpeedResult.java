@@ -56,6 +56,14 @@ record SpeedResult(BenchmarkTest test, int depth, long requests, List<Pair> pair
     return text.apply(ours) + " / " + text.apply(redis);
   }
 
+  /// The throughput of each pair.
+  Finding finding() {
+    return new Finding(
+        new Quantity(test.name() + " at -P " + depth + ", requests/s", 0),
+        pairs.stream().mapToDouble(pair -> pair.ours().perSecond()).toArray(),
+        pairs.stream().mapToDouble(pair -> pair.redis().perSecond()).toArray());
+  }
+
   Map<String, Object> figures() {
     double throughput = throughput().median();
     double cpu = cpu().median();

@@ -89,7 +89,8 @@ final class SpeedSection implements Section {
     lab.pair(ours, redis, test, depth, requests, 1);
     List<Pair> pairs = new ArrayList<>();
     for (int i = 0; i < lab.options().pairs(); i++) {
-      Pair pair = lab.pair(ours, redis, test, depth, requests, i);
+      int round = i;
+      Pair pair = lab.guard().measure(() -> lab.pair(ours, redis, test, depth, requests, round));
       for (int j = 1; j < TRIES && pair.foreignCores() > FOREIGN_CORES_MAX; j++) {
         pair = pair.quieter(lab.pair(ours, redis, test, depth, requests, i));
       }
@@ -146,6 +147,7 @@ final class SpeedSection implements Section {
         "Speed",
         notes,
         SpeedResult.table(results),
-        Map.of("rows", results.stream().map(SpeedResult::figures).toList()));
+        Map.of("rows", results.stream().map(SpeedResult::figures).toList()),
+        results.stream().map(SpeedResult::finding).toList());
   }
 }

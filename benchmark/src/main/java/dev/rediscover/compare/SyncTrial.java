@@ -9,23 +9,36 @@ final class SyncTrial implements Trial {
   private static final int BATCH = 1000;
   private static final int BEFORE_MILLIS = 2000;
 
+  private static final Quantity DURATION =
+      new Quantity("full sync of all keys to a new replica, ms", 0, Goal.ratioAtMost(1));
+
+  /// Only the duration of a full resync between two idle servers of the same kind.
+  static final Kind IDLE =
+      new Kind(
+          "full sync",
+          List.of(DURATION),
+          (lab, contestant) -> new SyncTrial(lab, contestant, true));
+
   static final Kind KIND =
       new Kind(
           "full sync",
           List.of(
-              new Quantity("full sync of all keys to a new replica, ms", 0, Goal.ratioAtMost(1)),
+              DURATION,
               new Quantity("the same to a new redis-server, ms", 0, Goal.ratioAtMost(1)),
               new Quantity(
                   "writes of clients during a full sync, of those before", 2, Goal.atLeast(0.9))),
-          SyncTrial::new);
+          (lab, contestant) -> new SyncTrial(lab, contestant, false));
 
   private final Lab lab;
   private final Contestant contestant;
+  private final boolean isIdleOnly;
   private final Server primary;
   private final Connection connection;
 
-  private SyncTrial(Lab lab, Contestant contestant) throws IOException, InterruptedException {
+  private SyncTrial(Lab lab, Contestant contestant, boolean isIdleOnly)
+      throws IOException, InterruptedException {
     this.lab = lab;
+    this.isIdleOnly = isIdleOnly;
     this.contestant = contestant;
     primary = lab.start(contestant, lab.newFolder());
     connection = primary.connect();
@@ -34,7 +47,9 @@ final class SyncTrial implements Trial {
 
   @Override
   public double[] run() throws IOException, InterruptedException {
-    return new double[] {sync(contestant), sync(lab.redis()), underLoad()};
+    return isIdleOnly
+        ? new double[] {sync(contestant)}
+        : new double[] {sync(contestant), sync(lab.redis()), underLoad()};
   }
 
   private double sync(Contestant replica) throws IOException, InterruptedException {

@@ -30,8 +30,12 @@ record TrialSection(String title, List<Trial.Kind> kinds, List<String> notes) im
       try (Runner ours = new Runner(lab, kind, lab.ours());
           Runner redis = new Runner(lab, kind, lab.redis())) {
         for (int round = 0; round < lab.options().pairs(); round++) {
-          (round % 2 == 0 ? ours : redis).run();
-          (round % 2 == 0 ? redis : ours).run();
+          int current = round;
+          lab.guard()
+              .run(() -> {
+                (current % 2 == 0 ? ours : redis).run(current);
+                (current % 2 == 0 ? redis : ours).run(current);
+              });
         }
         for (int i = 0; i < kind.quantities().size(); i++) {
           findings.add(new Finding(kind.quantities().get(i), ours.figures(i), redis.figures(i)));
@@ -48,7 +52,8 @@ record TrialSection(String title, List<Trial.Kind> kinds, List<String> notes) im
         title,
         allNotes,
         Finding.table(findings),
-        Map.of("foreignCores", foreign, "rows", findings.stream().map(Finding::figures).toList()));
+        Map.of("foreignCores", foreign, "rows", findings.stream().map(Finding::figures).toList()),
+        findings);
   }
 
   private static boolean isWanted(Lab lab, Trial.Kind kind) {
@@ -73,9 +78,11 @@ record TrialSection(String title, List<Trial.Kind> kinds, List<String> notes) im
       attempt(() -> trial = kind.start().of(lab, contestant));
     }
 
-    void run() throws IOException, InterruptedException {
+    /// Runs a round, and replaces its figures if it has run before.
+    void run(int round) throws IOException, InterruptedException {
       if (trial != null) {
         attempt(() -> {
+          rounds.subList(round, rounds.size()).clear();
           rounds.add(trial.run());
           lab.say(
               String.format(
@@ -84,11 +91,7 @@ record TrialSection(String title, List<Trial.Kind> kinds, List<String> notes) im
       }
     }
 
-    private interface Step {
-      void take() throws IOException, InterruptedException;
-    }
-
-    private void attempt(Step step) throws IOException, InterruptedException {
+    private void attempt(LoadGuard.Step step) throws IOException, InterruptedException {
       try {
         step.take();
       } catch (CannotCompare | RedisError why) {

@@ -53,6 +53,25 @@ class OptionsTest {
     assertThatThrownBy(() -> parse("--tests", "GETT")).hasMessageContaining("GETT");
   }
 
+  @Test
+  void parse_report_needsThreePairsAndAQuietMachine_unlessQuick() {
+    assertThat(parse("report").pairs()).isEqualTo(3);
+    assertThat(parse("report").maxLoad()).isEqualTo(0.25);
+    assertThat(parse("report", "--quick").maxLoad()).isInfinite();
+    assertThat(parse("report", "--quick", "--max-load", "0.5").maxLoad()).isEqualTo(0.5);
+    assertThat(parse("all").maxLoad()).isInfinite();
+    assertThatThrownBy(() -> parse("report", "--pairs", "2")).hasMessageContaining("at least 3");
+    assertThatThrownBy(() -> parse("report", "--max-load", "NaN")).hasMessageContaining("not NaN");
+  }
+
+  @Test
+  void parse_optionThatWouldBeIgnored_isRejected() {
+    assertThatThrownBy(() -> parse("report", "--keys", "5")).hasMessageContaining("--keys");
+    assertThatThrownBy(() -> parse("report", "speed")).hasMessageContaining("other sections");
+    assertThatThrownBy(() -> parse("speed", "--out", "docs"))
+        .hasMessageContaining("only to report");
+  }
+
   private static Options parse(String... words) {
     return CompareArguments.parse(List.of(words));
   }
