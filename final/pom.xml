@@ -13,6 +13,8 @@
   <properties>
     <internal>false</internal>
     <luajava.version>4.0.2</luajava.version>
+    <!-- Sources that are not compiled: see the profiles. -->
+    <final.excluded>none</final.excluded>
     <!-- JVMs that run the tests in parallel. -->
     <final.forks>2</final.forks>
     <!-- The last one is for Netty's native transport. -->
@@ -190,6 +192,14 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <exclude>${final.excluded}</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>${final.forks}</forkCount>
@@ -261,4 +271,32 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- A server that is built on a learner's week 1 uses that Dict at every size: see ServerTables. -->
+  <profiles>
+    <profile>
+      <id>own-layers</id>
+      <activation>
+        <property>
+          <name>layers</name>
+          <value>mine</value>
+        </property>
+      </activation>
+      <properties>
+        <final.excluded>**/PagedDict.java</final.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <id>own-week01</id>
+      <activation>
+        <property>
+          <name>week01</name>
+          <value>mine</value>
+        </property>
+      </activation>
+      <properties>
+        <final.excluded>**/PagedDict.java</final.excluded>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -11,10 +11,10 @@ import dev.rediscover.notification.Notifications;
 import dev.rediscover.resp.Words;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.store.ByteArena;
-import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener;
 import dev.rediscover.store.KeyspaceListener.Removal;
+import dev.rediscover.store.ServerTables;
 import dev.rediscover.tracking.Tracking;
 import dev.rediscover.transaction.Watches;
 import java.security.SecureRandom;
@@ -109,7 +109,7 @@ public final class Keyspaces {
 
   private Keyspace make() {
     int spareInts = Evictions.SPARE_INTS + (sharded ? SlotIndex.SPARE_INTS : 0);
-    Keyspace keyspace = new Keyspace(new Dict(memory.arena(), hash, spareInts));
+    Keyspace keyspace = new Keyspace(ServerTables.create(memory.arena(), hash, spareInts));
     if (sharded) {
       keyspace.plugIn(new SlotIndex(keyspace));
     }
