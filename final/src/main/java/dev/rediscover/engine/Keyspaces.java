@@ -108,8 +108,10 @@ public final class Keyspaces {
   }
 
   private Keyspace make() {
-    int spareInts = Evictions.SPARE_INTS + (sharded ? SlotIndex.SPARE_INTS : 0);
+    int spareInts =
+        Evictions.SPARE_INTS - Evictions.LINK_INTS + (sharded ? SlotIndex.SPARE_INTS : 0);
     Keyspace keyspace = new Keyspace(ServerTables.create(memory.arena(), hash, spareInts));
+    keyspace.spareInts().prependDeferred(Evictions.LINK_INTS);
     if (sharded) {
       keyspace.plugIn(new SlotIndex(keyspace));
     }

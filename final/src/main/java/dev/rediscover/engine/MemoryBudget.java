@@ -315,11 +315,13 @@ public final class MemoryBudget {
     return used + Math.max(0, memory.freeCellBytes() - ceiling.reserveBytes() / 4);
   }
 
-  /// Returns the new bucket arrays that this many keys, and those of one allowance, may cause.
+  /// Returns the new bucket arrays that this many keys, and those of one allowance, may cause,
+  /// plus the links that a change to `allkeys-lru` would add to every record.
   private long tableGrowth(int keys) {
     long sum = 0;
     for (int i = 0; i < databases.count(); i++) {
       sum += tableGrowth(databases.get(i), keys + ALLOWANCE_KEYS);
+      sum += databases.get(i).spareInts().deferredBytes();
     }
     return sum;
   }

@@ -1,0 +1,77 @@
+package dev.rediscover.server.keyspace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.RunningServer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Records get the links of the exact LRU list only when the policy needs them.
+class LruLinksTest {
+  private static final int KEYS = 10_000;
+
+  @RegisterExtension final RunningServer server = new RunningServer();
+
+  @Test
+  void changeToAllKeysLru_addsEightBytesPerKey_andEvictsTheOldest() {
+    try (Wire wire = server.connect()) {
+      wire.ask("SET", "oldest", "v");
+      server.clock().advance(10_000);
+      fill(wire);
+      long before = integer(wire.ask("MEMORY", "USAGE", "key1"));
+
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+      assertThat(integer(wire.ask("MEMORY", "USAGE", "key1"))).isEqualTo(before + 8);
+      assertThat(integer(wire.ask("OBJECT", "IDLETIME", "oldest"))).isEqualTo(10);
+      assertThat(wire.ask("GET", "key9999")).isEqualTo("$4\r\n9999\r\n");
+
+      wire.ask("CONFIG", "SET", "maxmemory", String.valueOf(used() - 10_000));
+      assertThat(integer(wire.ask("EXISTS", "oldest"))).isZero();
+      assertThat(integer(wire.ask("DBSIZE"))).isBetween(KEYS / 2L, KEYS - 1L);
+    }
+  }
+
+  @Test
+  void ceiling_keepsRoomForTheLinks() {
+    try (Wire wire = server.connect()) {
+      fill(wire);
+      long withoutLinks = smallestCeilingForAWrite(wire);
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "noeviction");
+      assertThat(smallestCeilingForAWrite(wire)).isEqualTo(withoutLinks);
+    }
+  }
+
+  /// Returns the ceiling in steps of 8 KiB.
+  private long smallestCeilingForAWrite(Wire wire) {
+    for (long steps = 1; ; steps++) {
+      MemoryCeiling ceiling = MemoryCeiling.fixed(steps << 13, 0);
+      server.runOnEngine(() -> server.node().engine.budget().setCeiling(ceiling));
+      if (wire.ask("SET", "key1", "1").equals("+OK\r\n")) {
+        return steps;
+      }
+    }
+  }
+
+  private static void fill(Wire wire) {
+    for (int from = 0; from < KEYS; from += 100) {
+      List<String> words = new ArrayList<>(List.of("MSET"));
+      for (int i = from; i < from + 100; i++) {
+        words.addAll(List.of("key" + i, String.valueOf(i)));
+      }
+      assertThat(wire.ask(words.toArray(String[]::new))).isEqualTo("+OK\r\n");
+    }
+  }
+
+  private long used() {
+    return server.onEngine(() -> server.node().engine.memory().usedBytes());
+  }
+
+  private static long integer(String reply) {
+    return Long.parseLong(reply.substring(1).strip());
+  }
+}
