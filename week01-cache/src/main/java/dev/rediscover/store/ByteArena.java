@@ -10,7 +10,7 @@ import java.util.Arrays;
 ///   | cell | free | cell |     |  |  |  |  |  |  |        | cell | fresh ...
 ///   +------+------+------+--   +--+--+--+--+--+--+--      +------+------+--
 ///
-///   address  =  page << 13 | offset / 8          cells with their own array: -handle
+///   address  =  page << 13 | cell number         cells with their own array: -handle
 /// ```
 ///
 /// A `byte[]` for each value would cost 16 bytes of header, and the garbage collector would copy
@@ -18,8 +18,8 @@ import java.util.Arrays;
 /// belongs to one cell size as long as one of its cells is in use, and goes back to the [ArrayPool]
 /// when none is. This is a slab allocator (Bonwick 1994; memcached's `slabs.c`).
 ///
-/// Sizes up to 256 come in steps of 8 bytes, above that in eight steps from one power of two to the
-/// next, so a cell has at most 7 bytes or an eighth too much. What is larger than 8 KiB gets an
+/// Sizes from 8 to 256 come in steps of 4 bytes, above that in eight steps from one power of two to
+/// the next, so a cell has at most 7 bytes or an eighth too much. What is larger than 8 KiB gets an
 /// array of its own. So does a small cell when all 16 GiB of addressable pages are taken.
 ///
 /// Thread: engine.
@@ -31,11 +31,13 @@ public final class ByteArena {
   /// How large a page is.
   public static final int PAGE_BYTES = 1 << 16;
 
-  private static final int UNIT_BITS = 3;
-  private static final int PAGE_BITS = 16 - UNIT_BITS;
-  private static final int UNIT_MASK = (1 << PAGE_BITS) - 1;
+  /// The largest cell that lies in a page.
+  static final int CELL_BYTES_MAX = PAGE_BYTES / 8;
+
+  private static final int PAGE_BITS = 13;
+  private static final int CELL_MASK = (1 << PAGE_BITS) - 1;
+  private static final int CELL_BYTES_MIN = PAGE_BYTES >>> PAGE_BITS;
   private static final int MAX_PAGES = 1 << (31 - PAGE_BITS);
-  private static final int CELL_BYTES_MAX = PAGE_BYTES / 8;
   private static final int FINE_BYTES_MAX = 256;
   private static final int CACHE_LINE_BYTES = 64;
 
@@ -84,6 +86,10 @@ public final class ByteArena {
   private final LargeCellListener listener;
   private byte[][] bytes = new byte[4][];
   private Page[] pages = new Page[4];
+
+  /// The cell size of each page. A lookup reads it here, because this array stays in the CPU cache.
+  private short[] cellSizes = new short[4];
+
   private int highestPage;
   private int[] freePages = new int[4];
   private int freePageCount;
@@ -164,7 +170,7 @@ public final class ByteArena {
     if (size > CELL_BYTES_MAX) {
       return allocateOwn(size);
     }
-    int sizeClass = sizeClass(size);
+    int sizeClass = sizeClass(cellBytes(size));
     Page page = roomy[sizeClass];
     if (page == null) {
       if (freePageCount == 0 && highestPage >= pagesMax) {
@@ -187,7 +193,7 @@ public final class ByteArena {
     if (!page.hasRoom()) {
       unlink(page, sizeClass);
     }
-    return page.number << PAGE_BITS | offset >>> UNIT_BITS;
+    return page.number << PAGE_BITS | offset / page.cellBytes;
   }
 
   /// Gives a cell back.
@@ -221,7 +227,7 @@ public final class ByteArena {
 
   /// Where in its array a cell begins.
   public int offset(int address) {
-    return address > 0 ? (address & UNIT_MASK) << UNIT_BITS : 0;
+    return address > 0 ? (address & CELL_MASK) * cellSizes[address >>> PAGE_BITS] : 0;
   }
 
   /// Reads a byte of each of the cell's first two cache lines, so that memory is on its way.
@@ -235,12 +241,12 @@ public final class ByteArena {
 
   /// How many bytes a cell really has: at least what was asked for.
   public int capacity(int address) {
-    return address > 0 ? pages[address >>> PAGE_BITS].cellBytes : ownArray(address).length;
+    return address > 0 ? cellSizes[address >>> PAGE_BITS] : ownArray(address).length;
   }
 
   /// What [#usedBytes()] counts for a cell.
   public int costBytes(int address) {
-    return address > 0 ? pages[address >>> PAGE_BITS].cellBytes : ownCost(ownArray(address));
+    return address > 0 ? cellSizes[address >>> PAGE_BITS] : ownCost(ownArray(address));
   }
 
   /// The handle is negligible for a large cell, but not for a small one.
@@ -258,7 +264,7 @@ public final class ByteArena {
   /// The bytes that a cell of at least `size` bytes gets.
   static int cellBytes(int size) {
     if (size <= FINE_BYTES_MAX) {
-      return (size + 7) & ~7;
+      return Math.max(CELL_BYTES_MIN, (size + 3) & ~3);
     }
     int step = Integer.highestOneBit(size - 1) >>> 3;
     return (size + step - 1) & -step;
@@ -266,11 +272,11 @@ public final class ByteArena {
 
   private static int sizeClass(int size) {
     if (size <= FINE_BYTES_MAX) {
-      return (size + 7) >>> 3;
+      return (size + 3) >>> 2;
     }
     int power = 31 - Integer.numberOfLeadingZeros(size - 1);
     int eighth = (size - 1) >>> (power - 3) & 7;
-    return FINE_BYTES_MAX / 8 + (power - 8) * 8 + eighth + 1;
+    return FINE_BYTES_MAX / 4 + (power - 8) * 8 + eighth + 1;
   }
 
   private Page newPage(int cellBytes) {
@@ -282,11 +288,13 @@ public final class ByteArena {
       int length = Math.min(MAX_PAGES, pages.length * 2);
       pages = Arrays.copyOf(pages, length);
       bytes = Arrays.copyOf(bytes, length);
+      cellSizes = Arrays.copyOf(cellSizes, length);
       freePages = Arrays.copyOf(freePages, length);
     }
     Page page = new Page(number, cellBytes);
     pages[number] = page;
     bytes[number] = array;
+    cellSizes[number] = (short) cellBytes;
     return page;
   }
 

@@ -7,18 +7,22 @@ import java.util.Arrays;
 ///
 /// ```
 ///   | key length | value length | key | value | room |
-///     4 bytes      4 bytes
+///     2 bytes      2 bytes          in a large cell, 4 bytes each
 /// ```
 ///
-/// The room is what the cell has more than it needs: the value may grow into it. The highest bit of the
+/// The room is what the cell has more than it needs: the value may grow into it. One bit beside the
 /// value's length says whether it was changed in part since it was set: Redis shows that.
 ///
 /// Thread: engine.
 final class Cell {
-  private static final int KEY_LENGTH = 0;
-  private static final int VALUE_LENGTH = 4;
-  private static final int HEADER = 8;
-  private static final int IN_PART = 1 << 31;
+  private static final int SMALL_HEADER = 4;
+  private static final int LARGE_HEADER = 8;
+
+  /// Set in the first int of a large cell, which makes that int negative.
+  private static final int LARGE = 1 << 31;
+
+  /// The lowest bit of the value field. The other bits hold the length.
+  private static final int IN_PART = 1;
 
   private Cell() {}
 
@@ -28,12 +32,14 @@ final class Cell {
   /// @param room bytes that the value is sure to grow by, without another cell
   /// @return its address
   static int allocate(ByteArena arena, Slice key, int valueLength, int room) {
-    int cell = arena.allocate(HEADER + key.length() + valueLength + room);
+    int content = key.length() + valueLength + room;
+    boolean isLarge = content > ByteArena.CELL_BYTES_MAX - SMALL_HEADER;
+    int cell = arena.allocate((isLarge ? LARGE_HEADER : SMALL_HEADER) + content);
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
-    Bits.setInt(array, at + KEY_LENGTH, key.length());
-    Bits.setInt(array, at + VALUE_LENGTH, valueLength);
-    key.copyTo(array, at + HEADER);
+    Bits.setInt(array, at, isLarge ? LARGE | key.length() : key.length() << Short.SIZE);
+    setValueField(array, at, valueLength << 1);
+    key.copyTo(array, keyStart(array, at));
     return cell;
   }
 
@@ -41,8 +47,8 @@ final class Cell {
   static boolean hasKey(ByteArena arena, int cell, Slice key) {
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
-    int length = Bits.getInt(array, at + KEY_LENGTH);
-    int from = at + HEADER;
+    int length = keyLength(array, at);
+    int from = keyStart(array, at);
     return length == key.length()
         && Arrays.equals(
             array, from, from + length, key.array(), key.offset(), key.offset() + length);
@@ -52,24 +58,23 @@ final class Cell {
   static Slice key(ByteArena arena, int cell, Slice into) {
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
-    return into.set(array, at + HEADER, Bits.getInt(array, at + KEY_LENGTH));
+    return into.set(array, keyStart(array, at), keyLength(array, at));
   }
 
   /// Points `into` at the value.
   static Slice value(ByteArena arena, int cell, Slice into) {
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
-    int from = at + HEADER + Bits.getInt(array, at + KEY_LENGTH);
-    return into.set(array, from, Bits.getInt(array, at + VALUE_LENGTH) & ~IN_PART);
+    return into.set(array, valueStart(array, at), valueField(array, at) >>> 1);
   }
 
   static int valueLength(ByteArena arena, int cell) {
-    return Bits.getInt(arena.array(cell), arena.offset(cell) + VALUE_LENGTH) & ~IN_PART;
+    return valueField(arena.array(cell), arena.offset(cell)) >>> 1;
   }
 
   /// Whether the value's length was set since the value was.
   static boolean isChangedInPart(ByteArena arena, int cell) {
-    return Bits.getInt(arena.array(cell), arena.offset(cell) + VALUE_LENGTH) < 0;
+    return (valueField(arena.array(cell), arena.offset(cell)) & IN_PART) != 0;
   }
 
   /// Writes a value that has room in the cell. It may lie in the cell itself.
@@ -77,9 +82,8 @@ final class Cell {
     arena.changing(cell);
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
-    int keyLength = Bits.getInt(array, at + KEY_LENGTH);
-    Bits.setInt(array, at + VALUE_LENGTH, value.length());
-    value.copyTo(array, at + HEADER + keyLength);
+    setValueField(array, at, value.length() << 1);
+    value.copyTo(array, valueStart(array, at));
   }
 
   /// Makes a value `length` bytes long that has room for it. New bytes are 0.
@@ -88,9 +92,9 @@ final class Cell {
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
     int before = valueLength(arena, cell);
-    Bits.setInt(array, at + VALUE_LENGTH, length | IN_PART);
+    setValueField(array, at, length << 1 | IN_PART);
     if (length > before) {
-      int from = at + HEADER + Bits.getInt(array, at + KEY_LENGTH);
+      int from = valueStart(array, at);
       Arrays.fill(array, from + before, from + length, (byte) 0);
     }
   }
@@ -112,7 +116,34 @@ final class Cell {
   }
 
   private static int size(ByteArena arena, int cell, int valueLength) {
-    int keyLength = Bits.getInt(arena.array(cell), arena.offset(cell) + KEY_LENGTH);
-    return HEADER + keyLength + valueLength;
+    int at = arena.offset(cell);
+    return valueStart(arena.array(cell), at) - at + valueLength;
+  }
+
+  private static int keyLength(byte[] array, int at) {
+    int first = Bits.getInt(array, at);
+    return first < 0 ? first & ~LARGE : first >>> Short.SIZE;
+  }
+
+  private static int keyStart(byte[] array, int at) {
+    return at + (Bits.getInt(array, at) < 0 ? LARGE_HEADER : SMALL_HEADER);
+  }
+
+  private static int valueStart(byte[] array, int at) {
+    return keyStart(array, at) + keyLength(array, at);
+  }
+
+  private static int valueField(byte[] array, int at) {
+    int first = Bits.getInt(array, at);
+    return first < 0 ? Bits.getInt(array, at + Integer.BYTES) : first & 0xffff;
+  }
+
+  private static void setValueField(byte[] array, int at, int field) {
+    int first = Bits.getInt(array, at);
+    if (first < 0) {
+      Bits.setInt(array, at + Integer.BYTES, field);
+    } else {
+      Bits.setInt(array, at, first & ~0xffff | field);
+    }
   }
 }

@@ -36,7 +36,7 @@ import java.util.function.IntConsumer;
 /// ones if that old bucket was not moved yet.
 ///
 /// Exercises 1.1, 1.2 and 1.3.
-public final class Dict extends AbstractDict {
+public class Dict extends AbstractDict {
   /// The handle of no record.
   public static final int NONE = Records.NONE;
 
@@ -67,7 +67,7 @@ public final class Dict extends AbstractDict {
     this(arena, hash, spareInts, BUCKETS_MIN, BUCKETS_MAX);
   }
 
-  private Dict(ByteArena arena, SipHash hash, int spareInts, int bucketsMin, int bucketsMax) {
+  Dict(ByteArena arena, SipHash hash, int spareInts, int bucketsMin, int bucketsMax) {
     super(arena, hash, spareInts, bucketsMin, bucketsMax);
     this.buckets = new int[bucketsMin];
   }
@@ -143,7 +143,7 @@ public final class Dict extends AbstractDict {
   /// A cell with this key and no value yet, counted in the used bytes.
   ///
   /// @param room bytes that the value may grow by without a move: 0 for a new key
-  private int newCell(Slice key, int valueLength, int room) {
+  int newCell(Slice key, int valueLength, int room) {
     int cell = Cell.allocate(arena, key, valueLength, room);
     cellBytes += arena.costBytes(cell);
     return cell;

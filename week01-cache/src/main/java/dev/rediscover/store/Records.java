@@ -28,7 +28,7 @@ public final class Records {
   private static final int PAGE_MASK = PAGE_RECORDS - 1;
   private static final int FIRST_PAGE_RECORDS = 8;
 
-  private final int width;
+  private int width;
   private final ArrayPool pool;
   private int[][] pages;
   private int highest;
@@ -112,6 +112,21 @@ public final class Records {
     highest = 0;
     firstFree = NONE;
     live = 0;
+  }
+
+  /// Inserts `count` fields that are 0 before `field` in every record, by copying page by page.
+  void insertFields(int field, int count) {
+    int wider = width + count;
+    for (int page = 0; page < pages.length && pages[page] != null; page++) {
+      int[] old = pages[page];
+      int[] copy = new int[old.length / width * wider];
+      for (int from = 0, to = 0; from < old.length; from += width, to += wider) {
+        System.arraycopy(old, from, copy, to, field);
+        System.arraycopy(old, from + field, copy, to + field + count, width - field);
+      }
+      pages[page] = copy;
+    }
+    width = wider;
   }
 
   private void makeRoomFor(int handle) {

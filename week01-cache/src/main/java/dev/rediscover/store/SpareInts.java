@@ -10,7 +10,10 @@ package dev.rediscover.store;
 /// Thread: engine.
 public final class SpareInts {
   private final Records records;
-  private final int count;
+  private int count;
+
+  /// How many ints, from index 0 on, have no place in the records yet.
+  private int deferred;
 
   SpareInts(Records records) {
     this.records = records;
@@ -24,10 +27,30 @@ public final class SpareInts {
 
   /// One int of a live record; all are 0 in a new one.
   public int get(int handle, int index) {
-    return records.get(handle, Dict.SPARE + index);
+    return records.get(handle, Dict.SPARE + index - deferred);
   }
 
   public void set(int handle, int index, int value) {
-    records.set(handle, Dict.SPARE + index, value);
+    records.set(handle, Dict.SPARE + index - deferred, value);
+  }
+
+  /// Adds ints before the existing ones, without taking memory for them. They must not be accessed
+  /// before [#allocateDeferred()].
+  public void prependDeferred(int added) {
+    count += added;
+    deferred += added;
+  }
+
+  /// Returns the bytes that [#allocateDeferred()] would add.
+  public long deferredBytes() {
+    return (long) deferred * Integer.BYTES * records.live();
+  }
+
+  /// Makes room for the deferred ints, if there are any, which visits every record.
+  public void allocateDeferred() {
+    if (deferred > 0) {
+      records.insertFields(Dict.SPARE, deferred);
+      deferred = 0;
+    }
   }
 }

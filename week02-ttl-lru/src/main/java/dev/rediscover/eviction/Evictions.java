@@ -11,6 +11,9 @@ public final class Evictions {
   /// Spare ints that each record must have for eviction: two links and a stamp.
   public static final int SPARE_INTS = Stamps.COUNT;
 
+  /// How many of them, from index 0 on, only [ExactLru] uses. They may be deferred until then.
+  public static final int LINK_INTS = Stamps.STAMP;
+
   private Evictions() {}
 
   /// The eviction of one keyspace under a policy, to be plugged in.
@@ -34,7 +37,7 @@ public final class Evictions {
       case NOEVICTION -> uses;
       case ALLKEYS_LRU, VOLATILE_LRU ->
           policy == EvictionPolicy.ALLKEYS_LRU && settings.exactLru()
-              ? new ExactLru(keyspace, nowMillis)
+              ? exactLru(keyspace, nowMillis)
               : new SampledLru(keyspace, candidates, samples, nowMillis, random);
       case ALLKEYS_LFU, VOLATILE_LFU ->
           new SampledLfu(keyspace, candidates, settings, nowMillis, random);
@@ -42,5 +45,10 @@ public final class Evictions {
           new RandomEviction(keyspace, candidates, random, uses);
       case VOLATILE_TTL -> new SoonestDeadline(keyspace, candidates, samples, random, uses);
     };
+  }
+
+  private static RankedEviction exactLru(Keyspace keyspace, LongSupplier nowMillis) {
+    keyspace.spareInts().allocateDeferred();
+    return new ExactLru(keyspace, nowMillis);
   }
 }
