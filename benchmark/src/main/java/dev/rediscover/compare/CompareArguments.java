@@ -104,15 +104,15 @@ final class CompareArguments {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description =
-          "in report, update DIR/performance.md, its chart, and the marked region of DIR/../README.md")
+      description = "in report, update DIR/performance.md, its chart and DIR/../README.md")
   private @Nullable Path out;
 
   @Option(
       names = "--max-load",
       paramLabel = "CORES",
       description =
-          "in report, repeat a pair if other processes used more CPU than this (default: 0.25; no limit with --quick)")
+          "in report, repeat a pair if other processes used more CPU than this"
+              + " (default: 0.25; no limit with --quick)")
   private @Nullable String maxLoad;
 
   private CompareArguments() {}

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Repeats a measurement during which other processes used the CPU, and gives up if they keep doing so.
+/// Repeats a measurement during which other processes used the CPU.
 ///
 /// Only the background load decides whether a measurement is repeated, never its result.
 @NullMarked

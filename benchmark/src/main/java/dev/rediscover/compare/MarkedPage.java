@@ -3,7 +3,7 @@ package dev.rediscover.compare;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// A Markdown page with generated regions, each between `<!-- begin NAME -->` and `<!-- end NAME -->`.
+/// A page with generated regions, each between `<!-- begin NAME -->` and `<!-- end NAME -->`.
 ///
 /// @param name the file's name, for error messages
 @NullMarked
@@ -14,7 +14,7 @@ record MarkedPage(String name, String text) {
 
   /// Replaces the content of these regions and keeps all other text.
   ///
-  /// @throws CannotCompare if a region's markers are missing, repeated, reversed or enclose another region
+  /// @throws CannotCompare if markers are missing, repeated, reversed or nested
   MarkedPage with(Map<String, String> regions) {
     String result = text;
     for (Map.Entry<String, String> region : regions.entrySet()) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// An SVG chart of each row's ratio and range on a logarithmic axis.
 ///
-/// It has an opaque white background, so it is readable on a dark page. The book's dark theme inverts it.
+/// Its opaque background keeps it readable on a dark page. The book's dark theme inverts it.
 @NullMarked
 final class RatioChart {
   static final String AHEAD = "#0b62c4";

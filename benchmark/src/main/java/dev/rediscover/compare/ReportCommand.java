@@ -93,7 +93,8 @@ final class ReportCommand {
     Compare.requireProgram("node", "install Node.js, which runs BullMQ.");
     if (!BullMqLoad.isInstalled()) {
       throw new CannotCompare(
-          "BullMQ was not found: run npm install --prefix target/bullmq bullmq ioredis@5, and set NODE_PATH=target/bullmq/node_modules.");
+          "BullMQ was not found: run npm install --prefix target/bullmq bullmq ioredis@5,"
+              + " and set NODE_PATH=target/bullmq/node_modules.");
     }
     String etcd = version(lab, "etcd");
     String valkey;
@@ -133,7 +134,10 @@ final class ReportCommand {
     String setup =
         String.format(
             Locale.ROOT,
-            "Measured on %s on %s with %d cores and %s of memory, %s, JDK %s. The versions are Rediscover %s, Valkey %s, etcd %s, BullMQ %s and redis-benchmark %s. Other processes used at most %.2f cores during a measurement.",
+            "Measured on %s on %s with %d cores and %s of memory, %s, JDK %s."
+                + " The versions are Rediscover %s, Valkey %s, etcd %s, BullMQ %s"
+                + " and redis-benchmark %s."
+                + " Other processes used at most %.2f cores during a measurement.",
             LocalDate.now(ZoneOffset.UTC),
             machine.processor(),
             machine.cores(),

@@ -11,14 +11,14 @@ import org.jspecify.annotations.NullMarked;
 
 /// The files that `./compare report --out` updates: the page, its chart and the README's headline.
 ///
-/// All files are first written under temporary names and then renamed, so none is ever half written.
+/// All files are written under temporary names and then renamed, so none is ever half written.
 @NullMarked
 record ReportFiles(Path folder) {
   static final String PAGE = "performance.md";
   private static final String IMAGES = "images";
   static final String CHART = IMAGES + "/performance.svg";
 
-  /// Does everything that [#write] does except the renaming, so that a problem shows before the measurements.
+  /// Does everything that [#write] does except the renaming, to find problems early.
   void check() {
     Map<String, String> regions = new LinkedHashMap<>();
     ReportText.pageRegionNames().forEach(name -> regions.put(name, ""));
