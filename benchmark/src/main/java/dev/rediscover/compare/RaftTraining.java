@@ -19,15 +19,24 @@ public final class RaftTraining {
   private static final long WAIT_NANOS_MAX = 60_000_000_000L;
   private static final int GRACE_SECONDS = 120;
 
-  /// The JVM later compiles a method only as far as it did in training. Ratis and gRPC are a lot of
-  /// code that runs once per batch, and C2 would compete with it for minutes, so they stop at C1.
-  /// The engine and its network layer stay out of the record, and reach C2 as usual.
+  /// The JVM later compiles a method only as far as it did in training. Ratis, gRPC and the Raft
+  /// packages are a lot of code that runs once per batch, and C2 would compete with it for minutes,
+  /// so they stop at C1. The engine and its network layer stay out of the record, and reach C2 as
+  /// usual.
+  ///
+  /// A method that the training leaves uncompiled takes that slow path too. With the default
+  /// thresholds, a few hundred writes would leave many.
   private static final List<String> COMPILER_FLAGS =
       List.of(
           "-XX:TieredStopAtLevel=1",
+          "-XX:Tier3InvocationThreshold=50",
+          "-XX:Tier0InvokeNotifyFreqLog=5",
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=exclude,dev.rediscover.*::*",
-          "-XX:CompileCommand=exclude,io.netty.*::*");
+          "-XX:CompileCommand=exclude,io.netty.*::*",
+          // The last matching command wins.
+          "-XX:CompileCommand=exclude,dev.rediscover.server.raft.*::*,false",
+          "-XX:CompileCommand=exclude,dev.rediscover.consensus.*::*,false");
 
   private RaftTraining() {}
 
