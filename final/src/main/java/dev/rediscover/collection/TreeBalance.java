@@ -10,12 +10,34 @@ package dev.rediscover.collection;
 ///
 /// Scores that only rise, as times do, add at the end: halves would all stay half empty.
 ///
+/// A full leaf first moves members to a sibling that has room, as in a B* tree. Splits alone would
+/// leave the leaves 69% full on average when scores are random.
+///
 /// Nodes are joined only if a quarter stays free. Otherwise a member that comes and goes could cut and
 /// join the same node again and again.
 ///
 /// Thread: engine.
 final class TreeBalance {
   private TreeBalance() {}
+
+  /// If a leaf is full, moves members to its smaller sibling, provided that it has enough room.
+  ///
+  /// @param at the leaf's index in its parent
+  /// @return whether any members moved
+  static boolean spill(TreeNode parent, int at) {
+    int capacity = parent.common().capacity();
+    if (parent.count(at) < capacity) {
+      return false;
+    }
+    int left = at > 0 ? parent.count(at - 1) : capacity;
+    int right = at + 1 < parent.size() ? parent.count(at + 1) : capacity;
+    // Both leaves must have room afterwards, and for more than the next few insertions.
+    if (capacity - Math.min(left, right) < Math.max(2, capacity / 8)) {
+      return false;
+    }
+    parent.redistribute(left < right ? at - 1 : at);
+    return true;
+  }
 
   /// Adds a member to a leaf.
   ///

@@ -7,9 +7,6 @@ import dev.rediscover.store.Dict;
 ///
 /// Thread: engine.
 final class TreeCommon {
-  /// About a million members.
-  private static final long LARGE_BYTES = 16 << 20;
-
   private final Dict table;
   private final int capacity;
   private final Slice compared = new Slice();
@@ -32,12 +29,9 @@ final class TreeCommon {
     return capacity;
   }
 
-  /// By how many entries a node's arrays grow. Each step leaves young arrays behind, which the garbage
-  /// collector copies while all wait. In a large tree nearly every insertion finds another node, so that
-  /// thousands of them grow between two collections: there it's one step instead of four, for some 4 bytes
-  /// more a member.
+  /// The number of entries by which the root's arrays grow.
   int step() {
-    return Math.max(1, capacity / (bytes < LARGE_BYTES ? 8 : 2));
+    return Math.max(1, capacity / 8);
   }
 
   /// Bytes that the nodes take on the heap.

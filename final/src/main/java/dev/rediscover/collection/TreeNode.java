@@ -15,8 +15,10 @@ import java.util.Arrays;
 /// An entry is a score and a member. In a leaf it is a member of the sorted set, in a branch a child:
 /// a copy of the first entry below it stands for it, so that both are searched alike.
 ///
-/// The nodes of a level are linked both ways. The arrays grow and shrink with what is in them, in
-/// steps of an eighth of the capacity, or of half of it in a large tree.
+/// The nodes of a level are linked both ways. Only the root resizes its arrays, which keeps a
+/// small tree small. Every other node has the full capacity from the start. With scattered scores,
+/// its arrays would be promoted before they filled up, so resizing them would leave garbage in the
+/// old generation.
 ///
 /// Thread: engine.
 /// Invariant: a branch has children, and says of each what is true of it.
@@ -179,26 +181,36 @@ final class TreeNode {
 
   /// Adds a member to a leaf that has room for it.
   void insert(int at, double score, int member) {
-    open(at);
+    open(at, 1);
     scores[at] = score;
     members[at] = member;
   }
 
   /// Adds a child to a branch that has room for it.
   void insert(int at, TreeNode child) {
-    open(at);
+    open(at, 1);
     children[at] = child;
     counts[at] = child.count();
     copyFirst(at);
+  }
+
+  /// Inserts copies of `count` entries of another node, starting with its entry `from`.
+  private void insert(int at, TreeNode other, int from, int count) {
+    open(at, count);
+    System.arraycopy(other.scores, from, scores, at, count);
+    System.arraycopy(other.members, from, members, at, count);
+    if (!isLeaf()) {
+      System.arraycopy(other.counts, from, counts, at, count);
+      System.arraycopy(other.children, from, children, at, count);
+    }
   }
 
   /// Cuts a node in two.
   ///
   /// @return a new node behind this one, with the entries from `from` on
   TreeNode cut(int from) {
-    int length = Math.min(common.capacity(), size - from + common.step());
-    TreeNode added = new TreeNode(common, !isLeaf(), length);
-    added.append(this, from);
+    TreeNode added = new TreeNode(common, !isLeaf(), common.capacity());
+    added.insert(0, this, from, size - from);
     added.next = next;
     added.previous = this;
     if (next != null) {
@@ -211,9 +223,25 @@ final class TreeNode {
 
   /// Lets a child have what the next one has, and drops that.
   void join(int at) {
-    children[at].append(children[at + 1], 0);
+    children[at].insert(children[at].size, children[at + 1], 0, children[at + 1].size);
     counts[at] += counts[at + 1];
     drop(at + 1);
+  }
+
+  /// Moves members between the leaves `at` and `at + 1` until their sizes differ by at most one.
+  void redistribute(int at) {
+    TreeNode left = children[at];
+    TreeNode right = children[at + 1];
+    int toLeft = (right.size - left.size) / 2;
+    if (toLeft > 0) {
+      left.insert(left.size, right, 0, toLeft);
+      right.delete(0, toLeft);
+    } else {
+      right.insert(0, left, left.size + toLeft, -toLeft);
+      left.delete(left.size + toLeft, -toLeft);
+    }
+    changed(at, toLeft);
+    changed(at + 1, -toLeft);
   }
 
   /// Takes a child out that is of no use any more.
@@ -229,21 +257,6 @@ final class TreeNode {
     delete(at, 1);
   }
 
-  /// Adds entries of another node, from one on, at the end.
-  private void append(TreeNode other, int from) {
-    int more = other.size - from;
-    if (size + more > scores.length) {
-      resize(size + more);
-    }
-    System.arraycopy(other.scores, from, scores, size, more);
-    System.arraycopy(other.members, from, members, size, more);
-    if (!isLeaf()) {
-      System.arraycopy(other.counts, from, counts, size, more);
-      System.arraycopy(other.children, from, children, size, more);
-    }
-    size += more;
-  }
-
   /// Takes entries out.
   void delete(int from, int count) {
     int end = from + count;
@@ -255,7 +268,8 @@ final class TreeNode {
       Arrays.fill(children, size - count, size, null);
     }
     size -= count;
-    if (scores.length - size > SPARE_STEPS * common.step()) {
+    boolean isRoot = previous == null && next == null;
+    if (isRoot && scores.length - size > SPARE_STEPS * common.step()) {
       resize(size + common.step());
     }
   }
@@ -292,18 +306,18 @@ final class TreeNode {
     members[at] = children[at].members[0];
   }
 
-  /// Makes room for an entry.
-  private void open(int at) {
-    if (size == scores.length) {
-      resize(Math.min(common.capacity(), size + common.step()));
+  /// Makes room for `count` entries.
+  private void open(int at, int count) {
+    if (size + count > scores.length) {
+      resize(Math.min(common.capacity(), size + Math.max(count, common.step())));
     }
-    System.arraycopy(scores, at, scores, at + 1, size - at);
-    System.arraycopy(members, at, members, at + 1, size - at);
+    System.arraycopy(scores, at, scores, at + count, size - at);
+    System.arraycopy(members, at, members, at + count, size - at);
     if (!isLeaf()) {
-      System.arraycopy(counts, at, counts, at + 1, size - at);
-      System.arraycopy(children, at, children, at + 1, size - at);
+      System.arraycopy(counts, at, counts, at + count, size - at);
+      System.arraycopy(children, at, children, at + count, size - at);
     }
-    size++;
+    size += count;
   }
 
   private void resize(int length) {

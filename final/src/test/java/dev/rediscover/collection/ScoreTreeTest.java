@@ -2,9 +2,11 @@ package dev.rediscover.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -300,6 +302,24 @@ final class ScoreTreeTest {
     assertThat(bytesAMember(mixed(10_000))).isLessThan(18);
   }
 
+  @Test
+  void insert_inRandomOrder_allocatesOnlyWhatTheTreeKeeps() {
+    int[] members = IntStream.range(0, 50_000).map(this::member).toArray();
+    Random random = new Random(1);
+    ScoreTree tree = new ScoreTree(table);
+    ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    long before = thread.getCurrentThreadAllocatedBytes();
+    for (int member : members) {
+      tree.insert(member, random.nextDouble());
+    }
+    long allocated = thread.getCurrentThreadAllocatedBytes() - before;
+
+    tree.checkInvariants();
+    assertThat(allocated).isLessThan(tree.bytes() * 5 / 4);
+    assertThat(tree.bytes()).as("splits alone need 19 per member").isLessThan(17L * members.length);
+  }
+
   private double bytesAMember(IntStream numbers) {
     ScoreTree tree = tree(CAPACITY, numbers);
     tree.checkInvariants();
@@ -308,7 +328,7 @@ final class ScoreTreeTest {
 
   @Test
   void bytes_ofASmallTree_areFew() {
-    assertThat(tree(CAPACITY, mixed(129)).bytes()).isLessThan(129 * 12 + 1_200);
+    assertThat(tree(CAPACITY, mixed(129)).bytes()).isLessThan(129 * 12 + 1_700);
   }
 
   @Test
