@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /// then to the [SlotIndex], which hides the keys, and then to the replicas, as `CLUSTER SYNCSLOTS
 /// COMING first last ...`.
 ///
+/// A record describes one dataset. A demoted primary therefore keeps its record until its new
+/// primary sends another one, or until a full resync replaces the dataset.
+///
 /// Thread: engine.
 @NullMarked
 final class ImportJournal {
@@ -43,6 +46,7 @@ final class ImportJournal {
   private final Replication replication;
   private @Nullable Path file;
   private @Nullable Replicated replicated;
+  private SlotSet recordedAsPrimary = new SlotSet();
   private long fullSyncsAtLastRecord;
 
   ImportJournal(Engine engine, SlotOwnership ownership, Replication replication) {
@@ -97,6 +101,20 @@ final class ImportJournal {
     write(partial, fsync);
     hide(partial);
     replicate(partial);
+    recordedAsPrimary = partial;
+  }
+
+  /// Treats this node's own record like a primary's, so that a later promotion resolves it.
+  void demoted() {
+    if (!recordedAsPrimary.isEmpty()) {
+      replicated = new Replicated(recordedAsPrimary, KeyspaceGeneration.of(engine));
+      recordedAsPrimary = new SlotSet();
+    }
+  }
+
+  /// Whether this replica has a record of partial slots.
+  boolean hasReplicatedRecord() {
+    return replicated != null;
   }
 
   /// Replaces the record on a replica with its primary's.
@@ -106,7 +124,8 @@ final class ImportJournal {
     replicated = partial.isEmpty() ? null : new Replicated(partial, KeyspaceGeneration.of(engine));
   }
 
-  /// Repeats the record after a full resync, because an RDB file does not contain it.
+  /// Repeats the record after a full resync, because an RDB file does not contain it. Only
+  /// a copy that is sent after the snapshot has started reaches the replica.
   void informNewReplicas(SlotSet partial) {
     if (!partial.isEmpty() && fullSyncsAtLastRecord != replication.replicas().fullSyncs()) {
       replicate(partial);
@@ -120,7 +139,9 @@ final class ImportJournal {
   private void replicate(SlotSet partial) {
     List<String> words = new ArrayList<>(List.of("CLUSTER", "SYNCSLOTS", "COMING"));
     partial.forEachRange((first, last) -> words.addAll(List.of("" + first, "" + last)));
-    fullSyncsAtLastRecord = replication.replicas().fullSyncs();
+    if (!replication.replicas().isSnapshotPending()) {
+      fullSyncsAtLastRecord = replication.replicas().fullSyncs();
+    }
     replication.published(0, Words.of(words.stream().map(Slice::of).toArray(Slice[]::new)));
   }
 

@@ -59,6 +59,8 @@ public final class MigrationSubsystem implements Subsystem {
             context, persistence, ownership, journal, io.limits().input(), pause, links);
     rebalancing = new Rebalancing(reruns, links, cluster, slots);
     replication.onFollow(keys::giveUp);
+    replication.onFollow(journal::demoted);
+    replication.onFullResync(slots::fullResyncCompleted);
     routing.gate().whenAsked(io.commits()::sendAfter);
     cluster.setMigration(slots);
   }

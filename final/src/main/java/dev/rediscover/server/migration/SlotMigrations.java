@@ -221,6 +221,13 @@ final class SlotMigrations implements SlotMigrationHooks {
     }
   }
 
+  /// Discards the record of the dataset that a full resync has replaced.
+  void fullResyncCompleted() {
+    if (journal.hasReplicatedRecord()) {
+      followPrimary(new SlotSet());
+    }
+  }
+
   private void disconnected(Client client) {
     for (ImportJob job : imports) {
       if (job.uses(client)) {
@@ -293,6 +300,10 @@ final class SlotMigrations implements SlotMigrationHooks {
   }
 
   private void updateJournal() {
+    // A job can end after a demotion, when only the new primary may change the record.
+    if (ownership.isReplica()) {
+      return;
+    }
     try {
       journal.record(partialSlots(), false);
     } catch (IOException failed) {

@@ -325,6 +325,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   public void online(boolean resumed) {
     if (!resumed) {
       place.database(loadedDatabase);
+      node.fullResyncCompleted();
     }
     connection.client().select(place.database());
     LOG.info(

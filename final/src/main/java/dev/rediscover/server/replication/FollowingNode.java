@@ -13,6 +13,9 @@ interface FollowingNode {
   /// The link is up.
   void isFollowing();
 
+  /// A full resync has replaced the dataset, and no later command has been applied yet.
+  void fullResyncCompleted();
+
   /// The link has ended.
   void isRefused(String reason);
 }

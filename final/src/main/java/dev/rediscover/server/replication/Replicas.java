@@ -116,6 +116,12 @@ public final class Replicas {
         : config.replication.replDisklessSyncDelay.get() * 1000;
   }
 
+  /// Whether a replica's snapshot has yet to start, so that it will not receive what is appended to
+  /// the stream now.
+  public boolean isSnapshotPending() {
+    return waiting() > 0 || files.isSavePending();
+  }
+
   private long waiting() {
     return primary == null
         ? 0

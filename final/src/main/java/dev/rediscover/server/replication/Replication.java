@@ -45,6 +45,7 @@ public final class Replication implements FailoverNode, FollowingNode {
   private final StreamKeeper keeper;
   private final ReplicaLinkContext linkContext;
   private final List<Runnable> demotionListeners = new ArrayList<>();
+  private final List<Runnable> fullResyncListeners = new ArrayList<>();
 
   private EventLoop loop;
   private int ownPort;
@@ -98,6 +99,12 @@ public final class Replication implements FailoverNode, FollowingNode {
   /// Adds a listener that runs whenever this node starts to follow a primary.
   public void onFollow(Runnable listener) {
     demotionListeners.add(listener);
+  }
+
+  /// Adds a listener that runs when this replica has loaded its primary's snapshot, before it
+  /// applies the commands that follow.
+  public void onFullResync(Runnable listener) {
+    fullResyncListeners.add(listener);
   }
 
   /// Replaces the role that clients see.
@@ -307,6 +314,11 @@ public final class Replication implements FailoverNode, FollowingNode {
   @Override
   public void isFollowing() {
     updateGate();
+  }
+
+  @Override
+  public void fullResyncCompleted() {
+    fullResyncListeners.forEach(Runnable::run);
   }
 
   /// The primary does not want to be followed, or is not there.

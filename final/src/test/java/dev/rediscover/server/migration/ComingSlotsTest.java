@@ -124,13 +124,78 @@ final class ComingSlotsTest {
     return ask(port, "CLUSTER", "SETSLOT", "15495", action, id(other));
   }
 
-  @Test
-  void replicaThatTakesOver_deletesWhatIsNotWhole() throws Exception {
+  private int replicaOf(int port) throws InterruptedException {
     int replica = cluster.ours().port();
     meet(replica);
-    String primary = id(target);
+    String primary = id(port);
     await("they know each other", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
     ask(replica, "CLUSTER", "REPLICATE", primary);
+    return replica;
+  }
+
+  /// Moves all of the source's slots to the target, which makes the source a replica.
+  private void exportLastSlots() throws InterruptedException {
+    ask(source, "SET", ARRIVING, "1");
+    ask(target, "SET", OWN, "1");
+    ask(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "10000", "16383", "NODE", id(target));
+    await("the source is a replica", () -> ask(source, "INFO").contains("role:slave"));
+  }
+
+  private static void awaitLinkUp(int replica) throws InterruptedException {
+    await("the link is up", () -> ask(replica, "INFO").contains("master_link_status:up"));
+  }
+
+  @Test
+  void sourceOfItsLastSlots_showsTheirKeysAsAReplica() throws Exception {
+    exportLastSlots();
+    awaitLinkUp(source);
+
+    assertThat(ask(source, "DBSIZE")).isEqualTo("2");
+    assertThat(folder.resolve("node0/nodes.conf.incoming")).doesNotExist();
+  }
+
+  @Test
+  void sourceOfItsLastSlots_promotedBeforeItsResync_showsTheirKeys() throws Exception {
+    ask(target, "CONFIG", "SET", "repl-diskless-sync-delay", "1000");
+    exportLastSlots();
+
+    assertThat(ask(source, "CLUSTER", "FAILOVER", "TAKEOVER")).isEqualTo("OK");
+
+    await("the key is visible", () -> ask(source, "DBSIZE").equals("1"));
+    assertThat(folder.resolve("node0/nodes.conf.incoming")).doesNotExist();
+  }
+
+  @Test
+  void replicaOfAnImportingNode_thatChangesItsPrimary_showsAllKeys() throws Exception {
+    int replica = replicaOf(target);
+    ask(source, "SET", ARRIVING, "1");
+    awaitLinkUp(replica);
+    try (Wire _ = halfWay()) {
+      await("it has the arriving key", () -> keysIn(replica, ARRIVING).equals("1"));
+      String primary = id(source);
+      await(
+          "it knows the source", () -> ask(replica, "CLUSTER", "REPLICATE", primary).equals("OK"));
+      awaitLinkUp(replica);
+
+      assertThat(ask(replica, "DBSIZE")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void replicaThatWaitsForItsSnapshot_learnsOfTheImport() throws Exception {
+    ask(target, "CONFIG", "SET", "repl-diskless-sync-delay", "1");
+    try (Wire _ = halfWay()) {
+      int replica = replicaOf(target);
+      awaitLinkUp(replica);
+
+      assertThat(keysIn(replica, ARRIVING)).isEqualTo("1");
+      await("the arriving key is hidden", () -> ask(replica, "DBSIZE").equals("0"));
+    }
+  }
+
+  @Test
+  void replicaThatTakesOver_deletesWhatIsNotWhole() throws Exception {
+    int replica = replicaOf(target);
     ask(target, "SET", OWN, "1");
     await("the replica has a key", () -> keysIn(replica, OWN).equals("1"));
     ClusterFolder.awaitElectable(replica, source, target);

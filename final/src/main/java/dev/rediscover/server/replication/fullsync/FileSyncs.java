@@ -120,9 +120,14 @@ public final class FileSyncs {
     return sync != null && sync.state != State.SENDS;
   }
 
+  /// Whether a replica waits for a save to start.
+  public boolean isSavePending() {
+    return syncs.values().stream().anyMatch(sync -> sync.state == State.WAITS);
+  }
+
   /// Lets those who wait take part in the save that is under way, or begins one.
   void step() {
-    if (syncs.values().stream().noneMatch(sync -> sync.state == State.WAITS)) {
+    if (!isSavePending()) {
       return;
     }
     if (!persistence.snapshotLock().isHeld() && !persistence.isLoading()) {
