@@ -20,8 +20,6 @@
 ///    until they are sent.
 /// 2. The array goes to the kernel in slices of 256 KiB, one per event-loop iteration, so other
 ///    clients are served in between ([ValueTransfer]).
-/// 3. A reply that fits in one slice takes one system call. Its header and terminator overwrite the
-///    bytes next to the value, which are restored after the call (`LentValue.sendFramed`).
-/// 4. If the value is changed or freed first, the unsent bytes are copied off the heap
+/// 3. If the value is changed or freed first, the unsent bytes are copied off the heap
 ///    (`CellLoans`).
 package dev.rediscover.connection;
