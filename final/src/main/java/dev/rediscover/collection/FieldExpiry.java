@@ -100,7 +100,7 @@ public final class FieldExpiry implements Expiry {
   }
 
   private void track(int handle) {
-    if (keyspace.object(handle) instanceof HashValue hash) {
+    if (PackedValues.objectUnlessPacked(keyspace, handle) instanceof HashValue hash) {
       hash.attach(schedule, handle);
     }
   }

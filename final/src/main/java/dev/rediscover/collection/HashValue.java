@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.store.Packable;
 import dev.rediscover.store.ValueType;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
@@ -11,7 +12,8 @@ import java.util.random.RandomGenerator;
 /// Fields and their values: what HSET writes.
 ///
 /// A small hash is a [Listpack] of field, value, field, value …; a large one is a [Dict], as the
-/// keyspace itself is.
+/// keyspace itself is. The smallest ones are packed into their key's cell, unless a field has a
+/// deadline: see [Packable].
 ///
 /// A field may have a deadline. This class only stores it: [FieldExpiry] removes expired fields, and
 /// [LiveFields] hides them until then. Deadlines are kept by **field ID**, which is the pair's index
@@ -19,12 +21,16 @@ import java.util.random.RandomGenerator;
 ///
 /// Thread: engine.
 /// Invariant: `deadlines` is null unless a field has a deadline.
-public final class HashValue implements CollectionValue {
+public final class HashValue implements CollectionValue, Packable {
   /// The deadline of a field that has none.
   public static final long NO_DEADLINE = DeadlineHeap.NONE;
 
   private static final int OBJECT_BYTES = 16;
   private static final int NO_ID = -1;
+
+  private static final Format PACKED =
+      new Format(
+          ValueType.HASH, "listpack", bytes -> new HashValue(PackedBytes.unpackListpack(bytes)));
 
   /// Sees a field. The slices are valid during the call only.
   @FunctionalInterface
@@ -91,6 +97,15 @@ public final class HashValue implements CollectionValue {
 
   private Listpack pack() {
     return Listpack.over((byte[]) fields);
+  }
+
+  @Override
+  public Format pack(Slice into) {
+    return deadlines == null
+            && fields instanceof byte[] pairs
+            && PackedBytes.packListpack(pairs, into)
+        ? PACKED
+        : null;
   }
 
   @Override

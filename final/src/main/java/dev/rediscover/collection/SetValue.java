@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.store.Packable;
 import dev.rediscover.store.ValueType;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -12,13 +13,19 @@ import java.util.random.RandomGenerator;
 /// Members, each of them once: what SADD writes.
 ///
 /// A small set of whole numbers is an [IntSet], and another small set is a [Listpack]. A large one
-/// is a [Dict] whose values are empty.
+/// is a [Dict] whose values are empty. The smallest sets are packed into their key's cell: see
+/// [Packable].
 ///
 /// Thread: engine.
 /// Invariant: exactly one of `numbers`, `pack` and `table` is there.
-public final class SetValue implements CollectionValue, ScoredMembers {
+public final class SetValue implements CollectionValue, ScoredMembers, Packable {
   private static final int OBJECT_BYTES = 24;
   private static final Slice NOTHING = new Slice();
+
+  private static final Format PACKED_INTSET =
+      new Format(ValueType.SET, "intset", bytes -> new SetValue(bytes.toBytes(), null));
+  private static final Format PACKED_LISTPACK =
+      new Format(ValueType.SET, "listpack", bytes -> ofListpack(PackedBytes.unpackListpack(bytes)));
 
   /// The array of an [IntSet]. A million small sets make do without a million objects around it.
   private byte[] numbers;
@@ -43,8 +50,12 @@ public final class SetValue implements CollectionValue, ScoredMembers {
     if (count <= limits.intSetEntries() && Numbers.parseLong(first).isPresent()) {
       return new SetValue();
     }
+    return ofListpack(new Listpack().array());
+  }
+
+  private static SetValue ofListpack(byte[] members) {
     SetValue set = new SetValue(null, null);
-    set.pack = new Listpack().array();
+    set.pack = members;
     return set;
   }
 
@@ -93,6 +104,14 @@ public final class SetValue implements CollectionValue, ScoredMembers {
   }
 
   @Override
+  public Format pack(Slice into) {
+    if (pack != null) {
+      return PackedBytes.packListpack(pack, into) ? PACKED_LISTPACK : null;
+    }
+    return numbers != null && PackedBytes.packIntSet(numbers(), into) ? PACKED_INTSET : null;
+  }
+
+  @Override
   public ValueType type() {
     return ValueType.SET;
   }
@@ -116,9 +135,7 @@ public final class SetValue implements CollectionValue, ScoredMembers {
   @Override
   public SetValue copy() {
     if (pack != null) {
-      SetValue copy = new SetValue(null, null);
-      copy.pack = pack().copy().array();
-      return copy;
+      return ofListpack(pack().copy().array());
     }
     if (table == null) {
       return new SetValue(numbers().copy().array(), null);

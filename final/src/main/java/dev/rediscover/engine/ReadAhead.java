@@ -2,6 +2,7 @@ package dev.rediscover.engine;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.CollectionValue;
+import dev.rediscover.collection.PackedValues;
 import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Databases;
@@ -79,7 +80,8 @@ final class ReadAhead {
   /// The table of a collection that is large enough to have one, or null.
   private static Dict table(Keyspace keyspace, Slice key) {
     int handle = keyspace.record(key);
-    return handle != Keyspace.NONE && keyspace.object(handle) instanceof CollectionValue value
+    return handle != Keyspace.NONE
+            && PackedValues.objectUnlessPacked(keyspace, handle) instanceof CollectionValue value
         ? value.table()
         : null;
   }

@@ -2,6 +2,7 @@ package dev.rediscover.types;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.CollectionValue;
+import dev.rediscover.collection.PackedValues;
 import dev.rediscover.command.Call;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
@@ -15,6 +16,9 @@ import java.util.function.Supplier;
 /// hash.valueOr(HashValue::new).put(field, value, limits, hash.keyspace());
 /// hash.changed(1);
 /// ```
+///
+/// The collection may be a copy of a packed value, so a modification is lost without
+/// [#changed(long)], and two holders of one key need not share an instance.
 ///
 /// Thread: engine.
 ///
@@ -100,9 +104,13 @@ public final class Holder<V extends CollectionValue> {
   /// Says that the collection was changed: a new one is put under the key, the key of an empty one is
   /// deleted, the bytes of any other are counted anew.
   ///
-  /// @param changes how many there were; with none nothing happens
+  /// @param changes how many there were; with none, no listener is notified
   public void changed(long changes) {
     if (changes == 0) {
+      if (handle != Keyspace.NONE && value.table() != null) {
+        // SADD may have converted a packed set without adding a member.
+        PackedValues.writeBack(keyspace, handle, value);
+      }
       return;
     }
     call.changed(changes);
@@ -120,6 +128,7 @@ public final class Holder<V extends CollectionValue> {
       keyspace.remove(handle, Removal.DELETED);
       handle = Keyspace.NONE;
     } else {
+      PackedValues.writeBack(keyspace, handle, value);
       keyspace.objectChanged(handle);
     }
   }

@@ -114,11 +114,16 @@ public final class HashCommands {
       throw RespError.wrongArity(call.command().name());
     }
     Holder<HashValue> hash = HashLookup.toWrite(call);
+    long added = putPairs(call, hash.valueOr(HashValue::new));
+    hash.changed(call.count() / 2 - 1);
+    return added;
+  }
+
+  private long putPairs(Call call, HashValue hash) {
     long added = 0;
     for (int i = 2; i < call.count(); i += 2) {
-      added += put(hash, call.word(i), call.word(i + 1)) ? 1 : 0;
+      added += hash.put(call.word(i), call.word(i + 1), limits, call.keyspace()) ? 1 : 0;
     }
-    hash.changed(call.count() / 2 - 1);
     return added;
   }
 

@@ -133,7 +133,7 @@ public final class SetCommands {
     }
     Holder<SetValue> to = toWrite(call, 2);
     Slice member = call.word(3);
-    if (from.value() == to.value()) {
+    if (from.key().equals(to.key())) {
       reply.integer(from.value().has(member) ? 1 : 0);
       return;
     }
