@@ -78,12 +78,25 @@ final class IgnoredSettings {
   }
 
   private static Setting<?> setting(String row, Change change) {
-    String[] columns = row.strip().split("\\s{2,}", 3);
+    String[] columns = columns(row);
     String[] names = columns[0].split(",");
     String value = columns[1].equals("-") ? "" : columns[1];
     SettingKind<?> kind = kind(columns[2]);
     Setting<?> setting = new Setting<>(names[0], kind, value, change, HELP);
     return names.length == 2 ? setting.alias(names[1]) : setting;
+  }
+
+  /// Splits a row at the first two runs of spaces. A regular expression would slow down start-up.
+  private static String[] columns(String row) {
+    String[] columns = new String[3];
+    String rest = row.strip();
+    for (int i = 0; i < 2; i++) {
+      int end = rest.indexOf("  ");
+      columns[i] = rest.substring(0, end);
+      rest = rest.substring(end).stripLeading();
+    }
+    columns[2] = rest;
+    return columns;
   }
 
   private static SettingKind<?> kind(String values) {
@@ -94,7 +107,7 @@ final class IgnoredSettings {
     } else if (!values.contains("..")) {
       return SettingKind.oneOf(List.of(values.split("\\|")));
     }
-    String[] bounds = values.split(" ")[0].split("\\.\\.");
+    String[] bounds = values.split(" ")[0].replace("..", " ").split(" ");
     long min = Long.parseLong(bounds[0]);
     if (values.endsWith("bytes")) {
       return SettingKind.memory(min, Long.MAX_VALUE);

@@ -19,6 +19,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    PlainLogback.select();
     Launch launch = new Launch(List.of(arguments));
     List<String> all = new ArrayList<>(launch.arguments());
     String data = System.getProperty(DATA_PROPERTY);

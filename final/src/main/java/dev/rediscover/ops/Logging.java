@@ -3,14 +3,12 @@ package dev.rediscover.ops;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.rediscover.config.Config;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
@@ -20,28 +18,17 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread: any.
 public final class Logging extends ContextAwareBase implements Configurator {
-  private static final String LINE = "%d{dd MMM yyyy HH:mm:ss.SSS, UTC, und} %level %msg%n%ex";
-
   /// Called once, by `ProcessLogging`.
   @Override
   public ExecutionStatus configure(LoggerContext loggers) {
     ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
     console.setContext(loggers);
-    console.setEncoder(encoder(loggers));
+    console.setEncoder(new LogEncoder());
     console.start();
     Logger root = loggers.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.addAppender(console);
     root.setLevel(Level.INFO);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
-  }
-
-  private static PatternLayoutEncoder encoder(LoggerContext loggers) {
-    PatternLayoutEncoder encoder = new StructuredLog.Encoder();
-    encoder.setContext(loggers);
-    encoder.setPattern(LINE);
-    encoder.setCharset(StandardCharsets.UTF_8);
-    encoder.start();
-    return encoder;
   }
 
   /// Lets the settings `loglevel` and `logfile` decide what is logged, and where.
@@ -74,7 +61,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
       } catch (IOException unwritable) {
         throw new IOException("can't write the log file " + file, unwritable);
       }
-      LogFileAppender appender = new LogFileAppender(file, encoder(root.getLoggerContext()));
+      LogFileAppender appender = new LogFileAppender(file, new LogEncoder());
       appender.setContext(root.getLoggerContext());
       appender.start();
       root.detachAndStopAllAppenders();

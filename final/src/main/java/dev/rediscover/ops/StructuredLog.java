@@ -2,10 +2,6 @@ package dev.rediscover.ops;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.LogFormat;
 import java.io.ByteArrayOutputStream;
@@ -24,33 +20,20 @@ public final class StructuredLog {
 
   private StructuredLog() {}
 
-  /// Takes over standard error and `java.util.logging`, so only a process' `main` may call it. It
-  /// does so before it reads the settings, whose errors then have the format that is set by then.
+  /// Takes over standard error, so only a process' `main` may call it. It does so before it reads
+  /// the settings, whose errors then have the format that is set by then.
   public static void install(Config config) {
     config.general.logFormat.whenSet(chosen -> format = chosen);
     System.setErr(new PrintStream(new ErrorLines(System.err), true, System.err.charset()));
+  }
+
+  /// Takes over `java.util.logging`, so only a process' `main` may call it.
+  public static void captureJavaLogging() {
     JavaLoggingBridge.install();
   }
 
-  /// Encodes an event with its pattern in the legacy format, and as fields in the others.
-  static final class Encoder extends PatternLayoutEncoder {
-    @Override
-    public byte[] encode(ILoggingEvent event) {
-      LogFormat current = format;
-      if (current == LogFormat.LEGACY) {
-        return super.encode(event);
-      }
-      IThrowableProxy thrown = event.getThrowableProxy();
-      return new LogRecordFields(
-              event.getInstant(),
-              event.getLevel().toString(),
-              event.getThreadName(),
-              event.getLoggerName(),
-              String.valueOf(event.getFormattedMessage()),
-              thrown == null ? null : ThrowableProxyUtil.asString(thrown))
-          .line(current)
-          .getBytes(UTF_8);
-    }
+  static LogFormat format() {
+    return format;
   }
 
   /// Turns each line of standard error into an event. Its `PrintStream` serializes the calls.

@@ -31,10 +31,7 @@ public final class Main {
   public static void main(String[] arguments) {
     ProcessLocale.install();
     Preloader.start();
-    // The settings and their index need no jar, so build them while the preloader opens those.
     Config config = new Config();
-    config.find("port");
-    HostNames.disableCaches();
     ProcessLogging.install();
     StructuredLog.install(config);
     try {
@@ -65,6 +62,9 @@ public final class Main {
       }
       ShutdownSignals signals = new ShutdownSignals();
       boolean handlesSignals = signals.install();
+      // These two search the class path, so they come last: the preloader is opening the jars.
+      HostNames.disableCaches();
+      StructuredLog.captureJavaLogging();
       if (Boolean.getBoolean(SharedDataDirectory.PROPERTY)) {
         SharedDataDirectory.assignNames(config);
       }

@@ -6,7 +6,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// Thread: any.
 @NullMarked
 final class ExitReserve {
+  // String.format would load the JDK's locale data during start-up.
   static final String ADVICE =
-      String.format(
-          Locale.ROOT,
-          "Out of memory with a heap of %d MiB. Restart with a larger -Xmx",
-          Runtime.getRuntime().maxMemory() >> 20);
+      "Out of memory with a heap of "
+          + (Runtime.getRuntime().maxMemory() >> 20)
+          + " MiB. Restart with a larger -Xmx";
 
   private static final byte[] ADVICE_LINE = (ADVICE + "\n").getBytes(StandardCharsets.UTF_8);
   private static final FileOutputStream STANDARD_ERROR = new FileOutputStream(FileDescriptor.err);

@@ -2,17 +2,13 @@ package dev.rediscover.server.process;
 
 import dev.rediscover.engine.JvmMemoryLimits;
 import java.security.SecureRandom;
-import java.text.DecimalFormatSymbols;
-import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// Initializes the slow parts of the JDK that start-up needs, on a second core.
 ///
 /// The AOT cache holds loaded classes, but their static initializers still run at every start and
-/// read locale data, security providers and the container's limits. The first service
-/// lookup also opens every jar on the class path. Meanwhile the main thread builds the settings.
+/// read security providers and the container's limits. The first service lookup also opens every jar
+/// on the class path. Meanwhile the main thread reads the settings and installs signal handlers.
 /// Nothing here may log, because logging is not configured yet, or use Netty, whose static
 /// initializers depend on each other.
 ///
@@ -27,10 +23,8 @@ public final class Preloader {
   }
 
   private static void run() {
-    // Searching for a missing resource opens all jars, which the main thread needs first.
+    // Searching for a missing resource opens all jars, which the main thread needs soon.
     var _ = ClassLoader.getSystemResource("no-such-resource");
-    var _ = DateTimeFormatter.ofPattern("MMM", Locale.ROOT).format(LocalDate.EPOCH);
-    var _ = DecimalFormatSymbols.getInstance(Locale.ROOT);
     var _ = JvmMemoryLimits.ofThisJvm();
     var _ = new SecureRandom().nextLong();
   }

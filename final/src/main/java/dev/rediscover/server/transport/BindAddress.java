@@ -19,7 +19,7 @@ record BindAddress(String word, @Nullable InetAddress address) {
         switch (hostOf(word)) {
           case "*" -> "0.0.0.0";
           case "::*" -> "::";
-          case String other -> other;
+          default -> hostOf(word);
         };
     try {
       return new BindAddress(word, InetAddress.getByName(host));
