@@ -45,6 +45,10 @@ public final class OutputBuffer {
   private int from;
   private int to;
 
+  /// A reply with a lent value that [#flush] will move to the page, or null. While there is
+  /// one, it is the only output that does not wait for the disk.
+  private ValueTransfer ready;
+
   private boolean toBeFlushed;
 
   /// Null as long as nothing has ever had to wait.
@@ -85,7 +89,11 @@ public final class OutputBuffer {
     var pending = channel.unsafe().outboundBuffer();
     long withNetty =
         pending == null ? 0 : pending.totalPendingWriteBytes() - pending.currentProgress();
-    return to - from + withNetty + lateBytes();
+    return to - from + readyBytes() + withNetty + lateBytes();
+  }
+
+  private long readyBytes() {
+    return ready == null ? 0 : ready.count();
   }
 
   private long lateBytes() {
@@ -110,16 +118,16 @@ public final class OutputBuffer {
     return to - from;
   }
 
-  /// What of them Netty keeps until the socket takes it.
+  /// What of them Netty keeps until the socket takes it, or gets if [#flush] cannot send it at once.
   public long bytesWithNetty() {
     var pending = channel.unsafe().outboundBuffer();
-    return pending == null ? 0 : pending.totalPendingWriteBytes();
+    return readyBytes() + (pending == null ? 0 : pending.totalPendingWriteBytes());
   }
 
   /// How many buffers Netty keeps them in.
   public int buffersWithNetty() {
     var pending = channel.unsafe().outboundBuffer();
-    return pending == null ? 0 : pending.size();
+    return (ready == null ? 0 : 1) + (pending == null ? 0 : pending.size());
   }
 
   /// Whether somebody has promised to call [#flush] soon.
@@ -229,7 +237,11 @@ public final class OutputBuffer {
     traffic.countSent(bytes);
     fewestUnread = Math.min(fewestUnread, unreadBytes());
     giveToNetty();
-    channel.write(chunk, channel.voidPromise());
+    if (chunk instanceof ValueTransfer transfer && transfer.isOneSlice() && bytesWithNetty() == 0) {
+      ready = transfer;
+    } else {
+      channel.write(chunk, channel.voidPromise());
+    }
   }
 
   /// Sends a file, behind all that is here, as the socket takes it. Nothing may be written before it has
@@ -272,6 +284,9 @@ public final class OutputBuffer {
   ///
   /// @throws IOException if the peer is gone
   public void flush() throws IOException {
+    if (ready != null) {
+      putReadyOnPage();
+    }
     if (from < to) {
       if (!socket.isOpen()) {
         forgetPart();
@@ -315,6 +330,11 @@ public final class OutputBuffer {
   }
 
   private void giveToNetty() {
+    if (ready != null) {
+      ValueTransfer transfer = ready;
+      ready = null;
+      channel.write(transfer, channel.voidPromise());
+    }
     if (from < to) {
       give(page.part(from, to));
       forgetPart();
@@ -333,6 +353,28 @@ public final class OutputBuffer {
       late.drop();
     }
     forgetPart();
+    forgetReady();
+  }
+
+  /// One write of a copy costs less than a system call for each part, because the page is reused
+  /// at once and so stays in the processor's cache.
+  private void putReadyOnPage() {
+    int length = (int) ready.count();
+    int start = ready.isLost() ? OutputPage.FULL : page.put(ready.parts(), length);
+    if (start == OutputPage.FULL) {
+      giveToNetty();
+    } else {
+      from = start;
+      to = start + length;
+      forgetReady();
+    }
+  }
+
+  private void forgetReady() {
+    if (ready != null) {
+      ready.release();
+      ready = null;
+    }
   }
 
   private void forgetPart() {

@@ -49,6 +49,22 @@ public final class OutputPage {
     return start;
   }
 
+  /// As [#put(byte[], int, int)], for the readable bytes of several buffers.
+  ///
+  /// @param length how many they are together
+  int put(Iterable<ByteBuf> buffers, int length) {
+    int start = end;
+    if (length > BYTES - start) {
+      return FULL;
+    }
+    for (ByteBuf each : buffers) {
+      each.getBytes(each.readerIndex(), memory(), end, each.readableBytes());
+      end += each.readableBytes();
+    }
+    parts++;
+    return start;
+  }
+
   /// Copies bytes behind a part, if nothing lies there and there is room.
   ///
   /// @param partEnd where the part ends

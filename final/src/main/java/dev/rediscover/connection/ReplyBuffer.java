@@ -5,6 +5,7 @@ import dev.rediscover.resp.Overflow;
 import dev.rediscover.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledHeapByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -32,6 +33,9 @@ public final class ReplyBuffer implements Overflow, Replies {
   /// The writer's array is kept up to this size. One that is made anew for each batch fills the heap with
   /// memory that nobody has touched yet.
   private static final int ARRAY_BYTES_KEPT = 1 << 17;
+
+  /// A header or terminator up to this size is cheaper to allocate on the heap than from Netty's pool.
+  private static final int FRAMING_BYTES_MAX = 64;
 
   private final OutputGuard guard;
   private final CellLoans loans;
@@ -74,7 +78,7 @@ public final class ReplyBuffer implements Overflow, Replies {
     if (!chunks.isEmpty()) {
       if (chunks.getLast() instanceof LentValue && size > 0) {
         // The terminator leaves in the same packet as the value.
-        chunks.add(client.channel().alloc().directBuffer(size).writeBytes(writer.array(), 0, size));
+        chunks.add(framing(writer.array(), 0, size));
         size = 0;
       }
       output.write(chunks);
@@ -124,6 +128,13 @@ public final class ReplyBuffer implements Overflow, Replies {
       chunks.add(new LentValue(allocator, loans, bytes, from, to));
       return;
     }
+    if (chunks.isEmpty()
+        && from < to
+        && to - from <= FRAMING_BYTES_MAX
+        && client.output().sendsInPlace()) {
+      chunks.add(framing(bytes, from, to));
+      return;
+    }
     int at = from;
     while (at < to) {
       ByteBuf chunk = chunks.peekLast();
@@ -141,6 +152,16 @@ public final class ReplyBuffer implements Overflow, Replies {
       at += part;
       taken += part;
     }
+  }
+
+  /// Copies the bytes before or after a large value into a chunk that has no room for more.
+  private ByteBuf framing(byte[] bytes, int from, int to) {
+    int length = to - from;
+    ByteBuf chunk =
+        length <= FRAMING_BYTES_MAX
+            ? new UnpooledHeapByteBuf(client.channel().alloc(), length, Integer.MAX_VALUE)
+            : client.channel().alloc().directBuffer(length);
+    return chunk.writeBytes(bytes, from, length);
   }
 
   private void abandon() {

@@ -50,6 +50,25 @@ final class ValueTransfer extends AbstractReferenceCounted implements FileRegion
     count += part.readableBytes();
   }
 
+  boolean isOneSlice() {
+    return count <= SLICE_BYTES;
+  }
+
+  /// The parts that are not sent yet.
+  Iterable<ByteBuf> parts() {
+    return parts;
+  }
+
+  /// Whether a value cannot be sent any more: see [LentValue#isLost()].
+  boolean isLost() {
+    for (ByteBuf part : parts) {
+      if (part instanceof LentValue value && value.isLost()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   @Override
   public long transferTo(WritableByteChannel target, long position) throws IOException {
     if (yields) {

@@ -11,6 +11,7 @@ import dev.rediscover.server.transport.Transport;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.socket.DuplexChannel;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,40 @@ final class LargeValueTest {
     for (int i = 0; i < replies; i++) {
       assertBulk(wire.reply(), value);
     }
+  }
+
+  @Test
+  void singleRepliesThatFillTheSocket_keepTheirValuesAndTheirOrder() {
+    List<String> expected = new ArrayList<>();
+    for (int i = 0; i < HUGE_BYTES / VALUE_BYTES; i++) {
+      // Longer than the reply writer's array, so that the value is never copied into it.
+      String value = value(140_000 + random.nextInt(100_000));
+      other.ask("SET", "key", value);
+      wire.send("GET key\r\n");
+      expected.add(value);
+      if (i % 7 == 6) {
+        wire.send("ECHO " + i + "\r\n");
+        expected.add(Integer.toString(i));
+      }
+      String gets = "cmdstat_get:calls=" + (i + 1) + ",";
+      while (!other.ask("INFO", "commandstats").contains(gets)) {
+        Poll.pause();
+      }
+    }
+    other.ask("DEL", "key");
+    expected.forEach(value -> assertBulk(wire.reply(), value));
+    server.await(
+        "no output is counted",
+        () -> server.node().clients.all().stream().allMatch(client -> client.unreadBytes() == 0));
+  }
+
+  @Test
+  void replyBeforeQuit_isSentWhole() {
+    String value = value(2 * VALUE_BYTES);
+    wire.ask("SET", "key", value);
+    wire.send("GET key\r\nQUIT\r\n");
+    assertBulk(wire.reply(), value);
+    assertThat(wire.reply()).isEqualTo("+OK\r\n");
   }
 
   @Test
