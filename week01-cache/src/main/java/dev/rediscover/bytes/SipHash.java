@@ -39,41 +39,34 @@ public final class SipHash {
     int end = at + bytes.length();
     int lastWord = end - (bytes.length() & 7);
 
-    // The last word holds the 0 to 7 bytes that are left, and the length.
-    boolean last;
-    do {
-      last = at == lastWord;
+    // The last round of the loop takes the 0 to 7 bytes that are left, and the length.
+    while (true) {
+      boolean last = at == lastWord;
       long word = last ? tail(array, at, end, bytes.length()) : (long) LONG.get(array, at);
       v3 ^= word;
-      v0 += v1;
-      v1 = Long.rotateLeft(v1, 13) ^ v0;
-      v0 = Long.rotateLeft(v0, 32);
-      v2 += v3;
-      v3 = Long.rotateLeft(v3, 16) ^ v2;
-      v0 += v3;
-      v3 = Long.rotateLeft(v3, 21) ^ v0;
-      v2 += v1;
-      v1 = Long.rotateLeft(v1, 17) ^ v2;
-      v2 = Long.rotateLeft(v2, 32);
+      int rounds = last ? 3 : 1;
+      for (int round = 0; round < rounds; round++) {
+        v0 += v1;
+        v1 = Long.rotateLeft(v1, 13) ^ v0;
+        v0 = Long.rotateLeft(v0, 32);
+        v2 += v3;
+        v3 = Long.rotateLeft(v3, 16) ^ v2;
+        v0 += v3;
+        v3 = Long.rotateLeft(v3, 21) ^ v0;
+        v2 += v1;
+        v1 = Long.rotateLeft(v1, 17) ^ v2;
+        v2 = Long.rotateLeft(v2, 32);
+        if (last && round == 0) {
+          v0 ^= word;
+          v2 ^= 0xff;
+        }
+      }
+      if (last) {
+        return v0 ^ v1 ^ v2 ^ v3;
+      }
       v0 ^= word;
       at += Long.BYTES;
-    } while (!last);
-
-    // The same round again, in a loop of constant length that the compiler unrolls.
-    v2 ^= 0xff;
-    for (int round = 0; round < 2; round++) {
-      v0 += v1;
-      v1 = Long.rotateLeft(v1, 13) ^ v0;
-      v0 = Long.rotateLeft(v0, 32);
-      v2 += v3;
-      v3 = Long.rotateLeft(v3, 16) ^ v2;
-      v0 += v3;
-      v3 = Long.rotateLeft(v3, 21) ^ v0;
-      v2 += v1;
-      v1 = Long.rotateLeft(v1, 17) ^ v2;
-      v2 = Long.rotateLeft(v2, 32);
     }
-    return v0 ^ v1 ^ v2 ^ v3;
   }
 
   private static long tail(byte[] array, int from, int to, int length) {

@@ -209,14 +209,43 @@ public abstract class AbstractKeyspace {
 
   /// Returns a record's object, or null if it holds a string. The result is unmarked because most
   /// callers have already checked the type.
+  ///
+  /// For a packed value (see [Packable]) it is a copy, so a caller that modifies it must pass it to
+  /// [#writeBack(int, Packable)].
   @NullUnmarked
   public final Value object(int handle) {
-    return objects.get(handle);
+    Value object = objects.get(handle);
+    return object instanceof Packable.Format format
+        ? format.unpack().apply(dict.value(handle, new Slice()))
+        : object;
+  }
+
+  /// Returns whether a record's value is packed into its cell.
+  public final boolean isPacked(int handle) {
+    return objects.get(handle) instanceof Packable.Format;
   }
 
   /// Stores an object under a key, clears the TTL and returns the handle.
   public final int put(Slice key, Value object) {
-    return arrive(key, new Slice(), false, object, Expiry.NO_DEADLINE);
+    Slice bytes = new Slice();
+    Value format = object instanceof Packable packable ? packable.pack(bytes) : null;
+    return arrive(key, bytes, false, format == null ? object : format, Expiry.NO_DEADLINE);
+  }
+
+  /// Stores a record's modified value, packed if it is small enough. Does not notify the listener.
+  @SuppressWarnings("ReferenceEquality") // The question is whether the record holds this instance.
+  public final void writeBack(int handle, Packable value) {
+    Slice bytes = new Slice();
+    Value format = value.pack(bytes);
+    Value stored = format == null ? value : format;
+    boolean isReplaced = stored != objects.get(handle);
+    if (format != null || isReplaced) {
+      dict.setValue(handle, bytes);
+    }
+    if (isReplaced) {
+      objects.set(handle, stored);
+      countObject(handle, stored.bytes());
+    }
   }
 
   /// Recounts the size of an object that was modified in place, and notifies the listener.
@@ -263,7 +292,7 @@ public abstract class AbstractKeyspace {
 
   /// Writes a value together with its deadline.
   ///
-  /// @param string the string, which is empty if there is an object
+  /// @param string the string or the packed value, or empty
   /// @param inPart what [#isChangedInPart(int)] is to report
   private int arrive(
       Slice key, Slice string, boolean inPart, @Nullable Value object, long deadlineMillis) {
