@@ -45,8 +45,7 @@ training_is_done() {
 train_start_up() {
   training_is_done && return 0
   echo "Recording the AOT cache for faster startup (once per build) ..." >&2
-  rm -f "$cache"
-  echo "$training" >"$trained_for"
+  rm -f "$cache" "$trained_for"
   if "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$benchmark" \
     "dev.rediscover.compare.${trainer:-Training}" "$jdk/bin/java" "@$here/final/jvm-flags" -Xlog:aot=warning \
     "-XX:AOTCacheOutput=$cache.new" -cp "$jar" dev.rediscover.launcher.Main \
@@ -57,6 +56,8 @@ train_start_up() {
   else
     echo "Could not record the AOT cache (see $cache.log). The server starts without it." >&2
   fi
+  # Last, so that an interrupted recording is repeated.
+  echo "$training" >"$trained_for"
 }
 
 # Builds what is missing or old; one script at a time, another one waits for it.
