@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: engine.
 @NullMarked
 final class PackedBytes {
-  /// Each command copies a packed value, so a larger one remains an object. At this size the objects
-  /// add only a seventh to the content.
+  /// Each command copies a packed value, so a larger one remains an object. At this size the
+  /// objects add only a seventh to the content.
   static final int MAX = 256;
 
   private static final int LENGTH_BYTES = Integer.BYTES;

@@ -75,7 +75,7 @@ final class PagedDict extends Dict {
     records.free(handle);
   }
 
-  /// Takes the resize step that precedes every change, if the table is large, and returns its pages.
+  /// If the table is large, takes the resize step that precedes a change and returns the pages.
   private @Nullable BucketPages pagesForChange() {
     if (isPagingDue() || (pages != null && !isExpecting())) {
       rehash(1);

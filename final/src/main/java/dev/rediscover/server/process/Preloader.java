@@ -7,8 +7,8 @@ import org.jspecify.annotations.NullMarked;
 /// Initializes the slow parts of the JDK that start-up needs, on a second core.
 ///
 /// The AOT cache holds loaded classes, but their static initializers still run at every start and
-/// read security providers and the container's limits. The first service lookup also opens every jar
-/// on the class path. Meanwhile the main thread reads the settings and installs signal handlers.
+/// read security providers and the container's limits. The first service lookup also opens every
+/// jar on the class path. Meanwhile the main thread reads the settings and installs handlers.
 /// Nothing here may log, because logging is not configured yet, or use Netty, whose static
 /// initializers depend on each other.
 ///

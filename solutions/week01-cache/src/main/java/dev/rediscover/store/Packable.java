@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A value that the keyspace can **pack** while it is small: it then stores the value's bytes in the
-/// key's cell, like a string, and keeps no object for it.
+/// A value that the keyspace can **pack** while it is small: it then stores the value's bytes in
+/// the key's cell, like a string, and keeps no object for it.
 ///
 /// You may skip this file: no exercise asks for it.
 ///
