@@ -1,5 +1,6 @@
 package dev.rediscover.launcher;
 
+import dev.rediscover.ops.PlainLogback;
 import dev.rediscover.server.persistence.SharedDataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

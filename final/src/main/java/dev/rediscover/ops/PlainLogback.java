@@ -1,4 +1,4 @@
-package dev.rediscover.launcher;
+package dev.rediscover.ops;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LogbackServiceProvider;
@@ -18,7 +18,7 @@ public final class PlainLogback extends LogbackServiceProvider {
   public PlainLogback() {}
 
   /// Makes SLF4J use this provider, unless the operator has named another.
-  static void select() {
+  public static void select() {
     Properties properties = System.getProperties();
     if (properties.putIfAbsent(LoggerFactory.PROVIDER_PROPERTY_KEY, PlainLogback.class.getName())
         == null) {
