@@ -154,6 +154,8 @@ public final class GroupCommandMaker extends CommandMaker {
       case "XINFO" ->
           (disturbsCounters ? reply.replaceAll("(lag|entries-read)\r\n.*", "$1") : reply)
               .replaceAll("(idle|inactive|radix-tree-nodes)\r\n:\\d+", "$1")
+              // In an empty stream, Redis may keep a block of deleted entries.
+              .replaceAll("(length\r\n:0\r\n\\$15\r\nradix-tree-keys)\r\n:\\d+", "$1")
               .replaceAll(":(1\\d{12}|1000000)\r\n", "time ");
       default -> reply;
     };
