@@ -86,9 +86,10 @@ final class ScoreTree {
   /// Puts a member in order.
   void insert(int member, double score) {
     Edge place = placeOf(member, score);
-    do {
+    search(place);
+    if (depth > 0 && TreeBalance.spill(path[depth - 1], slots[depth - 1])) {
       search(place);
-    } while (depth > 0 && TreeBalance.spill(path[depth - 1], slots[depth - 1]));
+    }
     size++;
     TreeNode added = TreeBalance.insert(path[depth], slots[depth], score, member);
     for (int level = depth - 1; level >= 0; level--) {
