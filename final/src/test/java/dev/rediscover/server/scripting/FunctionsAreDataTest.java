@@ -131,6 +131,8 @@ final class FunctionsAreDataTest {
             for i = 1, 11000 do
               coroutine.wrap(function() redis.sha1hex('x') end)()
             end
+            -- Measure live objects only: the amount of garbage varies from call to call.
+            collectgarbage()
             return 'done'
           end)
           """);
