@@ -253,6 +253,8 @@ public final class Operations {
     if (how == Takeover.AGREED) {
       courier.send(primary.link, new PauseRequest());
     } else if (how == Takeover.ALONE) {
+      // A replica that has restarted has its primary's epoch, which must not count as its own.
+      map.myself.configEpoch = 0;
       map.bumpEpoch();
       roles.takeOver();
     }
