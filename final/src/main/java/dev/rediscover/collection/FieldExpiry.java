@@ -203,9 +203,10 @@ public final class FieldExpiry implements Expiry {
     return keys.deadlineMillis(handle);
   }
 
+  /// A key of an importing slot never expires here. Its source sends a DEL instead.
   @Override
   public boolean isDead(int handle) {
-    return keys.isDead(handle);
+    return keys.isDead(handle) && !keyspace.index().hides(handle);
   }
 
   @Override

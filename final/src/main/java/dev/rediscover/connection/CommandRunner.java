@@ -56,6 +56,8 @@ public final class CommandRunner {
     outbox.begin(client, reply);
     if (client.peer() == Client.Peer.REPLICA) {
       runOfReplica(command, client, reply);
+    } else if (client.peer() == Client.Peer.SOURCE) {
+      runOfSource(command, client, reply);
     } else {
       run(command, client, null, reply);
     }
@@ -64,6 +66,15 @@ public final class CommandRunner {
     }
     outbox.end();
     client.replyMode().end(client.state().isHeld());
+  }
+
+  private void runOfSource(Words command, Client client, RespWriter reply) {
+    engine.housekeeping().importing(true);
+    try {
+      run(command, client, null, reply);
+    } finally {
+      engine.housekeeping().importing(false);
+    }
   }
 
   /// A replica is sent the stream of writes: a reply among those would be taken for one.

@@ -7,6 +7,7 @@ import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.eviction.MemoryLimit.Room;
+import dev.rediscover.expiry.DeadlineListener;
 import dev.rediscover.expiry.Deadlines;
 import dev.rediscover.expiry.ExpiryCycle;
 import dev.rediscover.expiry.ExpiryTuning;
@@ -29,6 +30,7 @@ public final class Housekeeping {
   private final LongSupplier usedBytes;
   private final ExpiryCycle expiryCycle = new ExpiryCycle(System::nanoTime, ExpiryTuning.DEFAULT);
   private final MemoryLimit memory;
+  private final ImportEviction eviction;
   private final FailStop failStop;
   private final CycleClock expiryClock = new CycleClock();
   private final CycleClock evictionClock = new CycleClock();
@@ -43,6 +45,7 @@ public final class Housekeeping {
   private boolean following;
   private boolean evictsAsReplica;
   private boolean applying;
+  private boolean importing;
 
   /// What is not counted of the expiry cycles that ran out of time: they were before CONFIG RESETSTAT.
   private long outOfTimeBefore;
@@ -54,6 +57,7 @@ public final class Housekeeping {
     this.clock = clock;
     this.usedBytes = usedBytes;
     this.memory = new MemoryLimit(usedBytes, clock, random);
+    this.eviction = new ImportEviction(memory, usedBytes, random);
   }
 
   /// Looks after one keyspace more, which has no keys yet.
@@ -65,10 +69,18 @@ public final class Housekeeping {
     FieldExpiry fields = new FieldExpiry(keyspace, deadlines, expiryTime);
     fieldExpiries.add(fields);
     keyspace.plugIn(fields);
-    memory.add(keyspace, Candidates.of(deadlines::size, deadlines::random, deadlines::has));
+    Candidates withDeadline = Candidates.of(deadlines::size, deadlines::random, deadlines::has);
+    memory.add(keyspace, withDeadline);
     PausableEviction.install(keyspace, accesses);
     TimingWheel wheel = new TimingWheel(keyspace, deadlines, expiryTime);
-    OwnDeadlines own = new OwnDeadlines(keyspace, deadlines, wheel);
+    DeadlineListener schedule = wheel;
+    if (keyspace.index() instanceof SlotIndex index) {
+      HiddenDeadlines hidden = new HiddenDeadlines(index, deadlines, wheel);
+      expiryCycle.add(hidden);
+      eviction.add(keyspace, withDeadline);
+      schedule = hidden;
+    }
+    OwnDeadlines own = new OwnDeadlines(keyspace, deadlines, schedule);
     ownDeadlines.add(own);
     deadlines.plugIn(own);
     expiryCycle.add(wheel);
@@ -117,7 +129,7 @@ public final class Housekeeping {
         List<Integer> due =
             IntStream.range(0, deadlines.size())
                 .map(deadlines::at)
-                .filter(deadlines::isDead)
+                .filter(fieldExpiries.get(i)::isDead)
                 .boxed()
                 .sorted(Comparator.comparingLong(deadlines::deadlineMillis))
                 .toList();
@@ -146,7 +158,7 @@ public final class Housekeeping {
       return Room.ENOUGH;
     }
     long startNanos = System.nanoTime();
-    Room room = memory.makeRoom();
+    Room room = eviction.makeRoom();
     evictionClock.took(System.nanoTime() - startNanos);
     if (room == Room.ENOUGH) {
       timeOverLimit.end();
@@ -168,7 +180,7 @@ public final class Housekeeping {
     long before = usedBytes.getAsLong();
     memory.setMaxBytes(Math.max(1, before - bytes));
     try {
-      return memory.makeRoom() != Room.NONE || usedBytes.getAsLong() < before;
+      return eviction.makeRoom() != Room.NONE || usedBytes.getAsLong() < before;
     } catch (RuntimeException | Error fault) {
       // This also runs between commands, to make room for a request.
       failStop.stop(fault);
@@ -201,10 +213,17 @@ public final class Housekeeping {
     tellDeadlines();
   }
 
+  /// Sets whether the running command comes from the source of a slot migration. Like a primary's,
+  /// it takes effect even if its deadline has passed, because a later command may renew the TTL.
+  public void importing(boolean on) {
+    importing = on;
+    tellDeadlines();
+  }
+
   private void tellDeadlines() {
     for (Deadlines deadlines : allDeadlines) {
       deadlines.keepTheDead(frozen || following);
-      deadlines.showTheDead(applying);
+      deadlines.showTheDead(applying || importing);
     }
     for (FieldExpiry fields : fieldExpiries) {
       fields.applying(applying);
