@@ -152,7 +152,8 @@ public final class Pause implements Gate {
     return false;
   }
 
-  private static boolean mayReplicate(Call call) {
+  /// Whether a command may add to the replication stream, as a script without flags may.
+  public static boolean mayReplicate(Call call) {
     Command command = call.command();
     return command.isWrite()
         || command.is(CommandFlag.MAY_REPLICATE)

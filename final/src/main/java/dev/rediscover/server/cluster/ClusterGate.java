@@ -10,6 +10,7 @@ import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.gate.FeatureGate;
+import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.engine.SlotHash;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
@@ -103,8 +104,7 @@ public final class ClusterGate implements FeatureGate.Checks {
     if (slot == NamedKeys.NONE || slot != NamedKeys.SEVERAL && isSettled(slot)) {
       return true;
     }
-    boolean mayWait = slot != NamedKeys.SEVERAL && slots.isServing();
-    if (mayWait && slots.waits(slot, isWrite(call.command(), client))) {
+    if (isPaused(slot, call)) {
       client.state().hold(call.words());
       return false;
     }
@@ -116,6 +116,13 @@ public final class ClusterGate implements FeatureGate.Checks {
       throw new RespError(forClient(refusal, client));
     }
     return true;
+  }
+
+  /// Whether the handover of a slot keeps a client's or a script's command from running now.
+  private boolean isPaused(int slot, Call call) {
+    return slot != NamedKeys.SEVERAL
+        && slots.isServing()
+        && slots.waits(slot, Pause.mayReplicate(call));
   }
 
   private static boolean isWrite(Command command, Client client) {
@@ -140,6 +147,11 @@ public final class ClusterGate implements FeatureGate.Checks {
     int slot = named.slot(call);
     if (slot == NamedKeys.NONE) {
       return ScriptRun.NO_SLOT;
+    }
+    if (isPaused(slot, call)) {
+      // A script cannot wait halfway. One that declares the key has waited before it began.
+      throw new RespError(
+          "ERR Script attempted to access an undeclared key in a slot that is being handed over");
     }
     boolean isSettled = slot != NamedKeys.SEVERAL && isSettled(slot);
     String refusal = isSettled ? null : refusal(call, client, scriptIsAsking);

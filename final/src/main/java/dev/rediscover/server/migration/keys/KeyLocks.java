@@ -3,10 +3,12 @@ package dev.rediscover.server.migration.keys;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Command;
+import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.gate.KeyLockGate;
+import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ import java.util.Set;
 /// ```
 ///
 /// A lock is on a name, in whatever database: two databases seldom have the same. Commands that name no key
-/// and may change any, as FLUSHALL, wait for all locks, and so do transactions that write.
+/// and may change any, as FLUSHALL, wait for all locks, and so do transactions and scripts that may write.
 ///
 /// Thread: engine.
 public final class KeyLocks implements KeyLockGate {
@@ -60,9 +62,10 @@ public final class KeyLocks implements KeyLockGate {
   }
 
   private boolean concern(Call call) {
-    return CommandTraits.has(call, Trait.EXECUTES_TRANSACTION)
-        ? Client.of(call.session()).writesInTransaction()
-        : concern(call.command(), call.words());
+    boolean mayWriteAnyKey =
+        CommandTraits.has(call, Trait.EXECUTES_TRANSACTION)
+            || call.command().group() == CommandGroup.SCRIPTING;
+    return mayWriteAnyKey ? Pause.mayReplicate(call) : concern(call.command(), call.words());
   }
 
   @Override

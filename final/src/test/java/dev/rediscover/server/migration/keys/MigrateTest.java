@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// MIGRATE between our servers, and between ours and a real one: what arrives, what stays, who waits.
 @Timeout(60)
@@ -199,6 +201,32 @@ final class MigrateTest {
         // The key is gone, so this one makes it anew.
         assertThat(writer.reply()).isEqualTo(":1\r\n");
         assertThat(flusher.reply()).isEqualTo("+OK\r\n");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "EVAL \"return redis.call('INCR', KEYS[1])\" 1 k",
+        "EVAL \"return redis.call('INCR', 'k')\" 0",
+        "EVAL \"#!lua\\nreturn redis.call('INCR', 'k')\" 1 other",
+        "MULTI\r\nEVAL \"return redis.call('INCR', 'k')\" 0\r\nEXEC"
+      })
+  void scriptThatMayWrite_waitsForAKeyInTransit(String request) throws IOException {
+    try (ServerSocket target = mute();
+        Wire mover = HERE.connect();
+        Wire writer = HERE.connect()) {
+      mover.ask("SET", "k", "41");
+      mover.sendCommand("MIGRATE", "127.0.0.1", "" + target.getLocalPort(), "k", "0", "60000");
+      try (Socket there = target.accept()) {
+        say(there, "+OK\r\n");
+        readUntil(there, "RESTORE");
+        writer.send(request + "\r\nPING\r\n");
+        HERE.await("the script waits", () -> HERE.node().clients.held() == 2);
+        say(there, "+OK\r\n");
+        assertThat(mover.reply()).isEqualTo("+OK\r\n");
+        assertThat(writer.readUntil("+PONG\r\n")).contains(":1\r\n");
       }
     }
   }
