@@ -64,6 +64,8 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
   private long seenVersion;
 
   private EventLoop loop;
+  private final FailoverRequests failoverRequests =
+      new FailoverRequests(this::membership, this::now);
 
   /// Messages of this type are lost, for tests; -1: none.
   private int droppedType = -1;
@@ -175,6 +177,7 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
     try {
       membership.tick(now());
       migration.tick(now());
+      failoverRequests.deliver(migration);
       redirectWaiting();
       long patience = Math.max(STRANGER_MILLIS_MIN, 2 * config.cluster.clusterNodeTimeout.get());
       sockets.closeStrangers(now() - patience);
@@ -185,7 +188,7 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
 
   /// Whoever waits for a key here, or listens to a channel of a shard, does so in vain once the slot is another
   /// node's.
-  private void redirectWaiting() {
+  public void redirectWaiting() {
     if (routing.slots().version() != seenVersion) {
       seenVersion = routing.slots().version();
       blockedClients.redirect(routing.gate()::refusalToWait, List.copyOf(clients.all()));
@@ -254,7 +257,12 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
 
   @Override
   public void received(Link link, BusMessage message) {
-    if (!faultInjection.isPartitioned() && BusCounts.type(message.body()) != droppedType) {
+    if (faultInjection.isPartitioned() || BusCounts.type(message.body()) == droppedType) {
+      return;
+    }
+    if (failoverRequests.accept(link, message)) {
+      failoverRequests.deliver(migration);
+    } else {
       membership.received(now(), link, message);
     }
   }
@@ -289,6 +297,7 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
 
   @Override
   public void closed(Link link) {
+    failoverRequests.closed(link);
     if (sockets.forget(link)) {
       membership.linkDown(now(), link);
     }

@@ -23,6 +23,13 @@ public interface SlotMigrationHooks {
     return false;
   }
 
+  /// Ends the migrations of this primary, because its replica has asked for a planned failover.
+  ///
+  /// @return false if the failover must wait, because the outcome of a handover is still unknown
+  default boolean stopForFailover() {
+    return true;
+  }
+
   /// Deletes the remaining keys of exported slots, before a command reassigns slots.
   default void finishCleanup() {}
 }

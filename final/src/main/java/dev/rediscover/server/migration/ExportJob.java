@@ -334,8 +334,8 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     boolean hasTimedOut = isWaitingForTarget() && migration.millisSinceAcknowledged() > timeout;
     if (isIn(State.GIVEN)) {
       pollTarget(hasTimedOut);
-    } else if (ownership.owned(migration.slots).size() < migration.slots.size()) {
-      fail("this node no longer owns the slots");
+    } else if (ownership.obstacle(migration) instanceof String obstacle) {
+      fail(obstacle);
     } else if (hasTimedOut) {
       fail("the target timed out");
     }
@@ -350,7 +350,9 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
   }
 
   private void pollTarget(boolean hasTimedOut) {
-    if (ownership.owned(migration.slots).isEmpty()) {
+    if (ownership.isReplica() && !ownership.table().primary().equals(migration.target)) {
+      abortHandover(State.FAILED, "a replica has replaced this node");
+    } else if (ownership.owned(migration.slots).isEmpty()) {
       machine.taken();
     } else if (target() == null) {
       reclaim(State.FAILED, "the target is no longer in the cluster");

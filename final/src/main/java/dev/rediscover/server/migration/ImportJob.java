@@ -22,6 +22,7 @@ final class ImportJob implements SlotImportEffects {
   private final long sourceEpoch;
   private final Engine engine;
   private final SlotOwnership ownership;
+  private final MigratedKeyCleanup cleanup;
   private final InputLimits inputLimits;
   private final KeyspaceGeneration generation;
   private final SlotImport machine = new SlotImport(this);
@@ -33,12 +34,14 @@ final class ImportJob implements SlotImportEffects {
       long sourceEpoch,
       Engine engine,
       SlotOwnership ownership,
+      MigratedKeyCleanup cleanup,
       InputLimits inputLimits) {
     this.migration = migration;
     this.connection = connection;
     this.sourceEpoch = sourceEpoch;
     this.engine = engine;
     this.ownership = ownership;
+    this.cleanup = cleanup;
     this.inputLimits = inputLimits;
     generation = KeyspaceGeneration.of(engine);
     setPeer(Client.Peer.SOURCE);
@@ -69,7 +72,7 @@ final class ImportJob implements SlotImportEffects {
 
   /// Handles SYNCSLOTS TAKE, and returns whether this node now owns the slots.
   boolean complete() {
-    failIfFlushed();
+    failIfObstructed();
     machine.given();
     return machine.state() == SlotImport.State.TAKEN;
   }
@@ -94,24 +97,24 @@ final class ImportJob implements SlotImportEffects {
   }
 
   /// Fails an import that can no longer succeed.
-  void tick() {
-    failIfFlushed();
-    if (ownership.isReplica()) {
-      fail("this node is now a replica");
+  void failIfObstructed() {
+    if (!generation.isCurrent(engine)) {
+      fail("the dataset was flushed");
+    } else if (ownership.obstacle(migration) instanceof String obstacle) {
+      fail(obstacle);
     } else if (ownership.foreign(migration.slots).size() < migration.slots.size()) {
       fail("this node acquired one of the slots outside the migration");
     }
   }
 
-  private void failIfFlushed() {
-    if (!generation.isCurrent(engine)) {
-      fail("the dataset was flushed");
-    }
-  }
-
+  /// The keys of a failed import are deleted incrementally, and not during a planned failover.
   @Override
   public void clear() {
-    engine.keyspaces().remove(ownership.foreign(migration.slots));
+    if (isActive()) {
+      engine.keyspaces().remove(ownership.foreign(migration.slots));
+    } else {
+      cleanup.add(ownership.foreign(migration.slots));
+    }
   }
 
   @Override

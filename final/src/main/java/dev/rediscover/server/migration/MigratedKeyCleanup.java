@@ -5,8 +5,8 @@ import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.sharding.SlotSet;
 import org.jspecify.annotations.NullMarked;
 
-/// Deletes the keys of exported slots incrementally, between other clients' commands. Call
-/// [#finish()] before one of these slots can return to this node.
+/// Deletes the keys of exported slots and of failed imports incrementally, between other clients'
+/// commands. Call [#finish()] before one of these slots can return to this node.
 ///
 /// Thread: engine.
 @NullMarked
@@ -35,8 +35,8 @@ final class MigratedKeyCleanup {
     return slots.copy();
   }
 
-  void add(SlotSet exported) {
-    exported.forEach(slots::add);
+  void add(SlotSet foreign) {
+    foreign.forEach(slots::add);
     onChange.run();
     if (!isScheduled) {
       isScheduled = true;

@@ -43,6 +43,7 @@ final class SlotMigrations implements SlotMigrationHooks {
   private final SlotOwnership ownership;
   private final ImportJournal journal;
   private final InputLimits inputLimits;
+  private final Pause pause;
   private final SlotLink.Factory links;
   private final MigratedKeyCleanup cleanup;
   private final List<ExportJob> exports = new ArrayList<>();
@@ -66,6 +67,7 @@ final class SlotMigrations implements SlotMigrationHooks {
     this.ownership = ownership;
     this.journal = journal;
     this.inputLimits = inputLimits;
+    this.pause = pause;
     this.links = links;
     cleanup = new MigratedKeyCleanup(context, pause, ownership, this::updateJournal);
     context.writeLogs().add(new LeavingWrites(context.engine().table(), exports));
@@ -95,6 +97,7 @@ final class SlotMigrations implements SlotMigrationHooks {
     if (ownership.isReplica()) {
       throw new RespError("ERR Slots can only be migrated from a primary");
     }
+    refuseDuringFailover();
     retireFinished();
     SlotSet requested = new SlotSet();
     requests.forEach(request -> validateExport(request, requested));
@@ -140,6 +143,21 @@ final class SlotMigrations implements SlotMigrationHooks {
     }
   }
 
+  private void refuseDuringFailover() {
+    if (pause.isForFailover()) {
+      throw new RespError("ERR Slots cannot be migrated during a failover");
+    }
+  }
+
+  @Override
+  public boolean stopForFailover() {
+    String reason = "a planned failover has started";
+    exports.forEach(job -> job.fail(reason));
+    imports.forEach(job -> job.fail(reason));
+    retireFinished();
+    return exports.isEmpty();
+  }
+
   void cancelExports() {
     exports.forEach(ExportJob::cancel);
     retireFinished();
@@ -147,16 +165,19 @@ final class SlotMigrations implements SlotMigrationHooks {
 
   /// Handles SYNCSLOTS BEGIN. It replaces any import of the same slots or on the same connection.
   void startImport(Client client, String name, String source, long epoch, SlotSet slots) {
+    refuseDuringFailover();
     validateImport(source, slots);
+    // A client that still waits for a key of these slots must not consume what arrives.
+    ownership.cluster().redirectWaiting();
     if (journal.recoverAfterPromotion()) {
       updateJournal();
     }
-    cleanup.finish();
     for (ImportJob job : imports) {
       if (job.uses(client) || job.migration.overlaps(slots)) {
         job.fail("another migration has started");
       }
     }
+    cleanup.finish();
     SlotSet partial = partialSlots();
     slots.forEach(partial::add);
     try {
@@ -166,7 +187,8 @@ final class SlotMigrations implements SlotMigrationHooks {
     }
     String myId = ownership.map().myself().id();
     var migration = new SlotMigration(Operation.IMPORT, name, slots, source, myId, context.clock());
-    imports.add(new ImportJob(migration, client, epoch, context.engine(), ownership, inputLimits));
+    imports.add(
+        new ImportJob(migration, client, epoch, context.engine(), ownership, cleanup, inputLimits));
     retireImports();
   }
 
@@ -260,7 +282,7 @@ final class SlotMigrations implements SlotMigrationHooks {
   @Override
   public void tick(long nowMillis) {
     exports.forEach(job -> job.tick(nowMillis));
-    imports.forEach(ImportJob::tick);
+    imports.forEach(ImportJob::failIfObstructed);
     retireImports();
     if (!ownership.isReplica()) {
       if (journal.recoverAfterPromotion()) {

@@ -1,6 +1,8 @@
 package dev.rediscover.server.migration;
 
 import dev.rediscover.cluster.ClusterMap;
+import dev.rediscover.cluster.ClusterNode;
+import dev.rediscover.cluster.Flags;
 import dev.rediscover.connection.Clients;
 import dev.rediscover.server.cluster.ClusterBus;
 import dev.rediscover.sharding.SlotOwner;
@@ -8,6 +10,7 @@ import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.SlotTable;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Reads and changes who owns and serves slots, in this node's view of the cluster.
 ///
@@ -35,6 +38,19 @@ record SlotOwnership(ClusterBus cluster, SlotTable table, Clients clients) {
   boolean isOwnedBy(String node, int slot) {
     SlotOwner owner = table.owner(slot);
     return owner != null && owner.id().equals(node);
+  }
+
+  /// Returns why the source may no longer hand the slots over, or null if it may. The target's new
+  /// epoch would override that of a replica that replaces the source, and discard its writes.
+  @Nullable String obstacle(SlotMigration migration) {
+    ClusterNode source = map().find(migration.source);
+    if (isReplica()) {
+      return "this node is now a replica";
+    } else if (source == null || source.is(Flags.FAILED)) {
+      return "the source has failed";
+    }
+    boolean isOwner = filter(migration.slots, slot -> !isOwnedBy(source.id(), slot)).isEmpty();
+    return isOwner ? null : "the source no longer owns the slots";
   }
 
   /// Returns those of the slots that this node owns.

@@ -14,6 +14,13 @@
 /// 5. The target claims the slots with a new config epoch, persists it and broadcasts it.
 /// 6. The source redirects the paused clients and deletes its keys ([MigratedKeyCleanup]).
 ///
+/// Until it claims the slots, the target treats them as a replica would: it neither expires nor
+/// evicts their keys, and it applies the source's commands without reading its clock.
+///
+/// A handover and a failover both assign slots under a new epoch, so they must not overlap. A
+/// planned failover ends the node's migrations before it pauses writes, and waits for a handover
+/// that has begun. The target refuses the handover of a source that has failed or been replaced.
+///
 /// A connection failure before the handover leaves ownership unchanged. After a failure during the
 /// handover only the target knows the outcome, so the source keeps the slots paused and polls the
 /// target until it gets a definite answer.

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
+import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,13 +29,15 @@ final class ComingSlotsTest {
   @TempDir private Path folder;
 
   private ClusterFolder cluster;
+  private RunningServer sourceNode;
   private int source;
   private int target;
 
   @BeforeEach
   void start() throws Exception {
     cluster = new ClusterFolder(folder, 5000);
-    source = cluster.ours().port();
+    sourceNode = cluster.ours();
+    source = sourceNode.port();
     target = cluster.ours().port();
     ask(source, "CLUSTER", "ADDSLOTSRANGE", "10000", "16383");
     ask(target, "CLUSTER", "ADDSLOTSRANGE", "0", "9999");
@@ -97,6 +100,28 @@ final class ComingSlotsTest {
     try (Wire wire = halfWay()) {
       ask(target, "FLUSHALL");
       wire.ask("CLUSTER", "SYNCSLOTS", "STREAM");
+      assertThat(wire.ask("CLUSTER", "SYNCSLOTS", "TAKE")).startsWith("-NOTTAKEN");
+    }
+  }
+
+  /// The source's replica may have won an election of which the target has not heard yet.
+  @Test
+  void handoverOfAFailedSource_isRefused() throws Exception {
+    int third = cluster.ours().port();
+    ask(third, "CLUSTER", "ADDSLOTS", "0");
+    ask(third, "CLUSTER", "SET-CONFIG-EPOCH", "5");
+    meet(third);
+    awaitOk(third);
+    String owner = "(?s).*" + id(third) + "[^\n]*connected 0\\b.*";
+    await("the target knows the third", () -> ask(target, "CLUSTER", "NODES").matches(owner));
+    String failed = "(?s).*" + id(source) + " \\S+ master,fail .*";
+    try (Wire wire = halfWay()) {
+      wire.ask("CLUSTER", "SYNCSLOTS", "STREAM");
+      sourceNode.close();
+      ask(third, "CONFIG", "SET", "cluster-node-timeout", "500");
+      ask(target, "CONFIG", "SET", "cluster-node-timeout", "500");
+      await("the source has failed", () -> ask(target, "CLUSTER", "NODES").matches(failed));
+
       assertThat(wire.ask("CLUSTER", "SYNCSLOTS", "TAKE")).startsWith("-NOTTAKEN");
     }
   }
