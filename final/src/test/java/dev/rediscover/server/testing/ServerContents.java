@@ -30,10 +30,7 @@ public final class ServerContents {
     for (int db = 0; db < DATABASES; db++) {
       ask(wire, "SELECT", "" + db);
       for (String key : sorted(ask(wire, "KEYS", "*"), 1)) {
-        String type = ask(wire, "TYPE", key).getFirst();
-        String expiry = ask(wire, "PEXPIRETIME", key).getFirst();
-        String value = shorten(value(wire, type, key));
-        lines.add(String.join(" ", "db" + db, escape(key), type, expiry, value));
+        lines.add("db" + db + " " + describe(wire, key));
       }
     }
     for (String library : List.of("first", "second")) {
@@ -41,6 +38,13 @@ public final class ServerContents {
       lines.add("library " + shorten(code));
     }
     return lines;
+  }
+
+  /// An existing key with its type, expiry time and value.
+  public static String describe(Wire wire, String key) {
+    String type = ask(wire, "TYPE", key).getFirst();
+    String expiry = ask(wire, "PEXPIRETIME", key).getFirst();
+    return String.join(" ", escape(key), type, expiry, shorten(value(wire, type, key)));
   }
 
   private static List<String> value(Wire wire, String type, String key) {
