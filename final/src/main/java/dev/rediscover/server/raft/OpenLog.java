@@ -125,6 +125,7 @@ final class OpenLog {
         locked = RaftFolder.lock(folder);
         InetAddress listening = RaftAddresses.checkRaftPort(self);
         locked.recover();
+        SlowLookups.resolveLocalHostForRatis();
         var transport = new RaftTransport(settings, secret, locked, cuts);
         AgreedLogs all =
             AgreedLogs.open(

@@ -41,13 +41,14 @@ final class OwnMemberLookup {
 
   private static void awaitLocalAddress(List<Member> candidates) throws IOException {
     List<String> names = candidates.stream().map(Member::host).filter(HostNames::isName).toList();
-    if (names.isEmpty() || anyIsLocal(candidates)) {
+    String anyName = String.join(" or ", names);
+    if (names.isEmpty() || SlowLookups.watch(anyName, () -> anyIsLocal(candidates))) {
       return;
     }
     LOG.warn(
         "Waiting up to {} seconds for {} to resolve to an address of this host",
         TIMEOUT.toSeconds(),
-        String.join(" or ", names));
+        anyName);
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     try {
       do {
