@@ -64,6 +64,8 @@ public enum Trait {
   USES_PRIMARY_STATE,
   /// Uses client IDs or subscriber counts, which differ between servers.
   NAMES_CONNECTIONS,
+  /// Reports the sections of the server's state that its arguments name.
+  REPORTS_SECTIONS,
   /// Only returns its argument, so it can mark a position in a log of commands.
   ECHOES_MARKER,
 

@@ -51,7 +51,8 @@ public record ServerCommands(NodeContext context, Info info, Monitors monitors, 
     rows.add("INFO", -1, NONE, this::info, LOADING, STALE)
         .doc("1.0.0", "O(1)", "Returns server information and statistics.")
         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
-        .also(DANGEROUS).syntax("[section ...]").changed("7.0.0", "Accepts multiple sections.");
+        .also(DANGEROUS).syntax("[section ...]").changed("7.0.0", "Accepts multiple sections.")
+        .traits(Trait.REPORTS_SECTIONS);
     rows.add("LOLWUT", -1, NONE, this::lolwut, READONLY, FAST)
         .doc("5.0.0", "", "Returns the server's name and version.").syntax("[VERSION integer]")
         .traits(Trait.ACCESSES_NO_DATA);

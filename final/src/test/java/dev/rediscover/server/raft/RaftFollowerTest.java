@@ -181,6 +181,38 @@ class RaftFollowerTest {
     assertThat(leader.ask("EXISTS", "k")).isEqualTo(":0\r\n");
   }
 
+  /// The commands with which Valkey GLIDE's standalone client opens a connection.
+  private static String glideHandshake(Wire wire, String library) {
+    wire.ask("HELLO", "3");
+    wire.ask("CLIENT", "SETINFO", "LIB-NAME", library);
+    return wire.ask("INFO", "REPLICATION");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GlideJS", "GlideJava", "GlidePy(tag)", "valkey-glide"})
+  void forwarding_showsGlideAPrimary(String library) {
+    assertThat(glideHandshake(connect(followerIndex), library)).contains("role:slave");
+    enableForwarding();
+    assertThat(glideHandshake(follower, library)).contains("role:master");
+    assertThat(follower.ask("ROLE")).contains(bulk("master"));
+    assertThat(follower.ask("HELLO")).contains(bulk("role") + bulk("master"));
+    assertThat(follower.ask("SET", "k", "v")).isEqualTo(OK);
+    assertThat(leader.ask("GET", "k")).isEqualTo(bulk("v"));
+  }
+
+  @Test
+  void forwarding_leavesOtherQuestionsAboutTheRoleWithTheFollower() {
+    enableForwarding();
+    assertThat(admin.ask("INFO", "replication")).contains("role:slave");
+    assertThat(glideHandshake(connect(followerIndex), "redis-py")).contains("role:slave");
+    Wire reader = connect(followerIndex);
+    reader.ask("READONLY");
+    assertThat(glideHandshake(reader, "GlideJS")).contains("role:slave");
+    follower.ask("CLIENT", "SETINFO", "LIB-NAME", "GlideJS");
+    assertThat(follower.ask("INFO")).contains("role:slave");
+    assertThat(follower.ask("INFO", "raft")).contains("raft_role:follower");
+  }
+
   @Test
   void forwarding_keepsPipelinedCommands_andHalfOfOne() {
     follower.send("PING\r\nRAFT FORWARD\r\n" + "INCR n\r\n".repeat(200) + "*2\r\n$4\r\nINCR\r\n$1");

@@ -191,7 +191,18 @@ public final class RaftGate implements FeatureGate.Checks {
     // Keyless reads go too: a SCAN cursor is only valid on the member that returned it.
     return access != RaftAccess.LOCAL
         || CommandTraits.has(call, Trait.USES_PRIMARY_STATE)
-        || CommandTraits.has(call, Trait.NAMES_CONNECTIONS);
+        || CommandTraits.has(call, Trait.NAMES_CONNECTIONS)
+        || looksForPrimary(call, client);
+  }
+
+  /// Valkey GLIDE refuses a server whose `INFO replication` does not report a primary, so the leader
+  /// must answer. Other clients stay, because operators ask the same to learn this member's role,
+  /// and their next command may be SHUTDOWN.
+  private static boolean looksForPrimary(Call call, Client client) {
+    return CommandTraits.has(call, Trait.REPORTS_SECTIONS)
+        && call.count() == 2
+        && call.is(1, "REPLICATION")
+        && client.options().libraryName().toLowerCase(Locale.ROOT).contains("glide");
   }
 
   /// A transaction that will end in EXECABORT runs nothing, so it can end on this member.
