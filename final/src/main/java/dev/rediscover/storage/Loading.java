@@ -28,6 +28,7 @@ public final class Loading {
   private DataLoad load;
   private Consumer<IOException> end;
   private boolean isHeldUp;
+  private String error;
   private Pace pace;
   private long pacedSteps;
   private long startMillis;
@@ -50,6 +51,18 @@ public final class Loading {
   /// Lets clients wait on although all is loaded, or no longer: something else has to come before them.
   public void holdUp(boolean yes) {
     isHeldUp = yes;
+  }
+
+  /// Says why the data cannot be loaded for now. Clients get this error instead of LOADING.
+  ///
+  /// @param reply an error code and a message, or null once the obstacle is gone
+  public void setError(String reply) {
+    error = reply;
+  }
+
+  /// The reply from [#setError], or null.
+  public String error() {
+    return error;
   }
 
   /// Begins to load into an empty node.

@@ -31,7 +31,9 @@ public final class Health {
 
   /// Why clients should not be sent to a node, or null.
   static String trouble(NodeReport report) {
-    if (!"0".equals(report.info().get("loading"))) {
+    if (report.info().containsKey("loading_error")) {
+      return report.info().get("loading_error");
+    } else if (!"0".equals(report.info().get("loading"))) {
       return "the server is loading its data";
     } else if (report.info().containsKey("shutdown_in_milliseconds")) {
       return "the server is shutting down";

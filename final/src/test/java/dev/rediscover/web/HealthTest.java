@@ -27,4 +27,10 @@ class HealthTest {
     assertThat(trouble("loading:0\r\nrole:master\r\n", "cluster_state:fail\r\n"))
         .contains("cluster is down");
   }
+
+  @Test
+  void loadingError_isTheReason() {
+    assertThat(trouble("loading:0\r\nloading_error:The disk is full\r\nrole:slave\r\n", ""))
+        .isEqualTo("The disk is full");
+  }
 }

@@ -25,8 +25,11 @@ record PersistenceSection(
     SaveHistory saved = snapshots.history();
     long keys = snapshots.currentKeys() + figures.rewrittenKeys();
     long keysInAll = snapshots.currentKeysTotal() + figures.rewrittenKeysInAll();
+    String error = loading.error();
     lines
-        .line("loading", flag(loading.isOn() || node.follows() && node.followed().loads()))
+        .line(
+            "loading",
+            flag(error == null && loading.isOn() || node.follows() && node.followed().loads()))
         .line("async_loading", flag(node.follows() && node.followed().loadsBesides()))
         .line("current_cow_peak", snapshots.lock().isHeld() ? costs.bytesMax() : 0)
         .line("current_cow_size", costs.bytes())
@@ -49,7 +52,9 @@ record PersistenceSection(
     if (figures.isKept()) {
       writeSizes(lines, figures);
     }
-    if (loading.isOn()) {
+    if (error != null) {
+      lines.line("loading_error", error.substring(error.indexOf(' ') + 1));
+    } else if (loading.isOn()) {
       writeLoading(lines);
     } else if (node.follows() && (node.followed().loads() || node.followed().loadsBesides())) {
       writeLoading(node.followed(), lines);

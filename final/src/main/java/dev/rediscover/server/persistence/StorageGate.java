@@ -43,7 +43,7 @@ public final class StorageGate implements FeatureGate.Checks {
   @Override
   public boolean pass(Call call, RespWriter reply) {
     if (loading.isOn() && !call.command().is(CommandFlag.LOADING)) {
-      throw new RespError(LOADING);
+      throw new RespError(loading.error() == null ? LOADING : loading.error());
     }
     if ((snapshots.history().lastFailed() || log.refusal() != null) && isWrite(call)) {
       refuseIfUnsafe();

@@ -33,9 +33,6 @@ import org.slf4j.LoggerFactory;
 final class OpenLog {
   private static final Logger LOG = LoggerFactory.getLogger(OpenLog.class);
 
-  /// A server whose disk is full when it notes a vote has damaged its log for good. So it leaves before that.
-  private static final long ROOM_MIN = 8 << 20;
-
   private final Config config;
   private final Encryption encryption;
   private final EngineLoop loop;
@@ -79,11 +76,6 @@ final class OpenLog {
     return log != null && ownAddress.hasMoved();
   }
 
-  /// Whether the disk has room for it.
-  boolean hasRoom() {
-    return config.general.dir.get().toFile().getUsableSpace() >= ROOM_MIN;
-  }
-
   /// @param customizer the caller's own changes to Ratis' configuration and state machine
   /// @param opened hears of the last entry that it has
   /// @param failed hears why it can't be opened
@@ -93,10 +85,6 @@ final class OpenLog {
       AgreedLogs.Customizer customizer,
       Consumer<Long> opened,
       Consumer<String> failed) {
-    if (!hasRoom()) {
-      failed.accept("its disk has less than " + (ROOM_MIN >> 20) + " MB left");
-      return;
-    }
     Path folder = config.general.dir.get().resolve("raft");
     var settings =
         new LogSettings(

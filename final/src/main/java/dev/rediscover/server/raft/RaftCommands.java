@@ -20,6 +20,7 @@ import dev.rediscover.server.raft.gate.RaftClientState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,9 @@ record RaftCommands(RaftMode group, PendingReplies pending) {
 
   private AgreedLog log() {
     if (group.log() == null) {
-      throw new RespError("LOADING This member is opening its Raft log");
+      throw new RespError(
+          Objects.requireNonNullElse(
+              group.diskError(), "LOADING This member is opening its Raft log"));
     }
     return group.log();
   }

@@ -10,6 +10,7 @@ import dev.rediscover.consensus.Member;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.Persistence;
+import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.raft.RaftConsistencyCheck.CheckResult;
 import dev.rediscover.server.raft.RaftSession.State;
 import dev.rediscover.server.raft.gate.RaftGate;
@@ -19,8 +20,10 @@ import dev.rediscover.server.raft.shards.ShardRoutes;
 import dev.rediscover.server.tls.Encryption;
 import dev.rediscover.sharding.Slots;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -64,6 +67,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
 
   private final RaftStats stats = new RaftStats();
   private final OpenLog open;
+  private final RaftDisk disk;
   private final RaftSnapshotFiles snapshotFiles;
   private final RaftConsistencyCheck check;
   private final RaftWatch watch;
@@ -73,6 +77,10 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   private @Nullable RaftGate gate;
   private @Nullable RaftDriver driver;
   private @Nullable Member announcedLeader;
+
+  /// Why the last attempt to reopen the log failed, so that each reason is logged once.
+  private @Nullable String openFailure;
+
   private boolean isRestoring;
   private boolean isClosed;
 
@@ -99,7 +107,8 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     this.shard = shard;
 
     this.open = new OpenLog(context.config(), encryption, context.loop());
-    this.snapshotFiles = new RaftSnapshotFiles(context, persistence);
+    this.disk = new RaftDisk(() -> dir().toFile().getUsableSpace(), Environment::uptimeMillis);
+    this.snapshotFiles = new RaftSnapshotFiles(context, persistence, disk);
     this.check = new RaftConsistencyCheck(context, encryption);
     this.watch = new RaftWatch(context, this::driver, this::poll, this::balance, shards, shard);
     this.pauses =
@@ -135,6 +144,10 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     pauses.start();
   }
 
+  private Path dir() {
+    return context.config().general.dir.get();
+  }
+
   private RaftDriver driver() {
     return Objects.requireNonNull(driver);
   }
@@ -143,7 +156,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     return driver().session();
   }
 
-  /// Starts a new session. Clients get LOADING until its log is open.
+  /// Starts a new session. Clients get LOADING until its log is open, unless the disk is full.
   private void open(Consumer<String> onFailure) {
     if (isClosed) {
       return;
@@ -161,6 +174,18 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     driver = next;
     io.commits().waitFor(next.session());
     onRoleChanged();
+    boolean isFull = disk.isFull();
+    reportFullDisk(isFull);
+    if (isFull) {
+      next.session().close();
+      onFailure.accept(
+          String.format(
+              Locale.ROOT,
+              "the disk is full, and %s needs %d MB of free space",
+              dir(),
+              RaftDisk.RESUME_BYTES >> 20));
+      return;
+    }
     open.open(
         self(),
         new AgreedLogs.Part(next, next),
@@ -168,14 +193,32 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
         lastIndex -> onOpened(next, lastIndex),
         why -> {
           next.session().close();
+          reportFullDisk(RaftDisk.isOutOfSpace(why));
           onFailure.accept(why);
         });
+  }
+
+  /// The code is CLUSTERDOWN and not MISCONF, so that cluster clients look for the new leader.
+  private void reportFullDisk(boolean isFull) {
+    String error =
+        isFull ? "CLUSTERDOWN The disk of Raft member " + self().address() + " is full" : null;
+    persistence.loading().setError(error);
+    Objects.requireNonNull(gate).setOutage(error);
+  }
+
+  /// The error for clients while a full disk keeps the log closed, or else null.
+  @Nullable String diskError() {
+    return persistence.loading().error();
   }
 
   private void onOpened(RaftDriver opened, long lastIndex) {
     if (isClosed) {
       open.close(() -> {});
       return;
+    }
+    if (openFailure != null) {
+      openFailure = null;
+      LOG.info("The Raft log is open again");
     }
     try {
       opened.onOpened(new RatisNode(open.log(), open.transport()), lastIndex);
@@ -202,6 +245,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   @Override
   public void restart(String reason) {
     LOG.warn("Reloading the data from the Raft snapshot and log, because {}", reason);
+    reportFullDisk(disk.isFull());
     snapshotFiles.cancel();
     // A log that is still opening is reopened by onOpened.
     if (driver().hasStopped()) {
@@ -221,7 +265,10 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   }
 
   private void retryOpen(String why) {
-    LOG.warn("The Raft log cannot be opened yet: {}", why);
+    if (!why.equals(openFailure)) {
+      openFailure = why;
+      LOG.warn("The Raft log cannot be opened yet: {}", why);
+    }
     context.loop().schedule(() -> open(this::retryOpen), REOPEN_MILLIS);
   }
 
@@ -233,8 +280,12 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   private void poll() {
     if (open.hasMoved()) {
       session().restart("this member's host name has a new address");
-    } else if (open.hasRoom()) {
+    } else if (!disk.isFull()) {
       driver().poll();
+    } else if (snapshotFiles.isWriting()) {
+      LOG.warn("The Raft snapshot does not fit on the disk of {}, so it is postponed", dir());
+      snapshotFiles.cancel();
+      disk.onSnapshotFailed();
     } else {
       session().restart("the disk is nearly full");
     }
@@ -385,6 +436,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   }
 
   void requestSnapshot() {
+    disk.allowSnapshot();
     driver().compaction().request();
     driver().poll();
   }

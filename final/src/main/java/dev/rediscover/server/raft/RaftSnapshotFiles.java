@@ -30,9 +30,12 @@ final class RaftSnapshotFiles {
   private final NodeContext context;
   private final Persistence persistence;
   private final RdbSaver writer;
+  private final RaftDisk disk;
   private @Nullable Job job;
+  private boolean isCancelling;
 
-  RaftSnapshotFiles(NodeContext context, Persistence persistence) {
+  RaftSnapshotFiles(NodeContext context, Persistence persistence, RaftDisk disk) {
+    this.disk = disk;
     this.context = context;
     this.persistence = persistence;
     var target =
@@ -60,7 +63,13 @@ final class RaftSnapshotFiles {
 
   /// Whether a snapshot can start now. The engine supports one at a time, of any kind.
   boolean canWrite() {
-    return !persistence.snapshotLock().isHeld() && !persistence.loading().isOn();
+    return !persistence.snapshotLock().isHeld()
+        && !persistence.loading().isOn()
+        && disk.maySnapshot();
+  }
+
+  boolean isWriting() {
+    return job != null;
   }
 
   /// Starts writing the data as it is now.
@@ -71,6 +80,7 @@ final class RaftSnapshotFiles {
     job = new Job(file, written);
     try {
       deleteLeftovers(folderOf(file));
+      disk.onSnapshotStarted();
       writer.saveInBackground();
     } catch (IOException failure) {
       job = null;
@@ -93,13 +103,22 @@ final class RaftSnapshotFiles {
     job = null;
     if (succeeded) {
       ended.written().complete(ended.file());
-    } else {
-      ended.written().completeExceptionally(new IOException("the file could not be written"));
+      return;
     }
+    if (!isCancelling) {
+      disk.onSnapshotFailed();
+    }
+    ended.written().completeExceptionally(new IOException("the file could not be written"));
   }
 
+  /// Stops writing and deletes the partial file.
   void cancel() {
-    writer.cancel();
+    isCancelling = true;
+    try {
+      writer.cancel();
+    } finally {
+      isCancelling = false;
+    }
   }
 
   /// Replaces all keys and function libraries with those of a snapshot.

@@ -49,6 +49,9 @@ public final class RaftGate implements FeatureGate.Checks {
   /// The leader's `host:port`; "" if there is none, and null if this member leads.
   private @Nullable String leader = "";
 
+  /// The reply to every command that needs the group, while this member cannot take part in it.
+  private @Nullable String outage;
+
   /// @param isWithinBound whether this member's data are no older than `raft-stale-reads`
   public RaftGate(
       RaftClientConfig config,
@@ -83,6 +86,11 @@ public final class RaftGate implements FeatureGate.Checks {
     }
   }
 
+  /// @param error why this member cannot take part in the group, or null if it can
+  public void setOutage(@Nullable String error) {
+    outage = error;
+  }
+
   @Override
   public boolean pass(Call call, RespWriter reply) {
     String leader = this.leader;
@@ -104,6 +112,9 @@ public final class RaftGate implements FeatureGate.Checks {
     }
     RaftAccess access = RaftAccess.of(call, client);
     boolean isForwarded = isForwarded(call, client, access);
+    if (outage != null && (isForwarded || access != RaftAccess.LOCAL)) {
+      throw new RespError(outage);
+    }
     if ((isForwarded || needsLeader(access, client)) && awaitsElection(call, client, leader)) {
       return false;
     }

@@ -103,7 +103,7 @@ public final class Disks implements AutoCloseable {
   }
 
   /// From now on nothing more fits.
-  void fill(int node) throws IOException {
+  public void fill(int node) throws IOException {
     byte[] zeros = new byte[1 << 12];
     try (OutputStream filler = Files.newOutputStream(folder(node).resolve(FILLER))) {
       while (true) {
@@ -112,6 +112,16 @@ public final class Disks implements AutoCloseable {
     } catch (IOException full) {
       if (!Files.exists(folder(node).resolve(FILLER))) {
         throw full;
+      }
+    }
+  }
+
+  /// From now on only so many bytes fit. The disk is never fuller than that in between.
+  public void fill(int node, long freeBytes) throws IOException {
+    byte[] zeros = new byte[1 << 20];
+    try (OutputStream filler = Files.newOutputStream(folder(node).resolve(FILLER))) {
+      while (folder(node).toFile().getUsableSpace() >= freeBytes + zeros.length) {
+        filler.write(zeros);
       }
     }
   }
@@ -137,7 +147,7 @@ public final class Disks implements AutoCloseable {
   }
 
   /// Ends all faults.
-  void heal() throws IOException {
+  public void heal() throws IOException {
     for (PageCache cache : caches) {
       Files.deleteIfExists(cache.state().resolve(SLOW));
       Files.deleteIfExists(cache.state().resolve(STALLED));
