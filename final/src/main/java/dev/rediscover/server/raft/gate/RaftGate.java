@@ -206,9 +206,9 @@ public final class RaftGate implements FeatureGate.Checks {
         || looksForPrimary(call, client);
   }
 
-  /// Valkey GLIDE refuses a server whose `INFO replication` does not report a primary, so the leader
-  /// must answer. Other clients stay, because operators ask the same to learn this member's role,
-  /// and their next command may be SHUTDOWN.
+  /// Valkey GLIDE refuses a server whose `INFO replication` does not report a primary, so the
+  /// leader must answer. Other clients stay, because operators ask the same to learn this member's
+  /// role, and their next command may be SHUTDOWN.
   private static boolean looksForPrimary(Call call, Client client) {
     return CommandTraits.has(call, Trait.REPORTS_SECTIONS)
         && call.count() == 2
