@@ -1,6 +1,5 @@
 package dev.rediscover.server.raft;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -25,14 +24,13 @@ final class SlowLookups {
   private SlowLookups() {}
 
   /// Makes Ratis look up the local host name now, which it does once per process.
-  static void resolveLocalHostForRatis() throws IOException {
+  static void resolveLocalHostForRatis() {
     // Loads the management classes first, so that their cost is not blamed on the resolver.
     var _ = ManagementFactory.getRuntimeMXBean();
-    if (!watch("this host's own name (see 'hostname')", SlowLookups::initializeRatis)) {
-      throw new IOException("unsupported version of Ratis");
-    }
+    var _ = watch("this host's own name (see 'hostname')", SlowLookups::initializeRatis);
   }
 
+  /// Returns false for a version of Ratis without that class, which loses only the warning.
   private static boolean initializeRatis() {
     try {
       Class.forName(RESOLVING_CLASS);
