@@ -11,11 +11,14 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.connection.Client;
+import dev.rediscover.connection.Clients;
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.MemberPlan;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.raft.gate.PrimaryProbe;
 import dev.rediscover.server.raft.gate.RaftClientState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// RAFT: the group that this server agrees with on every write. Redis has no such command.
 ///
 /// Thread: engine.
-record RaftCommands(RaftMode group, PendingReplies pending) {
+record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context, Clients clients) {
   private static final Logger LOG = LoggerFactory.getLogger(RaftCommands.class);
 
   void addTo(CommandTable table) {
@@ -37,7 +40,7 @@ record RaftCommands(RaftMode group, PendingReplies pending) {
             .container("RAFT", "7.0.0", "A container for Raft group commands.");
     rows.add("LEADER", 2, NONE, this::leader, LOADING, STALE)
         .doc("7.0.0", "O(1)", "Returns the address of the leader.");
-    rows.add("FORWARD", 2, NONE, this::forward, STALE, NOSCRIPT)
+    rows.add("FORWARD", -2, NONE, this::forward, STALE, NOSCRIPT)
         .doc("7.0.0", "O(1)", "Forwards this connection to the leader.");
     rows.add("NODES", 2, NONE, this::nodes, LOADING, STALE)
         .doc("7.0.0", "O(N) for N members", "Lists the members of the Raft group.");
@@ -77,13 +80,28 @@ record RaftCommands(RaftMode group, PendingReplies pending) {
   /// The client is to wait for the answer before it sends more. It begins there as every new client does.
   private void forward(Call call, RespWriter reply) {
     log();
-    if (!group.leads()) {
+    if (call.count() > 2) {
+      acceptProbe(call);
+    } else if (!group.leads()) {
       if (group.leader() == null) {
         throw new RespError("CLUSTERDOWN The group has no leader");
       }
       RaftClientState.of(Client.of(call.session())).requestForwarding();
     }
     reply.ok();
+  }
+
+  /// `FORWARD PROBE host`, by which a follower asks whether it may forward a [PrimaryProbe].
+  private void acceptProbe(Call call) {
+    if (call.count() != 4 || !call.is(2, "PROBE")) {
+      throw RespError.wrongArity(call.command().name());
+    }
+    String host = call.word(3).toString();
+    long now = context.nowMillis();
+    if (clients.all().stream().anyMatch(other -> PrimaryProbe.isDirectFrom(host, other, now))) {
+      throw new RespError("ERR The client is connected to the leader");
+    }
+    RaftClientState.of(Client.of(call.session())).setProbing(true);
   }
 
   /// Of each member its address, and `leader` or `follower`.

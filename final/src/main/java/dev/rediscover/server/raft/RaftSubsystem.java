@@ -4,7 +4,6 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.Clients;
-import dev.rediscover.connection.OutputGuard;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.pubsub.PublishListener;
 import dev.rediscover.server.cluster.RedirectCommands;
@@ -57,7 +56,7 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
   private final List<ShardServer> others = new CopyOnWriteArrayList<>();
 
   private final NodeContext context;
-  private final OutputGuard outputLimits;
+  private final ClientIo io;
   private final RaftMode member;
   private final GroupMessages messages;
   private @Nullable RaftGate gate;
@@ -83,7 +82,7 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
       RaftShards shards,
       int shard) {
     this.context = context;
-    this.outputLimits = io.limits().output();
+    this.io = io;
     var routes = new ShardRoutes(context.loop(), routing, shards, shard);
     member =
         new RaftMode(
@@ -205,7 +204,8 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
   public void addCommands(CommandTable table) {
     if (replicationCommands != null) {
       replicationCommands.addTo(table);
-      new RaftCommands(member, new PendingReplies(context.loop(), outputLimits)).addTo(table);
+      var pending = new PendingReplies(context.loop(), io.limits().output());
+      new RaftCommands(member, pending, context, io.clients()).addTo(table);
       table.remove("cluster");
       new RaftClusterCommands(member).addTo(table);
       RedirectCommands.addTo(table, () -> true);

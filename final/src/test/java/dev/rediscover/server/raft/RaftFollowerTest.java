@@ -201,6 +201,25 @@ class RaftFollowerTest {
   }
 
   @Test
+  void forwarding_showsOnePrimaryToAGlideClientWithEveryAddress() {
+    enableForwarding();
+    group.server(leaderIndex).stopClock();
+    Wire direct = connect(leaderIndex);
+    try {
+      assertThat(glideHandshake(direct, "GlideJS")).contains("role:master");
+      assertThat(glideHandshake(follower, "GlideJS")).contains("role:slave");
+    } finally {
+      group.server(leaderIndex).withMovingClock();
+    }
+
+    // That client has started, so later probes come from other clients.
+    direct.ask("PING");
+    assertThat(follower.ask("INFO", "REPLICATION")).contains("role:slave");
+    assertThat(glideHandshake(connect(followerIndex), "GlideJS")).contains("role:master");
+    assertThat(glideHandshake(connect(followerIndex), "GlideJS")).contains("role:master");
+  }
+
+  @Test
   void forwarding_leavesOtherQuestionsAboutTheRoleWithTheFollower() {
     enableForwarding();
     assertThat(admin.ask("INFO", "replication")).contains("role:slave");

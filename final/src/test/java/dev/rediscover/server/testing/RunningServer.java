@@ -63,7 +63,7 @@ public final class RunningServer
   private final AtomicReference<String> death = new AtomicReference<>();
   private Disk disk = Disk.REAL;
   private LongSupplier uptime = Environment::uptimeMillis;
-  private boolean moves;
+  private volatile boolean moves;
   private boolean perClass;
   private Server server;
 
@@ -90,6 +90,12 @@ public final class RunningServer
   public RunningServer withMovingClock() {
     moves = true;
     return this;
+  }
+
+  /// Stops a moving clock, until [#withMovingClock()].
+  public void stopClock() {
+    clock.set(System.currentTimeMillis());
+    moves = false;
   }
 
   /// Puts another disk in the place of the real one.
@@ -133,7 +139,7 @@ public final class RunningServer
       }
     }
     try {
-      LongSupplier time = moves ? System::currentTimeMillis : clock;
+      LongSupplier time = () -> moves ? System.currentTimeMillis() : clock.getAsLong();
       server =
           ServerInternals.start(
               config, new Environment(time, uptime, disk, () -> death.set("exit"), death::set));

@@ -14,6 +14,7 @@ import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.Words;
 import dev.rediscover.server.cluster.ClusterClientState;
+import dev.rediscover.server.raft.gate.PrimaryProbe;
 import dev.rediscover.server.raft.gate.RaftClientState;
 import dev.rediscover.tracking.Tracker;
 import dev.rediscover.tracking.Tracking;
@@ -78,6 +79,9 @@ public final class ConnectionHandoff {
       commands.add(memberLogin);
     }
     addHello(commands, looksLocal);
+    if (RaftClientState.of(client).isProbing()) {
+      commands.add(Words.of("RAFT", "FORWARD", "PROBE", PrimaryProbe.hostOf(client)));
+    }
     addSettings(commands);
     addTracking(commands);
     addSubscriptions(commands);

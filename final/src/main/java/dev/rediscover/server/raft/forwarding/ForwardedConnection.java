@@ -11,6 +11,8 @@ import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.NodeCredentials;
 import dev.rediscover.server.core.Subscribers;
 import dev.rediscover.server.raft.forwarding.ConnectionHandoff.Handshake;
+import dev.rediscover.server.raft.gate.PrimaryProbe;
+import dev.rediscover.server.raft.gate.RaftClientState;
 import dev.rediscover.server.tls.Encryption;
 import dev.rediscover.server.transport.Transport;
 import dev.rediscover.web.NodeClient.Credentials;
@@ -92,7 +94,13 @@ final class ForwardedConnection {
     // If no socket can be opened, Netty returns a placeholder and the attempt fails below.
     upstream = connecting.channel() instanceof DuplexChannel socket ? socket : downstream;
     // Every step runs as a task, so none of them runs inside a command or a busy script.
-    connecting.addListener(done -> node.loop().execute(() -> connected(done.isSuccess())));
+    connecting.addListener(done -> {
+      if (RaftClientState.of(client).isProbing()) {
+        node.loop().schedule(() -> connected(done.isSuccess()), PrimaryProbe.WAIT_MILLIS);
+      } else {
+        node.loop().execute(() -> connected(done.isSuccess()));
+      }
+    });
   }
 
   private void connected(boolean isConnected) {

@@ -25,6 +25,7 @@ public final class RaftClientState implements ClientSlot.State {
   private @Nullable Words login;
   private boolean wantsForwarding;
   private boolean hasFailedForwarding;
+  private boolean isProbing;
   private @Nullable String forwardingError;
   private @Nullable ReadVerdict verdict;
 
@@ -55,6 +56,15 @@ public final class RaftClientState implements ClientSlot.State {
   /// RAFT FORWARD: the connection moves to the leader with its next command.
   public void requestForwarding() {
     wantsForwarding = true;
+  }
+
+  /// Whether the connection is forwarded, or about to be, because of a [PrimaryProbe].
+  public boolean isProbing() {
+    return isProbing;
+  }
+
+  public void setProbing(boolean probing) {
+    isProbing = probing;
   }
 
   /// Sets the reply to the command that waited for a connection to the leader.

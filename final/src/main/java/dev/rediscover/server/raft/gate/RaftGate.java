@@ -107,18 +107,19 @@ public final class RaftGate implements FeatureGate.Checks {
     if (leader == null) {
       return true;
     }
-    if (forwardingError != null) {
+    if (forwardingError != null && !state.isProbing()) {
       throw new RespError(forwardingError);
     }
     RaftAccess access = RaftAccess.of(call, client);
     boolean isForwarded = isForwarded(call, client, access);
+    state.setProbing(!isForwarded && forwardsProbe(call, client, leader));
     if (outage != null && (isForwarded || access != RaftAccess.LOCAL)) {
       throw new RespError(outage);
     }
     if ((isForwarded || needsLeader(access, client)) && awaitsElection(call, client, leader)) {
       return false;
     }
-    if (isForwarded) {
+    if (isForwarded || state.isProbing()) {
       forward(call, client, leader);
       return false;
     }
@@ -202,18 +203,18 @@ public final class RaftGate implements FeatureGate.Checks {
     // Keyless reads go too: a SCAN cursor is only valid on the member that returned it.
     return access != RaftAccess.LOCAL
         || CommandTraits.has(call, Trait.USES_PRIMARY_STATE)
-        || CommandTraits.has(call, Trait.NAMES_CONNECTIONS)
-        || looksForPrimary(call, client);
+        || CommandTraits.has(call, Trait.NAMES_CONNECTIONS);
   }
 
-  /// Valkey GLIDE refuses a server whose `INFO replication` does not report a primary, so the
-  /// leader must answer. Other clients stay, because operators ask the same to learn this member's
-  /// role, and their next command may be SHUTDOWN.
-  private static boolean looksForPrimary(Call call, Client client) {
-    return CommandTraits.has(call, Trait.REPORTS_SECTIONS)
-        && call.count() == 2
-        && call.is(1, "REPLICATION")
-        && client.options().libraryName().toLowerCase(Locale.ROOT).contains("glide");
+  /// Whether this is the connection's first [PrimaryProbe], and a leader could answer it.
+  private boolean forwardsProbe(Call call, Client client, String leader) {
+    return config.raftForward.get()
+        && PrimaryProbe.matches(call, client)
+        && !leader.isEmpty()
+        && outage == null
+        && !ClusterClientState.isReadOnly(client)
+        && !client.isInTransaction()
+        && !RaftClientState.of(client).hasFailedForwarding();
   }
 
   /// A transaction that will end in EXECABORT runs nothing, so it can end on this member.
