@@ -23,6 +23,9 @@ public record ServerBuild(String classPath, List<String> jvmOptions) {
           "-XX:+UseSerialGC",
           "-XX:-UsePerfData",
           "-Xmx384m",
+          // An AOT cache must work on another CPU. See final/jvm-flags.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTAdapterCaching",
           "--enable-native-access=ALL-UNNAMED");
 
   public static ServerBuild of(String classPath) {
