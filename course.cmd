@@ -4,6 +4,7 @@ setlocal DisableDelayedExpansion
 for %%h in ("%~dp0.") do set "here=%%~fh"
 call "%here%\.mvn\find-jdk25.cmd"
 if errorlevel 1 exit /b 1
+call "%here%\.mvn\collector.cmd" export
 set "java=%jdk%\bin\java.exe"
 rem The doctor has to work when the build does not.
 if not "%~1"=="doctor" goto check

@@ -9,9 +9,13 @@ call "%here%.mvn\find-jdk25.cmd"
 if errorlevel 1 exit /b 1
 
 if "%REDISCOVER_PREPARED%"=="yes" goto start
+setlocal
+call "%here%.mvn\collector.cmd" export
 "%jdk%\bin\java.exe" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "%here%.mvn\BuildServer.java" "%here%." <nul
 if not "%ERRORLEVEL%"=="0" exit /b 1
+endlocal
 
 :start
-"%jdk%\bin\java.exe" "@%here%final\jvm-flags" "-Drediscover.data=%here%data" -Drediscover.command=.\serve %JAVA_OPTS% %REDISCOVER_JVM_OPTS% -cp "%here%final\target\rediscover.jar" dev.rediscover.launcher.Main %*
+call "%here%.mvn\collector.cmd" server
+"%jdk%\bin\java.exe" "@%here%final\jvm-flags" "-Drediscover.data=%here%data" -Drediscover.command=.\serve %JAVA_OPTS% %REDISCOVER_JVM_OPTS% %collector_options% -cp "%here%final\target\rediscover.jar" dev.rediscover.launcher.Main %*
 exit /b %ERRORLEVEL%

@@ -7,7 +7,14 @@ benchmark=$here/benchmark/target/benchmark.jar
 built=$target/rediscover.built
 cache=$target/rediscover.aot
 trained_for=$target/rediscover.aot.for
+. "$here/.mvn/collector.sh"
 . "$here/.mvn/raft-cache.sh"
+
+# Runs a short Java program. The subshell keeps the environment of the server as the user has set it.
+run_tool() (
+  export_collector
+  exec "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"
+)
 
 # Succeeds if the server's jar is missing, older than a source, or was built with other options.
 # BuildServer.java makes the same check, but a JVM would slow down every start.
@@ -29,13 +36,14 @@ build_is_old() {
 # Builds the server's jar with its libraries in lib/, and the benchmark, which also trains the AOT cache.
 build_server() {
   build_is_old || return 0
-  "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$here/.mvn/BuildServer.java" "$here" </dev/null
+  run_tool "$here/.mvn/BuildServer.java" "$here" </dev/null
 }
 
 # Succeeds if the start-up cache was recorded, or tried, for this jar, this JDK and these flags.
 training_is_done() {
   [ "${REDISCOVER_AOT:-on}" = on ] || return 0
-  training=$(echo "$jdk"; cat "$jdk/release" "$here/final/jvm-flags")
+  find_collector ''
+  training=$(echo "$jdk${collector:+ $collector}"; cat "$jdk/release" "$here/final/jvm-flags")
   [ -f "$trained_for" ] && [ "$(cat "$trained_for")" = "$training" ] &&
     [ -z "$(find "$jar" "$target/lib" -newer "$trained_for" 2>/dev/null | head -n 1)" ]
 }
@@ -46,7 +54,7 @@ train_start_up() {
   training_is_done && return 0
   echo "Recording the AOT cache for faster startup (once per build) ..." >&2
   rm -f "$cache" "$trained_for"
-  if "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$benchmark" \
+  if run_tool -cp "$benchmark" \
     "dev.rediscover.compare.${trainer:-Training}" "$jdk/bin/java" "@$here/final/jvm-flags" -Xlog:aot=warning \
     "-XX:AOTCacheOutput=$cache.new" -cp "$jar" dev.rediscover.launcher.Main \
     --port '{port}' --save '' --enable-debug-command yes >"$cache.log" 2>&1 && [ -f "$cache.new" ]; then

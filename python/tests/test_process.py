@@ -182,6 +182,34 @@ def test_jvm_options_keep_the_backslashes_of_windows(monkeypatch, platform, text
         assert _jvm.split_options(text) == words
 
 
+@pytest.mark.parametrize(
+    ("tool_options", "options", "collector"),
+    [
+        ("", "", "Copy"),
+        ("", "-XX:+UseG1GC", "G1"),
+        ("-XX:+UseZGC", "", "ZGC"),
+        ("-XX:+UseZGC", "-XX:+UseG1GC", "G1"),
+        ("-XX:+UseG1GC", "-XX:-UseG1GC", "Copy"),
+    ],
+)
+def test_the_last_collector_named_is_used(run_program, tool_options, options, collector):
+    output = run_program(
+        """
+        import os, jpype, rediscache
+
+        # The JVM reports JAVA_TOOL_OPTIONS on standard error.
+        os.dup2(1, 2)
+        with rediscache.RedisCache() as cache:
+            assert cache.incr("n") == 1
+        beans = jpype.JClass("java.lang.management.ManagementFactory").getGarbageCollectorMXBeans()
+        print(beans[0].getName())
+        """,
+        JAVA_TOOL_OPTIONS=tool_options,
+        REDISCOVER_JVM_OPTS=options,
+    )
+    assert output.splitlines()[-1].startswith(collector)
+
+
 def test_an_open_quote_in_the_jvm_options_is_reported():
     with pytest.raises(rediscache.JVMError, match="REDISCOVER_JVM_OPTS"):
         _jvm.split_options('-Da="x')

@@ -43,6 +43,9 @@
       <fileset dir=".." includes="LICENSE,CHANGELOG.md,docs/**"/>
     </copy>
     <copy file="../final/jvm-flags" todir="${archive.stage}/conf"/>
+    <copy todir="${archive.stage}/libexec">
+      <fileset dir="../.mvn" includes="collector.sh,collector.cmd"/>
+    </copy>
     <copy todir="${archive.stage}/licenses" includeEmptyDirs="false">
       <fileset dir="${target}/unpacked"/>
       <firstmatchmapper>

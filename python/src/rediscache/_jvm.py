@@ -40,6 +40,8 @@ _OPTIONS = (
     "-Xlog:cds=off",
 )
 
+_COLLECTORS = ("Serial", "Parallel", "G1", "Z", "Shenandoah")
+
 _lock = threading.Lock()
 _server_class: Future[Any] | None = None
 _owner_pid: int | None = None
@@ -78,10 +80,26 @@ def _load(library: Path | None, result: Future[Any]) -> None:
 
 def _start(library: Path) -> None:
     extra = split_options(os.environ.get("REDISCOVER_JVM_OPTS", ""))
+    options = [*_OPTIONS, _stack_option(), *extra, *_collector_options(extra)]
     _retire_faulthandler()
     # Only with interrupt=True does JPype install no signal handlers.
-    jpype.startJVM(*_OPTIONS, _stack_option(), *extra, jvmpath=str(library), interrupt=True)
+    jpype.startJVM(*options, jvmpath=str(library), interrupt=True)
     _unlink_garbage_collectors()
+
+
+def _collector_options(extra: list[str]) -> list[str]:
+    """Selects only the last collector that the user names, if any. The JVM refuses two."""
+    before = os.environ.get("JAVA_TOOL_OPTIONS", "").split()
+    after = os.environ.get("_JAVA_OPTIONS", "").split()
+    names = {f"-XX:+Use{name}GC": name for name in (*_COLLECTORS, "Epsilon")}
+    chosen = None
+    for option in [*before, *extra, *after]:
+        if option == f"-XX:-Use{chosen}GC":
+            chosen = None
+        chosen = names.get(option, chosen)
+    if chosen is None:
+        return []
+    return [*(f"-XX:-Use{name}GC" for name in _COLLECTORS), f"-XX:+Use{chosen}GC"]
 
 
 def split_options(text: str) -> list[str]:

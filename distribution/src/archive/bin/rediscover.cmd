@@ -18,7 +18,8 @@ echo rediscover: Java 25 or later was not found. Install it, or set JAVA_HOME. 1
 exit /b 1
 
 :found
-"%JAVA_EXE%" "@%INSTALL_DIR%\conf\jvm-flags" -Drediscover.command=rediscover %JAVA_OPTS% %REDISCOVER_JVM_OPTS% -cp "%INSTALL_DIR%\rediscover.jar" dev.rediscover.launcher.Main %*
+call "%INSTALL_DIR%\libexec\collector.cmd" server
+"%JAVA_EXE%" "@%INSTALL_DIR%\conf\jvm-flags" -Drediscover.command=rediscover %JAVA_OPTS% %REDISCOVER_JVM_OPTS% %collector_options% -cp "%INSTALL_DIR%\rediscover.jar" dev.rediscover.launcher.Main %*
 exit /b %ERRORLEVEL%
 
 :isJava25

@@ -2,6 +2,8 @@
 # Starts the grader for setup.sh and run_autograder.
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/find-jdk25.sh"
+. "$here/collector.sh"
+export_collector
 find_jdk25 || { echo "There is no JDK 25; setup.sh installs it." >&2; exit 1; }
 
 # Without a UTF-8 locale, Java cannot open files with non-ASCII names.

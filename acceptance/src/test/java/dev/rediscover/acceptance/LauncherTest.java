@@ -68,6 +68,18 @@ final class LauncherTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"JAVA_TOOL_OPTIONS, -XX:+UseG1GC", "REDISCOVER_JVM_OPTS, -XX:+UseZGC"})
+  void theServerRunsWithTheUsersCollector(String variable, String collector) {
+    ExternalCommand command =
+        launcher("--port", 0).env(variable, collector + " -XX:+PrintCommandLineFlags");
+    try (RunningCommand server = command.start();
+        Jedis jedis = new Jedis("127.0.0.1", server.awaitPort(), 60_000)) {
+      assertThat(jedis.incrBy("grape", 414)).isEqualTo(414);
+      assertThat(server.terminate().successfulOutput()).doesNotContain("+UseSerialGC");
+    }
+  }
+
   @Test
   void clusterRuns() {
     assertServesKeys("cluster", 6);

@@ -41,6 +41,8 @@ public final class LayoutLab {
       System.out.println(measure(args[0]));
       return;
     }
+    boolean isReplaced = System.getenv().getOrDefault("_JAVA_OPTIONS", "").contains("-UseSerialGC");
+    String collector = isReplaced ? "your environment's collector" : "Serial GC";
     System.out.printf(
         Locale.ROOT,
         "%,d keys of %d bytes, values of %d bytes, then %,d overwrites; Java %s, %s%n",
@@ -49,7 +51,7 @@ public final class LayoutLab {
         VALUE_BYTES,
         OVERWRITES,
         Runtime.version(),
-        "Serial GC, -Xmx512m");
+        collector + ", -Xmx512m");
     System.out.printf(
         Locale.ROOT,
         "%-28s%14s%14s%16s%13s%14s%n",

@@ -34,6 +34,18 @@ final class ModuleBuildTest {
         .doesNotContain("[WARNING]");
   }
 
+  @Test
+  void mavenAndItsTestJvmsUseTheCollectorOfTheEnvironment() {
+    CommandResult result =
+        maven("test", "-pl", "coursekit/lessons", "-Dtest=Maven4CompatibilityTest")
+            .in(CLONE)
+            .env("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC -Xlog:gc:stderr")
+            .run();
+    assertThat(result.successfulOutput().lines().filter(line -> line.contains("] Using ")))
+        .hasSizeGreaterThan(1)
+        .allMatch(line -> line.endsWith("Using Parallel"));
+  }
+
   private static ExternalCommand maven(Object... arguments) {
     String usual = System.getProperty("user.home") + "/.m2/repository";
     String repository = System.getProperty("maven.repo.local", usual);

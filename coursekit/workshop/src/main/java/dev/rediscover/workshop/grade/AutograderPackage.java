@@ -108,7 +108,9 @@ public final class AutograderPackage {
         addScript(name, Objects.requireNonNull(in, name).readAllBytes());
       }
     }
-    addScript("find-jdk25.sh", Files.readAllBytes(course.root().resolve(".mvn/find-jdk25.sh")));
+    for (String name : List.of("find-jdk25.sh", "collector.sh")) {
+      addScript(name, Files.readAllBytes(course.root().resolve(".mvn").resolve(name)));
+    }
   }
 
   /// Decoding removes the carriage returns that a checkout on Windows adds.

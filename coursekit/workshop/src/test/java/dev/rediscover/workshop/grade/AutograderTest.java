@@ -53,8 +53,9 @@ class AutograderTest {
 
     ToyCourse toy = ToyWeek.in(folder.resolve("course"));
     counter = toy.read(ToyCourse.COUNTER);
-    String finder = ".mvn/find-jdk25.sh";
-    toy.write(finder, Texts.read(Repository.root().resolve(finder)));
+    for (String script : List.of(".mvn/find-jdk25.sh", ".mvn/collector.sh")) {
+      toy.write(script, Texts.read(Repository.root().resolve(script)));
+    }
     toy.write("grading.yaml", "late: {percent-per-day: 25}\nlimits: {test-seconds: 120}\n");
     var options = new Properties();
     options.setProperty("week", "week01");
