@@ -528,8 +528,8 @@ local function missing(_, name)
   end
 end
 
--- Globals for rewritten code, which pairs(_G) does not list.
-local hidden = setmetatable({__select = select}, {__index = missing})
+-- Globals that Redis lacks, so pairs(_G) does not list them: one for rewritten code, and Valkey's name for redis.
+local hidden = setmetatable({__select = select, server = globals.redis}, {__index = missing})
 
 setmetatable(globals, {__index = hidden})
 
@@ -543,7 +543,8 @@ if atload then
       atload[name] = value
     end
   end
-  atload = setmetatable({redis = face({}, setmetatable(atload, {__index = missing}))}, {__index = hidden})
+  local api = face({}, setmetatable(atload, {__index = missing}))
+  atload = setmetatable({redis = api, server = api}, {__index = hidden})
 end
 
 -- Rewords the error of a wrapped C function as if the script at this place had called it directly.
