@@ -33,6 +33,7 @@ final class EventNames {
       case THEN_EXPIRE -> again ? "expire" : CommandTraits.event(command);
       case THEN_TRIM -> again ? "xtrim" : "xadd";
       case NEW_CONSUMER -> again ? "xgroup-createconsumer" : null;
+      case THEN_XDEL -> again ? "xdel" : null;
       // It may have made a string longer and then written nothing.
       case BITFIELD -> call.changes() == 0 ? null : "setbit";
       case GETEX -> call.is(2, "PERSIST") ? "persist" : "expire";

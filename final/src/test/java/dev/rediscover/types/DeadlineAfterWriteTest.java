@@ -61,6 +61,7 @@ final class DeadlineAfterWriteTest {
       XADD k 1-1 f v; XADD k 2-1 f v | XADD k 3-1 f v, XDEL k 1-1, XTRIM k MAXLEN 0, XSETID k 9-9
       XADD k 1-1 f v; XGROUP CREATE k g 0 | XGROUP SETID k g 1-1, XREADGROUP GROUP g c STREAMS k >
       XADD k 1-1 f v; XGROUP CREATE k g 0 | XACK k g 1-1, XCLAIM k g c 0 1-1 FORCE, XAUTOCLAIM k g c 0 0
+      XADD k 1-1 f v; XGROUP CREATE k g 0; XCLAIM k g c 0 1-1 FORCE | XACKDEL k g IDS 1 1-1, XDELEX k IDS 1 1-1
       ZADD k 1 a                    | GEOADD k 13 38 b
       """;
 

@@ -16,6 +16,8 @@ public enum EventRule {
   THEN_TRIM,
   /// Only `xgroup-createconsumer`, for a second change.
   NEW_CONSUMER,
+  /// Only `xdel`, for a second change.
+  THEN_XDEL,
   BITFIELD,
   GETEX,
   ZADD,

@@ -65,6 +65,7 @@ public final class StreamCommands {
             + " [count=LIMIT integer @6.2.0]}")
         .changed("6.2.0", "Accepts `MINID` and `LIMIT`.");
     // formatter:on
+    StreamDeleteCommands.addTo(rows);
     StreamRangeCommands.addTo(rows);
     StreamReadCommands.addTo(rows);
     StreamGroupCommands.addTo(rows);

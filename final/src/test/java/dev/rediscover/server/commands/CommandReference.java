@@ -27,8 +27,8 @@ final class CommandReference {
 
           These commands are not part of Redis 7.4:
 
-          - HGETDEL, HGETEX, HSETEX, MSETEX, DELEX, DIGEST and the IF conditions of SET come from \
-          Redis 8, and DELIFEQ from Valkey 9.
+          - HGETDEL, HGETEX, HSETEX, MSETEX, DELEX, DIGEST, XACKDEL, XDELEX and the IF conditions \
+          of SET come from Redis 8, and DELIFEQ from Valkey 9.
           - CLUSTER MIGRATESLOTS, GETSLOTMIGRATIONS, CANCELSLOTMIGRATIONS, SYNCSLOTS and REBALANCE \
           implement [atomic slot migration](cluster.md#atomic-slot-migration).
           - The [RAFT commands](#raft-mode) exist only in Raft mode.

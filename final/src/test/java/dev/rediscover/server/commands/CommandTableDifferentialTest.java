@@ -37,6 +37,8 @@ public final class CommandTableDifferentialTest {
           "hgetdel",
           "hgetex",
           "hsetex",
+          "xackdel",
+          "xdelex",
           "cluster|migrateslots",
           "cluster|getslotmigrations",
           "cluster|cancelslotmigrations",

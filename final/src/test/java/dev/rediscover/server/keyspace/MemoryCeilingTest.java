@@ -69,6 +69,7 @@ final class MemoryCeilingTest {
           XGROUP DELCONSUMER x g c; XGROUP DESTROY x g; XGROUP SETID x g 0; XTRIM x MAXLEN 0
           ZMPOP 1 z MIN; ZPOPMAX z; ZPOPMIN z; ZREM z a; ZREMRANGEBYLEX z - +
           ZREMRANGEBYRANK z 0 0; ZREMRANGEBYSCORE z 0 1
+          XACKDEL x g IDS 1 1-1; XDELEX x DELREF IDS 1 1-1
           """);
 
   /// Short commands that allocate hundreds of kilobytes on the data of [#createLargeKeys()].

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.RealRedis.Release;
 import dev.rediscover.lessons.Show;
-import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.FieldTtlCommandMaker;
+import dev.rediscover.types.testing.RepliesAndEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -64,33 +64,13 @@ final class FieldTtlDifferentialTest {
       int port, Release release, int round, FieldTtlCommandMaker maker, List<String[]> commands) {
     String events = release == Release.REDIS_8 ? "Egh" : "";
     String entries = round % 4 < 2 ? "128" : "3";
-    List<String> results = new ArrayList<>();
-    try (Replies client = new Replies(port);
-        Replies subscriber = new Replies(port)) {
-      client.ask(
-          List.of(
-              new String[] {"HELLO", round % 2 == 0 ? "2" : "3"},
-              new String[] {"CONFIG", "SET", "notify-keyspace-events", events},
-              new String[] {"CONFIG", "SET", "hash-max-listpack-entries", entries},
-              new String[] {"FLUSHALL"},
-              new String[] {"SET", "string", "value"}));
-      subscriber.ask(
-          List.of(new String[] {"PSUBSCRIBE", HASH_EVENTS}, new String[] {"SUBSCRIBE", "end"}));
-      List<String[]> marked = new ArrayList<>();
-      for (String[] command : commands) {
-        marked.add(command);
-        marked.add(new String[] {"PUBLISH", "end", ""});
-      }
-      List<String> replies = client.ask(marked);
-      for (int i = 0; i < commands.size(); i++) {
-        StringBuilder result =
-            new StringBuilder(maker.comparable(commands.get(i), replies.get(2 * i)));
-        for (String event = subscriber.next(); event.startsWith("*4"); event = subscriber.next()) {
-          result.append(event.substring(event.lastIndexOf("__:")));
-        }
-        results.add(result.toString());
-      }
-    }
-    return results;
+    List<String[]> setup =
+        List.of(
+            new String[] {"HELLO", round % 2 == 0 ? "2" : "3"},
+            new String[] {"CONFIG", "SET", "notify-keyspace-events", events},
+            new String[] {"CONFIG", "SET", "hash-max-listpack-entries", entries},
+            new String[] {"FLUSHALL"},
+            new String[] {"SET", "string", "value"});
+    return RepliesAndEvents.of(port, setup, HASH_EVENTS, maker, commands);
   }
 }
