@@ -56,13 +56,17 @@ record GradingFolder(Path root) {
   }
 
   /// Grades week 1 for a cohort, which makes the grader keep a secret in the report folder.
-  Outcome grade() throws IOException {
+  ///
+  /// @param week `week01` for the module, or `1` for the week
+  Outcome grade(String week) throws IOException {
     Course course = Course.at(course());
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
-    var run = new Grade.Run(course, Settings.read(policy()), "autumn-27", report());
+    Settings settings = Settings.read(policy());
+    var assignment = Assignment.of(course, settings, option -> option.equals("week") ? week : "");
+    var run = assignment.run(course, settings, "autumn-27", report());
     var lines = new ArrayList<String>();
-    for (Grades grades : run.grade(course.only("week01").modules(), submissions(), 1, out, false)) {
+    for (Grades grades : run.grade(assignment.modules(), submissions(), 1, out, false)) {
       for (String line : describe(grades.weeks().getFirst())) {
         lines.add(grades.submission() + " " + line.replaceAll("\\R", "\\\\n"));
       }

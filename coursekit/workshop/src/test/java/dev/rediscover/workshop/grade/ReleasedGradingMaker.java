@@ -67,7 +67,7 @@ final class ReleasedGradingMaker {
     folder.submit("broken", "Parser", "negative", "isNegative");
     Texts.write(folder.submissions().resolve("empty/notes.txt"), "No sources");
 
-    Files.write(folder.expected(), folder.grade().lines());
+    Files.write(folder.expected(), folder.grade("1").lines());
     try (var zip = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
       for (Path file : Texts.walk(folder.root())) {
         String name = folder.root().relativize(file).toString().replace('\\', '/');

@@ -16,25 +16,40 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// The grader resumes from the `records` folder that release 1.1.0, commit 43442734, wrote.
+/// The grader resumes from the `records` folders that releases 1.1.0 (commit 43442734) and 1.2.0
+/// (commit 5f4f6251) wrote. The first graded a module, and the second a week by its number.
 ///
-/// [ReleasedGradingMaker] made `released/1.1.0/grading.zip` with that commit's grader. A record is
-/// valid only for the same tests, limits and sources, so the zip also has the toy course, the
-/// grading file and the submissions. Its `expected.txt` lists that grader's results. Never
-/// regenerate it with a newer build.
+/// [ReleasedGradingMaker] made each `released/VERSION/grading.zip` with that commit's grader. A
+/// record is valid only for the same tests, limits and sources, so the zip also has the toy course,
+/// the grading file and the submissions. Its `expected.txt` lists that grader's results. Never
+/// regenerate them with a newer build.
 @Timeout(600)
+@ParameterizedClass
+@CsvSource({"1.1.0, week01, week01", "1.2.0, 1, week01-week1"})
 class ReleasedGradingTest {
   /// The modification time of the unpacked files, which shows whether the grader wrote one again.
   private static final FileTime UNPACKED = FileTime.fromMillis(1_000_000_000_000L);
+
+  @Parameter(0)
+  private String release;
+
+  @Parameter(1)
+  private String assignment;
+
+  @Parameter(2)
+  private String recordsFolder;
 
   private GradingFolder folder;
   private Path records;
 
   @BeforeEach
   void unpack(@TempDir Path root) throws IOException {
-    try (var zip =
-        new ZipInputStream(getClass().getResourceAsStream("/released/1.1.0/grading.zip"))) {
+    String fixture = "/released/" + release + "/grading.zip";
+    try (var zip = new ZipInputStream(getClass().getResourceAsStream(fixture))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = root.resolve(entry.getName());
         Files.createDirectories(file.getParent());
@@ -52,7 +67,7 @@ class ReleasedGradingTest {
     List<String> expected = Files.readAllLines(folder.expected());
     folder.submit("late", "Counter", ">= MOST", "> MOST - 1");
 
-    Outcome outcome = folder.grade();
+    Outcome outcome = folder.grade(assignment);
 
     assertThat(outcome.lines())
         .filteredOn(line -> !line.startsWith("late "))
@@ -67,7 +82,7 @@ class ReleasedGradingTest {
   /// These two affect how later submissions run, but no grade shows them.
   @Test
   void unrestrictedTestsAndClassListAreFound() {
-    Path week = records.resolve("week01");
+    Path week = records.resolve(recordsFolder);
     var json = JsonParser.parseString(Texts.read(week.resolve(".tests.json"))).getAsJsonObject();
     var reader = new Records(week);
 

@@ -2,28 +2,33 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// A handout of release 1.1.0, commit 43442734, takes the next release, and so does its clone.
+/// A handout of an earlier release takes the next release, and so does its clone.
 ///
-/// `released/1.1.0/handout.bundle` is a git bundle of the repository that this commit's
-/// [HandoutCommand] wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`. To keep it
+/// Each `released/VERSION/handout.bundle` is a git bundle of the repository that [HandoutCommand]
+/// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`: in release 1.1.0 at commit
+/// 43442734, and in release 1.2.0 at commit 5f4f6251 with `-Dhandout.references=needed`. To keep it
 /// small, files were removed from its only commit with `git rm` and `git commit --amend --no-edit`.
 /// The commit message and these files remain as they were written:
 ///
 /// - the files at the root, `.mvn`, `.github` and `coursekit/handout.properties`;
-/// - week 1's POM, starters, outlines and compiled reference;
+/// - week 1's POM and starters, and in 1.1.0 its outlines and compiled reference;
 /// - the sources of the learner tools, because a clone updates itself with its own version of them.
+///   In 1.2.0, these are only `desk`, `build`, `source` and `ExerciseId`.
 ///
-/// Never regenerate it with a newer build.
+/// Never regenerate them with a newer build.
 @Timeout(900)
 class ReleasedHandoutTest {
   private static final String STORE =
@@ -32,19 +37,30 @@ class ReleasedHandoutTest {
       "coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java";
   private static final String PLACEHOLDER = "throw new UnsupportedOperationException\\([^;]*\\);";
 
+  private static Course course;
+
   @TempDir private Path folder;
 
-  @Test
-  void nextReleaseReachesAStudentWhoKeepsAllWork() throws Exception {
+  @BeforeAll
+  static void createCohort(@TempDir Path copy) throws Exception {
     TestShell.require("git");
-    try (InputStream bundle = getClass().getResourceAsStream("/released/1.1.0/handout.bundle")) {
+    course = CourseCopy.in(copy);
+    assertThat(ClassCopy.write(course, "autumn-27", _ -> {})).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.1.0, true", "1.2.0, false"})
+  void nextReleaseReachesAStudentWhoKeepsAllWork(String release, boolean hasAllReferences)
+      throws Exception {
+    String fixture = "/released/" + release + "/handout.bundle";
+    try (InputStream bundle = getClass().getResourceAsStream(fixture)) {
       Files.copy(bundle, folder.resolve("handout.bundle"));
     }
     TestShell handout = cloneOf("handout.bundle", "handout");
     String released = handout.git("rev-parse", "HEAD");
     var repository = new HandoutRepository(handout.folder());
     assertThat(repository.settings())
-        .contains(new HandoutSettings(1, "autumn-27", "../handout", true));
+        .contains(new HandoutSettings(1, "autumn-27", "../handout", hasAllReferences));
 
     TestShell student = cloneOf("handout", "student");
     Path store = student.folder().resolve(STORE);
@@ -54,13 +70,11 @@ class ReleasedHandoutTest {
     Texts.write(store, Texts.read(store).replaceFirst(PLACEHOLDER, "return values.get(key);"));
     Texts.write(student.folder().resolve("notes.md"), "Not committed");
 
-    Course course = CourseCopy.in(folder.resolve("course"));
-    assertThat(ClassCopy.write(course, "autumn-27", _ -> {})).isEmpty();
     new HandoutCommand(course, _ -> {}).run(handout.folder(), "2", "", "", "");
 
     assertThat(handout.git("log", "--format=%P")).isEqualTo(released);
     assertThat(repository.settings())
-        .contains(new HandoutSettings(2, "autumn-27", "../handout", true));
+        .contains(new HandoutSettings(2, "autumn-27", "../handout", hasAllReferences));
 
     String output = student.succeed("\"$JAVA_HOME/bin/java\" " + UPDATE + " .");
 
@@ -68,6 +82,9 @@ class ReleasedHandoutTest {
     assertThat(Texts.read(store)).contains("values.put(key, value);", "return values.get(key);");
     assertThat(student.folder().resolve("notes.md")).hasContent("Not committed");
     assertThat(student.folder().resolve("week02-ttl-lru/week2/README.md")).exists();
+    assertThat(Files.exists(student.folder().resolve("final/" + HandoutLayout.COMPILED)))
+        .as("the student has the finished server")
+        .isEqualTo(hasAllReferences);
     assertThat(student.git("rev-list", "HEAD").lines()).contains(committed);
     assertThat(student.git("diff", "--name-only", handout.git("rev-parse", "HEAD")).lines())
         .containsExactly("notes.md", STORE);
