@@ -1,7 +1,12 @@
 package dev.rediscover.lessons.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rediscover.lessons.ExercisePages;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -25,6 +30,22 @@ final class CoursePages {
       }
     }
     return new Catalog(root);
+  }
+
+  /// Runs `./course` in a copy, checks its exit status, and returns what it printed.
+  static String run(Path root, int status, String line) {
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    var printed = new ByteArrayOutputStream();
+    try (var both = new PrintStream(printed, true, UTF_8)) {
+      System.setOut(both);
+      System.setErr(both);
+      assertThat(Course.execute(Context.of(root), line.split(" "))).as(line).isEqualTo(status);
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+    }
+    return printed.toString(UTF_8);
   }
 
   /// Records a test run at the given time that ended at `position`.

@@ -1,13 +1,10 @@
 package dev.rediscover.lessons.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.board.StepPages;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,18 +23,7 @@ class CourseTest {
   }
 
   private String run(int status, String line) {
-    PrintStream out = System.out;
-    PrintStream err = System.err;
-    var printed = new ByteArrayOutputStream();
-    try (var both = new PrintStream(printed, true, UTF_8)) {
-      System.setOut(both);
-      System.setErr(both);
-      assertThat(Course.execute(Context.of(root), line.split(" "))).as(line).isEqualTo(status);
-    } finally {
-      System.setOut(out);
-      System.setErr(err);
-    }
-    return printed.toString(UTF_8);
+    return CoursePages.run(root, status, line);
   }
 
   @Test

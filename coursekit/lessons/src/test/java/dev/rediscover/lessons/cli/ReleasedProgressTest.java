@@ -1,0 +1,97 @@
+package dev.rediscover.lessons.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.LearnerPosition;
+import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.project.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// `./course` continues from the files that release 1.2.0, commit 5f4f6251, wrote in a clone.
+///
+/// `released/1.2.0/progress.zip` has those files, without code or caches. Never regenerate it. The
+/// clone had solved the drills, week 2 except for step 2.8.2, and p1.1 in Python only. It ran:
+///
+/// ```sh
+/// ./course test week2; ./course test 2.8.2; ./course hint 2.8.2; ./course test lru-cache
+/// ./course test p1.1
+/// for name in go node rust python; do ./course language $name; done
+/// ./course test p1.1
+/// ./course mock week01; ./course mock answer; ./course mock 1
+/// ./course mock design news-feed; ./course mock next
+/// ```
+class ReleasedProgressTest {
+  @TempDir private Path root;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    CoursePages.copyTo(root);
+    try (var zip =
+        new ZipInputStream(getClass().getResourceAsStream("/released/1.2.0/progress.zip"))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path file = root.resolve(entry.getName());
+        Files.createDirectories(file.getParent());
+        Files.copy(zip, file);
+      }
+    }
+  }
+
+  private String run(String line) {
+    return CoursePages.run(root, 0, line);
+  }
+
+  @Test
+  void exercisesStepsPointsAndPositionAreKept() {
+    assertThat(run("board week2"))
+        .contains("[x] 2.7 ", "[ ] 2.8 ", "[x] 2.8.1 ", "[ ] 2.8.2 ", "[x] 2.33 ", "next: 2.8.2 ");
+    assertThat(run("board exercises")).contains("[x] lru-cache ", "[ ] skip-list ");
+    Path week = root.resolve("week02-ttl-lru");
+    assertThat(Progress.read(week).points()).isEqualTo(31);
+    assertThat(LearnerPosition.read(week)).contains("2.8");
+  }
+
+  @Test
+  void hintsContinueAfterTheLastOneShown() throws IOException {
+    String continued = run("hint 2.8.2");
+
+    root = root.resolve("fresh");
+    CoursePages.copyTo(root);
+    assertThat(run("hint 2.8.2")).isNotEqualTo(continued);
+    assertThat(run("hint 2.8.2")).isEqualTo(continued);
+  }
+
+  @Test
+  void selectedServerHasItsOwnProgress() {
+    assertThat(run("language")).contains("* python");
+    assertThat(run("board p1")).contains("[x] p1.1 ", "[ ] p1.2 ");
+    run("language java");
+    assertThat(run("board p1")).contains("[ ] p1.1 ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "go, go build -buildvcs=false -o target/ ., target/server",
+    "node, node --check main.mjs, node main.mjs",
+    "python, python3 -m compileall -f -q -l ., python3 -u main.py",
+    "rust, cargo build --quiet --release --target-dir target, target/release/server"
+  })
+  void courseConfGivesTheSameCommands(String language, String build, String run) {
+    assertThat(ServerConfig.read(root.resolve("exercises/project/servers/" + language)))
+        .extracting(ServerConfig::build, ServerConfig::run, ServerConfig::isRaftInJava)
+        .containsExactly(build, run, false);
+  }
+
+  @Test
+  void designRoundContinuesWithItsThirdPrompt() {
+    assertThat(run("mock next")).contains("prompt 3 of");
+  }
+}
