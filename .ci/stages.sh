@@ -44,7 +44,7 @@ run_with_io_threads() {
 }
 
 stage_course() {
-  step run_slow_tests weeks workshop book handout other
+  step run_slow_tests weeks workshop book handout released-clone other
 }
 
 stage_project() {

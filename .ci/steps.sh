@@ -52,6 +52,14 @@ inputs_of() {
     handout)
       ignores+=(acceptance final/src/test embedded/src/test)
       ;;
+    released-clone)
+      # The clone's ./course finds the exercises in the lessons, and builds only the weeks and drills.
+      ignores+=("${packaging[@]}" "${server[@]}" "${project[@]}" "${design[@]}" "${workshop[@]}")
+      ignores+=("${pages[@]}")
+      reads+=('week*.md' 'exercises/*.md' 'coursekit/workshop/src/test/*/handout/*')
+      reads+=('coursekit/workshop/src/test/resources/released/*')
+      clones=yes
+      ;;
     red:* | order:* | mutants:*)
       inputs_of_proof "${1%:*}" "${1#*:}"
       ;;
@@ -105,6 +113,7 @@ slow_tests_of() {
       if (path ~ /\/RediscoverStagesTest\.java$/) return "project-on-server"
       if (path ~ /^(exercises|solutions)\/project\//) return "project"
       if (path ~ /^coursekit\/workshop\/.*\/book\//) return "book"
+      if (path ~ /\/ReleasedCloneTest\.java$/) return "released-clone"
       if (path ~ /^coursekit\/workshop\/.*\/handout\//) return "handout"
       if (path ~ /^coursekit\/workshop\//) return "workshop"
       if (path ~ /^(week[^\/]*|exercises|coursekit\/(lessons|simulator))\/src\//) return "weeks"

@@ -88,21 +88,24 @@ class CiRunTest {
   /// Each row is a file, and the steps that must run again after a change to it.
   @ParameterizedTest
   @CsvSource({
-    "week02-ttl-lru/week2/2.1-ttl.md, workshop book handout other lessons order:week02",
+    "week02-ttl-lru/week2/2.1-ttl.md, workshop book handout released-clone other lessons"
+        + " order:week02",
     "final/src/main/java/Set.java, lint server io-threads handout other project-on-server lessons"
         + " mutants:final red:design mutants:design acceptance",
     "solutions/week01-cache/src/main/java/Dict.java, lint server io-threads weeks workshop book"
-        + " handout other project project-on-server lessons red:week01 order:week01"
-        + " mutants:week01 red:week02 order:week02 mutants:week02"
+        + " handout released-clone other project project-on-server lessons red:week01"
+        + " order:week01 mutants:week01 red:week02 order:week02 mutants:week02"
         + " mutants:final red:design mutants:design acceptance",
-    "week01-cache/src/test/java/DictTest.java, lint weeks workshop book handout other lessons"
-        + " red:week01 order:week01 mutants:week01",
+    "week01-cache/src/test/java/DictTest.java, lint weeks workshop book handout released-clone"
+        + " other lessons red:week01 order:week01 mutants:week01",
     "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, lint workshop book handout"
         + " other lessons mutants:week02",
     "exercises/system-design/src/main/java/Feed.java, lint workshop book handout other lessons"
         + " red:design mutants:design",
     "coursekit/workshop/src/main/resources/mutants/design-feed.txt, lint workshop book handout"
         + " other lessons mutants:design",
+    "coursekit/workshop/src/test/resources/released/solved-clone.txt, lint workshop book handout"
+        + " released-clone other lessons",
     "coursekit/lessons/src/main/java/Wire.java, all",
     "final/pom.xml, all",
     "unknown/file, all"

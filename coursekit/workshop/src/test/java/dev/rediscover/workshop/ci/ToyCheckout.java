@@ -24,6 +24,7 @@ final class ToyCheckout {
           "a/GradeTest.java", "coursekit/workshop",
           "a/book/BookTest.java", "coursekit/workshop",
           "a/handout/HandoutTest.java", "coursekit/workshop",
+          "a/handout/ReleasedCloneTest.java", "coursekit/workshop",
           "a/StageTest.java", "exercises/project",
           "a/RediscoverStagesTest.java", "solutions/project",
           "a/NewTest.java", "new-module");

@@ -1,0 +1,86 @@
+package dev.rediscover.workshop.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.build.Git;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A learner's clone of release 1.2.0 updates to this repository's HEAD, and every exercise that
+/// it has solved still passes and keeps its points.
+///
+/// `released/1.2.0/solved-clone.bundle` has one commit on top of that release. It solves every
+/// exercise of the weeks and every drill, optional ones included, with the release's reference
+/// solutions, without their markers. `solved-clone.txt` lists the module, ID and points of each, as
+/// that release's `./course test` recorded them. Never regenerate the two files.
+///
+/// Exercises that are added later do not run, because the clone has not solved them.
+@Timeout(1800)
+class ReleasedCloneTest {
+  private static final String RELEASE = "5f4f6251";
+
+  @TempDir private Path folder;
+
+  private record Solved(String module, String id, int points) {
+    static Solved parse(String line) {
+      String[] words = line.split(" ");
+      return new Solved(words[0], words[1], Integer.parseInt(words[2]));
+    }
+  }
+
+  @Test
+  void solvedExercisesPassAfterTheUpdate() throws Exception {
+    TestShell.require("git");
+    TestShell.require("mvn");
+    assumeTrue(
+        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", RELEASE + "^{commit}").isGood(),
+        "the repository's history is not available");
+    List<Solved> solved =
+        Files.readAllLines(fixture("solved-clone.txt")).stream().map(Solved::parse).toList();
+    String head = new TestShell(CourseCopy.ORIGINAL).git("rev-parse", "HEAD");
+    TestShell learner = solvedClone(head);
+
+    String output = learner.succeed("./course update");
+
+    assertThat(output).contains("Updated to the version").doesNotContain(" ! ");
+    assertThat(learner.git("merge-base", "HEAD", head)).isEqualTo(head);
+
+    String ids = solved.stream().map(Solved::id).collect(Collectors.joining(" "));
+    learner.succeed("./course test --layers mine " + ids);
+
+    // The clone had no progress, so these results come from the run above.
+    assertThat(solved)
+        .isNotEmpty()
+        .allSatisfy(exercise -> {
+          Progress progress = Progress.read(learner.folder().resolve(exercise.module()));
+          assertThat(progress.results().get(exercise.id()))
+              .extracting(Progress.Result::done, Progress.Result::points)
+              .containsExactly(true, exercise.points());
+        });
+  }
+
+  /// The learner's clone, whose origin has moved on to `head`.
+  private TestShell solvedClone(String head) throws Exception {
+    var shell = new TestShell(folder);
+    shell.git("clone", "--quiet", "--shared", "--bare", CourseCopy.ORIGINAL.toString(), "origin");
+    // HEAD may be detached here, so the origin gets a branch of its own.
+    shell.git("-C", "origin", "update-ref", "refs/heads/course", RELEASE);
+    shell.git("clone", "--quiet", "--shared", "--branch", "course", "origin", "learner");
+    shell.git("-C", "origin", "update-ref", "refs/heads/course", head);
+    shell.git("-C", "origin", "symbolic-ref", "HEAD", "refs/heads/course");
+    var learner = new TestShell(folder.resolve("learner"));
+    learner.git("pull", "--quiet", "--ff-only", fixture("solved-clone.bundle").toString(), "main");
+    return learner;
+  }
+
+  private static Path fixture(String name) throws Exception {
+    return Path.of(ReleasedCloneTest.class.getResource("/released/1.2.0/" + name).toURI());
+  }
+}
