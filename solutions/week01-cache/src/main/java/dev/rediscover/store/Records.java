@@ -1,6 +1,7 @@
 package dev.rediscover.store;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /// Records of a few ints each, in pages, named by handles.
 ///
@@ -114,19 +115,47 @@ public final class Records {
     live = 0;
   }
 
-  /// Inserts `count` fields that are 0 before `field` in every record, by copying page by page.
+  /// Inserts `count` fields that are 0 before `field` in every record. If an allocation fails, no
+  /// record changes.
   void insertFields(int field, int count) {
+    insertFields(field, count, int[]::new);
+  }
+
+  /// As [#insertFields(int, int)], with an allocator that a test can make fail.
+  ///
+  /// All pages are lengthened first, one at a time and with their layout unchanged, so the heap
+  /// never holds the table twice. The records are then spread out in place, which cannot fail.
+  void insertFields(int field, int count, IntFunction<int[]> allocator) {
     int wider = width + count;
+    int perPage = Math.min(pages[0].length / width, PAGE_RECORDS);
+    try {
+      resizePages(perPage * wider, allocator);
+    } catch (OutOfMemoryError e) {
+      // This returns the memory taken so far. If it fails too, some pages keep an unused tail.
+      resizePages(perPage * width, allocator);
+      throw e;
+    }
     for (int page = 0; page < pages.length && pages[page] != null; page++) {
-      int[] old = pages[page];
-      int[] copy = new int[old.length / width * wider];
-      for (int from = 0, to = 0; from < old.length; from += width, to += wider) {
-        System.arraycopy(old, from, copy, to, field);
-        System.arraycopy(old, from + field, copy, to + field + count, width - field);
+      int[] ints = pages[page];
+      for (int record = perPage - 1; record >= 0; record--) {
+        int from = record * width;
+        int to = record * wider;
+        System.arraycopy(ints, from + field, ints, to + field + count, width - field);
+        System.arraycopy(ints, from, ints, to, field);
+        Arrays.fill(ints, to + field, to + field + count, 0);
       }
-      pages[page] = copy;
     }
     width = wider;
+  }
+
+  private void resizePages(int length, IntFunction<int[]> allocator) {
+    for (int page = 0; page < pages.length && pages[page] != null; page++) {
+      if (pages[page].length != length) {
+        int[] copy = allocator.apply(length);
+        System.arraycopy(pages[page], 0, copy, 0, Math.min(length, pages[page].length));
+        pages[page] = copy;
+      }
+    }
   }
 
   private void makeRoomFor(int handle) {
