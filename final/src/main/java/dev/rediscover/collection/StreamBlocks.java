@@ -16,8 +16,10 @@ final class StreamBlocks {
   /// Of an object and its three arrays.
   private static final int OBJECT_BYTES = 40 + 3 * 16;
 
-  /// Of a slot, and of the two objects that a block is besides its listpack.
-  private static final int BLOCK_BYTES = 4 + 4 + 1 + 16 + 24;
+  /// Of the two objects that a block is besides its listpack.
+  private static final int BLOCK_BYTES = 16 + 24;
+
+  private static final int SLOT_BYTES = 4 + 4 + 1;
 
   private StreamBlock[] blocks = new StreamBlock[ROOM_MIN];
   private int[] blockBytes = new int[ROOM_MIN];
@@ -40,7 +42,7 @@ final class StreamBlocks {
 
   /// Bytes that the blocks and this take on the heap.
   long bytes() {
-    return OBJECT_BYTES + (long) BLOCK_BYTES * size() + bytes;
+    return OBJECT_BYTES + (long) SLOT_BYTES * blocks.length + (long) BLOCK_BYTES * size() + bytes;
   }
 
   StreamBlock get(int index) {
@@ -94,11 +96,18 @@ final class StreamBlocks {
     int size = size();
     // Where many have gone at the front, there is room.
     int room = size > blocks.length / 2 ? blocks.length + blocks.length / 2 : blocks.length;
-    blocks = Arrays.copyOf(Arrays.copyOfRange(blocks, first, end), room);
-    blockBytes = Arrays.copyOf(Arrays.copyOfRange(blockBytes, first, end), room);
+    resize(room);
+  }
+
+  /// Allocates all three arrays first, so that a failure changes nothing.
+  private void resize(int room) {
+    StreamBlock[] newBlocks = Arrays.copyOf(Arrays.copyOfRange(blocks, first, end), room);
+    int[] newBytes = Arrays.copyOf(Arrays.copyOfRange(blockBytes, first, end), room);
     kept = Arrays.copyOf(Arrays.copyOfRange(kept, first, end), room);
+    blocks = newBlocks;
+    blockBytes = newBytes;
+    end -= first;
     first = 0;
-    end = size;
   }
 
   /// Takes a block out.
@@ -107,13 +116,16 @@ final class StreamBlocks {
     bytes -= blockBytes[slot];
     if (index == 0) {
       clear(first++);
-      return;
+    } else {
+      int behind = end - slot - 1;
+      System.arraycopy(blocks, slot + 1, blocks, slot, behind);
+      System.arraycopy(blockBytes, slot + 1, blockBytes, slot, behind);
+      System.arraycopy(kept, slot + 1, kept, slot, behind);
+      clear(--end);
     }
-    int behind = end - slot - 1;
-    System.arraycopy(blocks, slot + 1, blocks, slot, behind);
-    System.arraycopy(blockBytes, slot + 1, blockBytes, slot, behind);
-    System.arraycopy(kept, slot + 1, kept, slot, behind);
-    clear(--end);
+    if (blocks.length > ROOM_MIN && size() < blocks.length / 4) {
+      resize(Math.max(ROOM_MIN, blocks.length / 2));
+    }
   }
 
   private void clear(int slot) {
