@@ -79,6 +79,33 @@ final class DeadlineHeap {
     }
   }
 
+  /// Transfers the deadline of an ID, if it has one, to an ID that has none.
+  void renumber(int from, int to) {
+    int position = positionOf(from);
+    if (position >= 0) {
+      allocate(to);
+      setPosition(from, -1);
+      place(position, to, deadlineAt(position));
+    }
+  }
+
+  /// Releases the rows that IDs up to `highestId` do not need. No higher ID may have a deadline.
+  void trim(int highestId) {
+    int pageCount = (highestId >>> PAGE_BITS) + 1;
+    if (pages.length > pageCount) {
+      long[][] before = pages;
+      pages = Arrays.copyOf(before, pageCount);
+      for (int page = pageCount; page < before.length; page++) {
+        allocatedRows -= before[page].length / 2;
+      }
+    }
+    int rows = highestId + 1;
+    if (pages.length == 1 && allocatedRows / 2 > rows) {
+      pages[0] = Arrays.copyOf(pages[0], 2 * rows);
+      allocatedRows = rows;
+    }
+  }
+
   /// Lowers every ID above `unusedId` by one, in O(N).
   void closeGap(int unusedId) {
     for (int position = 0; position < size; position++) {

@@ -15,7 +15,7 @@ final class FieldDeadlines {
   private @Nullable DeadlineHeap schedule;
   private int keyHandle;
 
-  /// The deadlines, for reading only.
+  /// The deadlines. A caller may change their IDs, but not their times.
   DeadlineHeap heap() {
     return heap;
   }

@@ -5,6 +5,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Packable;
+import dev.rediscover.store.RecordCompaction;
 import dev.rediscover.store.ValueType;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
@@ -294,7 +295,19 @@ public final class HashValue implements CollectionValue, Packable {
     }
     table.remove(handle);
     setDeadline(handle, NO_DEADLINE);
+    if (RecordCompaction.isDue(table)) {
+      RecordCompaction.compact(table, this::moveDeadline);
+      if (deadlines != null) {
+        deadlines.heap().trim(table.records().highest());
+      }
+    }
     return true;
+  }
+
+  private void moveDeadline(int from, int to) {
+    if (deadlines != null) {
+      deadlines.heap().renumber(from, to);
+    }
   }
 
   private void removeCompactId(int id) {

@@ -181,6 +181,9 @@ public final class IntSet {
     int from = HEADER_BYTES + place * width;
     System.arraycopy(bytes, from + width, bytes, from, (count() - place - 1) * width);
     header(width, count() - 1);
+    if (ListpackRoom.isMostlyFree(bytes.length, usedBytes())) {
+      bytes = Arrays.copyOf(bytes, HeapArray.wholeWords(usedBytes()));
+    }
     return true;
   }
 

@@ -182,7 +182,7 @@ final class ListNodes {
     }
     size -= removed;
     if (packs.length > NODES_MIN && size < packs.length / 4) {
-      resize(Math.max(NODES_MIN, packs.length / 2));
+      resize(Math.max(NODES_MIN, 2 * size));
     }
   }
 

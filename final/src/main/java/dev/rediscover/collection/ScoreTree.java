@@ -130,6 +130,17 @@ final class ScoreTree {
       return;
     }
     leaf.move(at, to, edge);
+    firstEntriesChanged();
+  }
+
+  /// Replaces the handle of a member. Both records must have its bytes.
+  void renumber(int from, int to, double score) {
+    find(from, score);
+    path[depth].setMember(slots[depth], to);
+    firstEntriesChanged();
+  }
+
+  private void firstEntriesChanged() {
     for (int level = depth - 1; level >= 0; level--) {
       path[level].changed(slots[level], 0);
     }

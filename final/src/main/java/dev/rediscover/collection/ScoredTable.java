@@ -4,6 +4,8 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.ScoredMembers.Visitor;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.store.RecordCompaction;
+import dev.rediscover.store.RecordCompaction.MoveListener;
 import dev.rediscover.store.Records;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
@@ -46,6 +48,7 @@ final class ScoredTable {
   ///
   /// @param table each of them has its score
   static ScoredTable of(Dict table) {
+    RecordCompaction.compact(table, MoveListener.NONE);
     ScoredTable scored = new ScoredTable(table);
     table.forEach(handle -> scored.order.insert(handle, score(table, handle)));
     return scored;
@@ -125,7 +128,14 @@ final class ScoredTable {
     }
     order.remove(handle, score(table, handle));
     table.remove(handle);
+    compact();
     return true;
+  }
+
+  private void compact() {
+    if (RecordCompaction.isDue(table)) {
+      RecordCompaction.compact(table, (from, to) -> order.renumber(from, to, score(table, to)));
+    }
   }
 
   /// The rank of a member, counted from 0, or -1 if it is none.
@@ -179,6 +189,7 @@ final class ScoredTable {
   /// Takes the members of some ranks out.
   void removeRange(int from, int to) {
     order.removeRange(from, to - from, table::remove);
+    compact();
   }
 
   /// Shows some members and says where to go on: see [Dict#scan].

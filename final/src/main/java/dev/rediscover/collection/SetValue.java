@@ -5,6 +5,8 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Packable;
+import dev.rediscover.store.RecordCompaction;
+import dev.rediscover.store.RecordCompaction.MoveListener;
 import dev.rediscover.store.ValueType;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -238,13 +240,17 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
     }
     if (table == null) {
       OptionalLong number = Numbers.parseLong(member);
-      return number.isPresent() && numbers().remove(number.getAsLong());
+      IntSet changed = numbers();
+      boolean removed = number.isPresent() && changed.remove(number.getAsLong());
+      numbers = changed.array();
+      return removed;
     }
     int handle = table.find(member);
     if (handle == Dict.NONE) {
       return false;
     }
     table.remove(handle);
+    RecordCompaction.compact(table, MoveListener.NONE);
     return true;
   }
 

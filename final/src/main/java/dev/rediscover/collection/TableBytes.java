@@ -1,6 +1,7 @@
 package dev.rediscover.collection;
 
 import dev.rediscover.store.Dict;
+import dev.rediscover.store.RecordCompaction;
 
 /// What a collection's [Dict] takes on the heap: what it counts itself, and the objects it is made of,
 /// which make a difference where there are a million small ones.
@@ -14,7 +15,9 @@ final class TableBytes {
   private TableBytes() {}
 
   static long of(Dict table) {
-    long unused = Math.max(0, FIRST_RECORDS - table.size()) * (long) table.records().recordBytes();
-    return OBJECTS_BYTES + unused + table.usedBytes();
+    long unused =
+        Math.max(0, FIRST_RECORDS - table.records().highest())
+            * (long) table.records().recordBytes();
+    return OBJECTS_BYTES + unused + table.usedBytes() + RecordCompaction.surplusBytes(table);
   }
 }

@@ -90,6 +90,10 @@ final class TreeNode {
     return members[at];
   }
 
+  void setMember(int at, int member) {
+    members[at] = member;
+  }
+
   TreeNode child(int at) {
     return children[at];
   }

@@ -127,7 +127,8 @@ final class PagedDict extends Dict {
 
   @Override
   public long overheadBytes() {
-    return super.overheadBytes() + (pages == null ? 0 : pages.addedBytes());
+    long pageBytes = pages == null ? 0 : pages.addedBytes();
+    return super.overheadBytes() + pageBytes + RecordCompaction.keptBytes(records);
   }
 
   @Override
