@@ -105,6 +105,11 @@ public final class FieldExpiry implements Expiry {
     }
   }
 
+  /// Releases the part of the schedule that served handles above the keyspace's highest.
+  public void trimSchedule() {
+    schedule.trim(keyspace.highestRecord());
+  }
+
   /// Lazy expiration: removes one batch of expired fields if the key holds a hash. A replica or a
   /// paused server removes none.
   public void expireBatch(Slice key) {
