@@ -2,6 +2,7 @@ package dev.rediscover.engine;
 
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.Handler;
+import dev.rediscover.eviction.AbstractExactLru;
 import dev.rediscover.eviction.Candidates;
 import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
@@ -12,8 +13,10 @@ import dev.rediscover.expiry.Deadlines;
 import dev.rediscover.expiry.ExpiryCycle;
 import dev.rediscover.expiry.ExpiryTuning;
 import dev.rediscover.expiry.TimingWheel;
+import dev.rediscover.store.Eviction;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
+import dev.rediscover.store.RecordCompaction.MoveListener;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -85,6 +88,22 @@ public final class Housekeeping {
     deadlines.plugIn(own);
     expiryCycle.add(wheel);
     tellDeadlines();
+  }
+
+  /// Returns what transfers the deadline and the eviction state of a keyspace's record to its copy.
+  MoveListener moveListener(Keyspace keyspace) {
+    OwnDeadlines own = ownDeadlines.get(keyspaces.indexOf(keyspace));
+    Eviction policy = memory.evictionOf(keyspace);
+    return (from, to) -> {
+      own.moved(from, to);
+      if (policy instanceof AbstractExactLru list) {
+        list.moved(from, to);
+      } else {
+        // The copy has the original's stamp, which every policy keeps.
+        policy.removed(from);
+        policy.added(to);
+      }
+    };
   }
 
   /// Removes dead keys for a limited time, and others as long as memory is above its limit.

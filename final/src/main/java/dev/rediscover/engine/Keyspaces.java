@@ -40,6 +40,12 @@ public final class Keyspaces {
   /// How long they may be given back at each [#cron()].
   private static final long RELEASE_NANOS_MAX = 5_000_000;
 
+  /// Records that are compacted or defragmented between two looks at the clock.
+  private static final int COMPACT_STEPS = 500;
+
+  /// How long that may go on at each [#cron()].
+  private static final long COMPACT_NANOS_MAX = 2_000_000;
+
   private static final SecureRandom SECRETS = new SecureRandom();
 
   private final SipHash hash;
@@ -55,6 +61,8 @@ public final class Keyspaces {
   private Databases besides;
 
   private final RetiredKeyspaces retired;
+  private final KeyspaceCompaction compaction;
+  private final Defragmenter defragmenter;
   private final RemovalCounter removals = new RemovalCounter(n -> databases().get(n).size());
   private final Watches watches = new Watches();
   private final Waiters waiters;
@@ -96,8 +104,10 @@ public final class Keyspaces {
     databases.plugIn(this::empty);
     databases.tellMisses(notifications::missed);
     housekeeping.expiryCycle().add(new FieldSweeper(databases));
+    compaction = new KeyspaceCompaction(databases, housekeeping, removals);
+    defragmenter = new Defragmenter(databases, memory.arena());
     memory.count(databases);
-    memory.countLazyFree(retired::bytes);
+    memory.countLazyFree(this::lazyFreeBytes);
   }
 
   private Keyspace empty(Keyspace keyspace) {
@@ -238,9 +248,16 @@ public final class Keyspaces {
     return retired.freedKeys();
   }
 
-  /// Returns the memory of flushed keys that are not freed yet.
+  /// Returns the memory of flushed keys and of free records that is not released yet.
   long lazyFreeBytes() {
-    return retired.bytes();
+    return retired.bytes() + compaction.pendingBytes();
+  }
+
+  /// Shrinks the databases in proportion to the keys that were removed. No command may be running.
+  void compact() {
+    if (compaction.isBehind()) {
+      failStop.guard(compaction::keepPace);
+    }
   }
 
   /// Frees deleted values and flushed keys, up to `steps` elements of each database.
@@ -281,6 +298,9 @@ public final class Keyspaces {
   void cron() {
     rehash();
     release();
+    long end = System.nanoTime() + COMPACT_NANOS_MAX;
+    while ((compaction.step(COMPACT_STEPS) || defragmenter.step(COMPACT_STEPS))
+        && System.nanoTime() < end) {}
   }
 
   private void rehash() {

@@ -23,6 +23,9 @@ final class LargestValue {
   private int database;
   private int handle;
 
+  /// The highest handle of the database when the scan last looked at it.
+  private int highest;
+
   LargestValue(Databases databases) {
     this.databases = databases;
   }
@@ -41,12 +44,18 @@ final class LargestValue {
   void scan(int steps) {
     for (int step = 0; step < steps; step++) {
       Keyspace keyspace = databases.get(database);
-      if (handle < keyspace.highestRecord()) {
+      if (keyspace.highestRecord() < highest && keyspace.size() > 0) {
+        // Compaction may have moved the largest value behind the scan.
+        note(bytes);
+      }
+      highest = keyspace.highestRecord();
+      if (handle < highest) {
         handle++;
         note(keyspace.isRecord(handle) ? pieceBytes(keyspace) : 0);
         continue;
       }
       handle = 0;
+      highest = 0;
       database = (database + 1) % databases.count();
       if (database == 0) {
         bytes = bytesInPass;

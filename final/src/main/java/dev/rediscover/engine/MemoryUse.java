@@ -51,7 +51,7 @@ public final class MemoryUse {
     besides = others;
   }
 
-  /// Counts flushed keys that are not freed yet. They do not count for `maxmemory`.
+  /// Counts flushed keys and free records that are not released yet. They do not count for `maxmemory`.
   void countLazyFree(LongSupplier bytes) {
     lazyFreeBytes = bytes;
   }

@@ -17,7 +17,11 @@ final class OwnDeadlines implements DeadlineListener {
   private final Keyspace keyspace;
   private final Deadlines deadlines;
   private final DeadlineListener next;
-  private final Set<Integer> own = new HashSet<>();
+  private Set<Integer> own = new HashSet<>();
+
+  /// The largest size of `own`, whose table does not shrink.
+  private int peak;
+
   private boolean isOn;
 
   OwnDeadlines(Keyspace keyspace, Deadlines deadlines, DeadlineListener next) {
@@ -35,6 +39,7 @@ final class OwnDeadlines implements DeadlineListener {
   public void scheduled(int handle, long deadlineMillis) {
     if (isOn) {
       own.add(handle);
+      peak = Math.max(peak, own.size());
     } else {
       forget(handle);
     }
@@ -45,6 +50,20 @@ final class OwnDeadlines implements DeadlineListener {
   public void cancelled(int handle) {
     forget(handle);
     next.cancelled(handle);
+  }
+
+  /// Transfers a record's deadline, if it has one, to its copy. An own deadline remains one.
+  void moved(int from, int to) {
+    boolean wasOn = isOn;
+    isOn = !own.isEmpty() && own.contains(from);
+    // Both calls also tell FieldExpiry that a hash has arrived at the new handle.
+    if (deadlines.has(from)) {
+      keyspace.expiry().setDeadlineMillis(to, deadlines.deadlineMillis(from));
+      keyspace.expiry().clear(from);
+    } else {
+      keyspace.expiry().clear(to);
+    }
+    isOn = wasOn;
   }
 
   private void forget(int handle) {
@@ -67,10 +86,15 @@ final class OwnDeadlines implements DeadlineListener {
     for (int handle : own.stream().filter(deadlines::isDead).toList()) {
       keyspace.remove(handle, Removal.EXPIRED);
     }
+    if (own.size() < peak / 4) {
+      own = new HashSet<>(own);
+      peak = own.size();
+    }
   }
 
   /// The node leads: all deadlines are its own.
   void clear() {
-    own.clear();
+    own = new HashSet<>();
+    peak = 0;
   }
 }

@@ -11,6 +11,7 @@ final class RemovalCounter {
   private long evicted;
   private long expiredFields;
   private long fieldRemovalsBegun;
+  private long keys;
   private final IntToLongFunction keyCount;
   private int lastDatabase;
   private long keysBeforeRemoval = -1;
@@ -23,6 +24,7 @@ final class RemovalCounter {
 
   /// Called while the key is still in its database.
   void removing(int database, Removal why) {
+    keys++;
     if (why != Removal.DELETED) {
       lastDatabase = database;
       keysBeforeRemoval = keyCount.applyAsLong(database);
@@ -60,6 +62,11 @@ final class RemovalCounter {
   /// A number that changes as soon as expiry or eviction begins to remove anything.
   long total() {
     return expired + evicted + fieldRemovalsBegun;
+  }
+
+  /// How many keys were removed for any reason. CONFIG RESETSTAT does not reset it.
+  long keys() {
+    return keys;
   }
 
   long expired() {

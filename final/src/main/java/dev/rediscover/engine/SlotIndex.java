@@ -101,6 +101,20 @@ public final class SlotIndex implements KeyIndex {
     sizes[slot]--;
   }
 
+  /// Lets a copy of a record, which has the same links, take the original's place in its list.
+  void moved(int to) {
+    int next = links.get(to, NEXT);
+    int before = links.get(to, BEFORE);
+    if (next != Keyspace.NONE) {
+      links.set(next, BEFORE, to);
+    }
+    if (before == Keyspace.NONE) {
+      first[SlotHash.of(keyspace.key(to, key))] = to;
+    } else {
+      links.set(before, NEXT, to);
+    }
+  }
+
   @Override
   public void cleared() {
     Arrays.fill(first, Keyspace.NONE);

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// The part of [ExactLru] that no exercise teaches: placing records whose last access is in the
-/// past, after a policy change or a restore.
+/// past, after a policy change or a restore, and following a record that gets another handle.
 ///
 /// It links and unlinks through [#added(int)] and [#removed(int)], which keep an LRU stamp.
 @NullMarked
@@ -59,6 +59,12 @@ public abstract class AbstractExactLru extends AbstractLru {
     } else {
       pushBehind(at, handle);
     }
+  }
+
+  /// Lets a copy of a record take the original's place in the list.
+  public final void moved(int from, int to) {
+    pushBehind(from, to);
+    removed(from);
   }
 
   /// Inserts a record that is not on the list as the next older one after `newer`.

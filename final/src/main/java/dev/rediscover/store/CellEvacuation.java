@@ -1,0 +1,37 @@
+package dev.rediscover.store;
+
+import static dev.rediscover.store.AbstractDict.CELL;
+
+import org.jspecify.annotations.NullMarked;
+
+/// Moves the cells of records out of sparse pages of the [ByteArena], so that those pages can hold
+/// cells of another size. Handles and values do not change, so a snapshot may be running.
+///
+/// Thread: engine.
+@NullMarked
+public final class CellEvacuation {
+  private CellEvacuation() {}
+
+  /// Returns the unused bytes in pages, apart from the page that each cell size is filling.
+  public static long strandedBytes(ByteArena arena) {
+    return arena.strandedBytes();
+  }
+
+  /// Moves a live record's cell if its page is sparse, which invalidates slices that point into it.
+  ///
+  /// @return whether the cell has moved
+  public static boolean evacuate(ByteArena arena, Dict table, int handle) {
+    int cell = table.records().get(handle, CELL);
+    int moved = arena.evacuate(cell);
+    if (moved != cell) {
+      table.records().set(handle, CELL, moved);
+    }
+    return moved != cell;
+  }
+
+  /// As [#evacuate(ByteArena, Dict, int)], for a key. A learner's [Keyspace] from version 1 does not
+  /// expose its table, so its keys stay where they are.
+  public static boolean evacuate(ByteArena arena, Keyspace keyspace, int handle) {
+    return (Object) keyspace instanceof AbstractKeyspace keys && evacuate(arena, keys.dict, handle);
+  }
+}
