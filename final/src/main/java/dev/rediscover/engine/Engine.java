@@ -152,8 +152,9 @@ public final class Engine {
     log.passTo(listener);
   }
 
-  /// Reads the clock: commands from here on have this time.
+  /// Reads the clock: commands from here on have this time. It may also give keys other handles.
   public void beginBatch() {
+    keyspaces.compact();
     clock.refresh();
     lastNanos = System.nanoTime();
   }

@@ -61,6 +61,11 @@ public final class LoggedEngine implements WriteLog {
   private int streamDatabase = -1;
 
   public LoggedEngine() {
+    this(false);
+  }
+
+  /// @param sharded whether the keyspaces have a slot index, as in a cluster
+  public LoggedEngine(boolean sharded) {
     CommandTable table = new CommandTable();
     BitmapCommands.addTo(table, handler -> handler);
     BuiltInTypes.ALL.forEach(type -> type.addCommands(table, limits));
@@ -72,7 +77,7 @@ public final class LoggedEngine implements WriteLog {
     engine =
         new Engine(
             DATABASES,
-            false,
+            sharded,
             table,
             List.of(),
             clock,
