@@ -145,7 +145,8 @@ class ServerTablesTest {
   }
 
   private static long bucketBytes(Dict dict) {
-    return dict.overheadBytes() - (long) dict.size() * dict.records().recordBytes();
+    long liveBytes = (long) dict.size() * dict.records().recordBytes();
+    return dict.overheadBytes() - liveBytes - RecordCompaction.keptBytes(dict.records());
   }
 
   private static void settle(Dict dict) {
