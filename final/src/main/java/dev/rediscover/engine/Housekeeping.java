@@ -33,13 +33,14 @@ public final class Housekeeping {
   private final LongSupplier usedBytes;
   private final ExpiryCycle expiryCycle = new ExpiryCycle(System::nanoTime, ExpiryTuning.DEFAULT);
   private final MemoryLimit memory;
-  private final ImportEviction eviction;
+  private final ImportEviction importEviction;
   private final FailStop failStop;
   private final CycleClock expiryClock = new CycleClock();
   private final CycleClock evictionClock = new CycleClock();
   private final TimeOverLimit timeOverLimit = new TimeOverLimit(System::nanoTime);
   private final List<Keyspace> keyspaces = new ArrayList<>();
   private final PausableEviction.AccessSwitch accesses = new PausableEviction.AccessSwitch();
+  private final List<PausableEviction> evictions = new ArrayList<>();
   private final List<Deadlines> allDeadlines = new ArrayList<>();
   private final List<OwnDeadlines> ownDeadlines = new ArrayList<>();
   private final List<FieldExpiry> fieldExpiries = new ArrayList<>();
@@ -60,7 +61,7 @@ public final class Housekeeping {
     this.clock = clock;
     this.usedBytes = usedBytes;
     this.memory = new MemoryLimit(usedBytes, clock, random);
-    this.eviction = new ImportEviction(memory, usedBytes, random);
+    this.importEviction = new ImportEviction(memory, usedBytes, random);
   }
 
   /// Looks after one keyspace more, which has no keys yet.
@@ -74,13 +75,14 @@ public final class Housekeeping {
     keyspace.plugIn(fields);
     Candidates withDeadline = Candidates.of(deadlines::size, deadlines::random, deadlines::has);
     memory.add(keyspace, withDeadline);
-    PausableEviction.install(keyspace, accesses);
+    evictions.add(new PausableEviction(keyspace, accesses));
+    evictions.getLast().install();
     TimingWheel wheel = new TimingWheel(keyspace, deadlines, expiryTime);
     DeadlineListener schedule = wheel;
     if (keyspace.index() instanceof SlotIndex index) {
       HiddenDeadlines hidden = new HiddenDeadlines(index, deadlines, wheel);
       expiryCycle.add(hidden);
-      eviction.add(keyspace, withDeadline);
+      importEviction.add(keyspace, withDeadline);
       schedule = hidden;
     }
     OwnDeadlines own = new OwnDeadlines(keyspace, deadlines, schedule);
@@ -177,7 +179,7 @@ public final class Housekeeping {
       return Room.ENOUGH;
     }
     long startNanos = System.nanoTime();
-    Room room = eviction.makeRoom();
+    Room room = importEviction.makeRoom();
     evictionClock.took(System.nanoTime() - startNanos);
     if (room == Room.ENOUGH) {
       timeOverLimit.end();
@@ -199,7 +201,7 @@ public final class Housekeeping {
     long before = usedBytes.getAsLong();
     memory.setMaxBytes(Math.max(1, before - bytes));
     try {
-      return eviction.makeRoom() != Room.NONE || usedBytes.getAsLong() < before;
+      return importEviction.makeRoom() != Room.NONE || usedBytes.getAsLong() < before;
     } catch (RuntimeException | Error fault) {
       // This also runs between commands, to make room for a request.
       failStop.stop(fault);
@@ -304,10 +306,12 @@ public final class Housekeeping {
     outOfTimeBefore = expiryCycle.outOfTimeCount();
   }
 
-  /// Changes the eviction policy of all keyspaces.
+  /// Changes the eviction policy of all keyspaces, or of none if an allocation fails.
   public void useEviction(EvictionPolicy policy, EvictionSettings settings) {
     memory.use(policy, settings);
-    keyspaces.forEach(keyspace -> PausableEviction.install(keyspace, accesses));
+    for (int i = 0; i < evictions.size(); i++) {
+      evictions.get(i).install();
+    }
   }
 
   /// Sets whether key accesses are hidden from the eviction policy, for CLIENT NO-TOUCH.

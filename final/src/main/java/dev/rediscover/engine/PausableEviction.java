@@ -14,20 +14,23 @@ final class PausableEviction implements RankedEviction {
     boolean isPaused;
   }
 
-  private final RankedEviction policy;
+  private final Keyspace keyspace;
   private final AccessSwitch accesses;
+  private RankedEviction policy;
   private boolean isInstalled;
 
-  private PausableEviction(RankedEviction policy, AccessSwitch accesses) {
-    this.policy = policy;
+  PausableEviction(Keyspace keyspace, AccessSwitch accesses) {
+    this.keyspace = keyspace;
     this.accesses = accesses;
+    this.policy = (RankedEviction) keyspace.eviction();
   }
 
-  /// Puts a wrapper in front of the policy that the keyspace has.
-  static void install(Keyspace keyspace, AccessSwitch accesses) {
-    var wrapper = new PausableEviction((RankedEviction) keyspace.eviction(), accesses);
-    keyspace.plugIn(wrapper);
-    wrapper.isInstalled = true;
+  /// Puts this wrapper in front of the policy that the keyspace has just received. Does not allocate.
+  void install() {
+    policy = (RankedEviction) keyspace.eviction();
+    isInstalled = false;
+    keyspace.plugIn(this);
+    isInstalled = true;
   }
 
   @Override

@@ -1,12 +1,19 @@
 package dev.rediscover.server.keyspace;
 
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.eviction.ExactLru;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.store.Keyspace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +40,32 @@ class LruLinksTest {
       assertThat(integer(wire.ask("EXISTS", "oldest"))).isZero();
       assertThat(integer(wire.ask("DBSIZE"))).isBetween(KEYS / 2L, KEYS - 1L);
     }
+  }
+
+  @Test
+  void changeToAllKeysLru_ordersTheKeysByIdleTime() {
+    Random random = new Random(7);
+    try (Wire wire = server.connect()) {
+      // Intervals from a tenth of a second to days make every digit of the idle time matter.
+      List<String> keys = IntStream.range(0, 300).mapToObj(i -> "key" + i).collect(toList());
+      keys.forEach(key -> wire.ask("SET", key, "v"));
+      Collections.shuffle(keys, random);
+      for (String key : keys) {
+        server.clock().advance(100L << random.nextInt(23));
+        wire.ask("GET", key);
+      }
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+      assertThat(server.onEngine(this::newestFirst)).isEqualTo(keys.reversed());
+    }
+  }
+
+  private List<String> newestFirst() {
+    Keyspace keyspace = server.node().engine.databases().get(0);
+    var list = (ExactLru) server.node().engine.housekeeping().memoryLimit().evictionOf(keyspace);
+    list.checkInvariants();
+    return IntStream.iterate(list.newest(), handle -> handle != Keyspace.NONE, list::older)
+        .mapToObj(handle -> keyspace.key(handle, new Slice()).toString())
+        .toList();
   }
 
   @Test
