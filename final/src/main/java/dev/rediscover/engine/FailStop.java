@@ -54,6 +54,17 @@ public final class FailStop {
     }
   }
 
+  /// Runs a change that may be refused with an exception, and stops the server only if an
+  /// allocation fails.
+  public void guardAllocations(Runnable change) {
+    try {
+      change.run();
+    } catch (OutOfMemoryError full) {
+      stop(full);
+      throw full;
+    }
+  }
+
   /// Stops the server. This returns in an embedded server, so the caller must rethrow the fault.
   public void stop(Throwable fault) {
     if (hasStopped || isTolerated.test(fault)) {

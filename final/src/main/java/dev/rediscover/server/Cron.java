@@ -63,9 +63,15 @@ final class Cron {
   private void run() {
     // Scheduled first, so that a failure does not end the series.
     loop.schedule(this::run, 1000 / context.config().general.hz.get(), TimeUnit.MILLISECONDS);
+    isolate(this::tick);
+  }
+
+  /// A bug in one task must not starve the later ones, which include the shutdown after a signal.
+  private void isolate(Runnable task) {
     try {
-      tick();
-    } catch (RuntimeException | AssertionError bug) {
+      // Netty would swallow an OutOfMemoryError, and leave a snapshot or a failover half begun.
+      context.engine().failStop().guardAllocations(task);
+    } catch (RuntimeException | AssertionError | StackOverflowError bug) {
       context.faults().noteOnce("a periodic server task failed", bug);
     }
   }
@@ -77,10 +83,10 @@ final class Cron {
     context.engine().beginBatch();
     long nowMillis = context.engine().systemMillis();
     // A pause that has ended must not hold up this tick's expiration cycle.
-    pause.tick(context.engine().timeoutMillis());
-    blocked.answerLate();
+    isolate(() -> pause.tick(context.engine().timeoutMillis()));
+    isolate(blocked::answerLate);
     for (Subsystem subsystem : Objects.requireNonNull(subsystems)) {
-      subsystem.cron(nowMillis);
+      isolate(() -> subsystem.cron(nowMillis));
     }
     collector.tick(traffic.commands(), nowMillis);
     if (!context.isEmbedded()) {

@@ -11,6 +11,7 @@ import dev.rediscover.server.testing.ShakyDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,33 @@ final class ShutdownTest {
       wire.sendCommand("SHUTDOWN", "save", "now");
       awaitExit(server);
       assertThat(folder.resolve("dump.rdb")).exists();
+    }
+  }
+
+  @Test
+  void sigterm_endsTheServer_althoughAPeriodicTaskKeepsFailing() {
+    try (RunningServer server = start()) {
+      // The engine's periodic task reads this figure.
+      LongSupplier failing =
+          () -> {
+            throw new IndexOutOfBoundsException("injected");
+          };
+      server.runOnEngine(() -> server.node().engine.memory().countMigrations(failing));
+      server.terminate();
+      awaitExit(server);
+    }
+  }
+
+  @Test
+  void periodicTaskThatRunsOutOfMemory_stopsTheServer() {
+    try (RunningServer server = start()) {
+      LongSupplier failing =
+          () -> {
+            throw new OutOfMemoryError("injected");
+          };
+      server.runOnEngine(() -> server.node().engine.memory().countMigrations(failing));
+      server.await("the server stops", () -> server.death() != null);
+      assertThat(server.death()).startsWith("Out of memory");
     }
   }
 
