@@ -67,6 +67,14 @@ public final class CallStatistics implements CallObserver {
 
   @Override
   public void ended(Call call, Outcome outcome, long nanos) {
+    try {
+      count(call, outcome, nanos);
+    } catch (OutOfMemoryError _) {
+      // The command has run, so it keeps its reply and is only missing from the statistics.
+    }
+  }
+
+  private void count(Call call, Outcome outcome, long nanos) {
     if (outcome == Outcome.ANSWERED) {
       // A gate keeps it for later: then it counts.
       if (call.session() instanceof Client client) {

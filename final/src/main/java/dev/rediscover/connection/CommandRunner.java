@@ -106,11 +106,12 @@ public final class CommandRunner {
   public void runToEnd(Words command, Client client, RespWriter reply) {
     long start = reply.mark();
     long offset = commits.writeMark();
+    long changes = engine.changes();
     client.runningReply().begin(start);
     try {
       engine.runAgain(command, client, reply, statistics::ranAgain);
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError | AssertionError bug) {
-      answerBug(bug, client, reply, start);
+      answerBug(bug, engine.changes() != changes, client, reply, start);
     }
     endReply(client, reply, start);
     commits.noteWrites(client, offset);
@@ -124,6 +125,7 @@ public final class CommandRunner {
   private boolean run(Words command, Client client, Waiter waiter, RespWriter reply) {
     long start = reply.mark();
     long offset = commits.writeMark();
+    long changes = engine.changes();
     engine.housekeeping().hideAccesses(client.isNoTouch());
     client.runningReply().begin(start);
     try {
@@ -135,7 +137,7 @@ public final class CommandRunner {
         outbox.failed();
       }
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError | AssertionError bug) {
-      answerBug(bug, client, reply, start);
+      answerBug(bug, engine.changes() != changes, client, reply, start);
     } finally {
       endReply(client, reply, start);
       engine.housekeeping().hideAccesses(false);
@@ -145,10 +147,14 @@ public final class CommandRunner {
   }
 
   /// One command of one client must not take the others down.
-  private void answerBug(Throwable bug, Client client, RespWriter reply, long start) {
+  ///
+  /// @param hasWritten whether the failure came after a complete write, as in its notifications
+  private void answerBug(
+      Throwable bug, boolean hasWritten, Client client, RespWriter reply, long start) {
     releaseMemoryAfter(bug);
     String noted = faults.note("a command of client " + client.address() + " failed", bug);
-    String error = bug instanceof OutOfMemoryError ? RequestAdmission.NO_MEMORY : noted;
+    String outOfMemory = hasWritten ? RequestAdmission.REPLY_LOST : RequestAdmission.NO_MEMORY;
+    String error = bug instanceof OutOfMemoryError ? outOfMemory : noted;
     replaceReply(error, reply, start);
   }
 

@@ -25,6 +25,7 @@ import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.core.WaitQueues;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.keyspace.KeyspaceSubsystem;
+import dev.rediscover.server.management.AdminFailStop;
 import dev.rediscover.server.management.AdminWiring;
 import dev.rediscover.server.management.ConfigCommands;
 import dev.rediscover.server.management.DebugCommands;
@@ -189,7 +190,12 @@ public final class Server implements AutoCloseable {
                 role.replicas(),
                 migration::cachedSockets),
             new ServerCommands(context, info, subscribers.monitors(), shutdown),
-            new ConfigCommands(config, access, persistence::isLoading, this::resetStatistics),
+            new ConfigCommands(
+                config,
+                access,
+                persistence::isLoading,
+                this::resetStatistics,
+                context.engine().failStop()),
             new DebugCommands(
                 context.engine(),
                 config,
@@ -201,6 +207,7 @@ public final class Server implements AutoCloseable {
                 scripting.calls()),
             adminPort);
     subsystems.forEach(subsystem -> subsystem.addCommands(context.engine().table()));
+    AdminFailStop.applyTo(context.engine().table(), context.engine().failStop());
     subsystems.forEach(subsystem -> subsystem.addInfo(info));
     subsystems.forEach(subsystem -> subsystem.addReport(adminPort));
 

@@ -55,16 +55,22 @@ public final class LockFile implements AutoCloseable {
         Object identity = identity(path);
         FileChannel channel =
             FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (!tryLock(channel, path)) {
-          channel.close();
-          return null;
+        boolean isHeld = false;
+        try {
+          if (!tryLock(channel, path)) {
+            return null;
+          }
+          LockFile lock = new LockFile(path, channel, identity);
+          if (lock.isValid()) {
+            HELD.put(path, lock);
+            isHeld = true;
+            return lock;
+          }
+        } finally {
+          if (!isHeld) {
+            channel.close();
+          }
         }
-        LockFile lock = new LockFile(path, channel, identity);
-        if (lock.isValid()) {
-          HELD.put(path, lock);
-          return lock;
-        }
-        channel.close();
       }
       return null;
     }

@@ -69,7 +69,7 @@ public final class LoggedEngine implements WriteLog {
     CommandTable table = new CommandTable();
     BitmapCommands.addTo(table, handler -> handler);
     BuiltInTypes.ALL.forEach(type -> type.addCommands(table, limits));
-    HyperLogLogCommands.addTo(table, limits);
+    HyperLogLogCommands.addTo(table, limits, Runnable::run);
     GeoCommands.addTo(table, limits);
     SortCommands.addTo(table, limits, _ -> true);
     DumpCommands.addTo(table, formats, new DumpPayload(formats), () -> true, refused -> {});

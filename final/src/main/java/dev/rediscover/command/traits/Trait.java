@@ -49,6 +49,9 @@ public enum Trait {
   KEEPS_CLIENT_CACHING,
   /// Is not meant for applications; COMMAND DOCS shows this as `syscmd`.
   INTERNAL,
+  /// An `admin` command that leaves nothing half-changed when an allocation fails, so the server
+  /// need not stop.
+  SURVIVES_OUT_OF_MEMORY,
 
   /// Neither reads nor changes the dataset, despite its flags or keys.
   ACCESSES_NO_DATA,

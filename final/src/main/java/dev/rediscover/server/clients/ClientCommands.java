@@ -78,7 +78,8 @@ record ClientCommands(
         .changed("6.2.0", "Reports the fields `argv-mem`, `tot-mem`, `laddr` and `redir`, and"
             + " accepts the filter `ID`.")
         .changed("7.0.0", "Reports the fields `resp`, `multi-mem`, `rbs` and `rbp`.")
-        .changed("7.0.3", "Reports the field `ssub`.");
+        .changed("7.0.3", "Reports the field `ssub`.")
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
     rows.add("NO-EVICT", 3, NONE, this::noEvict, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("7.0.0", "O(1)", "Exempts the connection from client eviction.")
         .syntax("enabled=(ON | OFF)");

@@ -2,7 +2,9 @@ package dev.rediscover.server.keyspace;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.engine.Engine;
+import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
+import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.expiry.ExpiryTuning;
 
 /// Lets the engine follow the settings, now and whenever they change.
@@ -30,16 +32,33 @@ final class EngineSettings {
     config.general.hz.whenSet(hz -> it.updateExpiry());
   }
 
+  /// Applies all eviction settings together. The calls for the other settings of the same CONFIG
+  /// SET, and for its rollback, find nothing to do and so cannot fail.
   private void updateEviction() {
-    engine
-        .housekeeping()
-        .useEviction(
-            config.memory.maxmemoryPolicy.get(),
-            new EvictionSettings(
-                (int) Math.min(config.memory.maxmemorySamples.get(), SAMPLES_MAX),
-                true,
-                config.memory.lfuLogFactor.get().intValue(),
-                config.memory.lfuDecayTime.get().intValue()));
+    EvictionPolicy policy = config.memory.maxmemoryPolicy.get();
+    int samples = (int) Math.min(config.memory.maxmemorySamples.get(), SAMPLES_MAX);
+    int logFactor = config.memory.lfuLogFactor.get().intValue();
+    int decayMinutes = config.memory.lfuDecayTime.get().intValue();
+    MemoryLimit limit = engine.housekeeping().memoryLimit();
+    EvictionSettings old = limit.settings();
+    if (policy == limit.policy()
+        && old.exactLru()
+        && samples == old.samples()
+        && logFactor == old.lfuLogFactor()
+        && decayMinutes == old.lfuDecayMinutes()) {
+      return;
+    }
+    try {
+      engine.memory().releaseSpare();
+      engine
+          .housekeeping()
+          .useEviction(policy, new EvictionSettings(samples, true, logFactor, decayMinutes));
+    } catch (OutOfMemoryError full) {
+      throw new IllegalArgumentException("not enough memory to change the eviction policy", full);
+    } catch (RuntimeException | AssertionError bug) {
+      engine.failStop().stop(bug);
+      throw bug;
+    }
   }
 
   private void updateExpiry() {

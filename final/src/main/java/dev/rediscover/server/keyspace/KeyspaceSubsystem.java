@@ -51,7 +51,7 @@ public final class KeyspaceSubsystem implements Subsystem {
     MultiSetExCommand.addTo(table);
     BitmapCommands.addTo(table, handler -> StringGrowthLimit.apply(handler, config));
     BuiltInTypes.ALL.forEach(type -> type.addCommands(table, limits));
-    HyperLogLogCommands.addTo(table, limits);
+    HyperLogLogCommands.addTo(table, limits, engine.failStop()::guardAllocations);
     GeoCommands.addTo(table, limits);
     SortCommands.addTo(table, limits, permissions::mayReadAnyKey);
   }

@@ -13,11 +13,13 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.GlobPattern;
 import dev.rediscover.command.Help;
 import dev.rediscover.command.traits.CommandRows;
+import dev.rediscover.command.traits.Trait;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ConfigRewrite;
 import dev.rediscover.config.Setting;
 import dev.rediscover.config.Setting.Change;
 import dev.rediscover.connection.Client;
+import dev.rediscover.engine.FailStop;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.core.AccessControl;
@@ -25,8 +27,6 @@ import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.persistence.StorageGate;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +43,11 @@ import org.slf4j.LoggerFactory;
 /// @param isLoading whether data are loaded: some settings stay as they are then
 /// @param resetAllStatistics sets back to 0 what INFO counts
 public record ConfigCommands(
-    Config config, AccessControl access, BooleanSupplier isLoading, Runnable resetAllStatistics)
+    Config config,
+    AccessControl access,
+    BooleanSupplier isLoading,
+    Runnable resetAllStatistics,
+    FailStop failStop)
     implements Subsystem {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigCommands.class);
 
@@ -56,7 +60,8 @@ public record ConfigCommands(
     rows.add("GET", -3, NONE, this::get, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("2.0.0", "O(N), where N is the number of settings",
              "Returns the values of configuration settings.")
-        .syntax("parameter ...").changed("7.0.0", "Accepts multiple patterns.");
+        .syntax("parameter ...").changed("7.0.0", "Accepts multiple patterns.")
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
     rows.add("HELP", 2, NONE, ConfigCommands::help, LOADING, STALE)
         .doc("5.0.0", "O(1)", "Describes the subcommands.");
     rows.add("RESETSTAT", 2, NONE, this::resetStat, ADMIN, NOSCRIPT, LOADING, STALE)
@@ -69,7 +74,8 @@ public record ConfigCommands(
         .doc("2.0.0", "O(N), where N is the number of settings",
              "Changes configuration settings at run time.")
         .tips("request_policy:all_nodes", "response_policy:all_succeeded")
-        .syntax("data={parameter value} ...").changed("7.0.0", "Accepts multiple settings.");
+        .syntax("data={parameter value} ...").changed("7.0.0", "Accepts multiple settings.")
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
     // formatter:on
   }
 
@@ -121,16 +127,18 @@ public record ConfigCommands(
       }
       checkMayChange(call, setting, name);
       // Its two names may both be there, and the last one wins.
-      Wanted value = new Wanted(setting, call.word(i + 1).toString());
-      if (wanted.put(name.toLowerCase(Locale.ROOT), value) != null) {
+      String key = name.toLowerCase(Locale.ROOT);
+      Wanted value = new Wanted(key, setting, call.word(i + 1).toString(), setting.text());
+      if (wanted.put(key, value) != null) {
         throw failed(name, "duplicate parameter");
       }
     }
-    apply(wanted);
+    // Replying may allocate, so it comes first. An error replaces the reply.
     reply.ok();
+    apply(List.copyOf(wanted.values()));
   }
 
-  private record Wanted(Setting<?> setting, String text) {}
+  private record Wanted(String name, Setting<?> setting, String text, String before) {}
 
   private void checkMayChange(Call call, Setting<?> setting, String name) {
     if (setting.change() == Change.AT_START) {
@@ -147,25 +155,45 @@ public record ConfigCommands(
 
   /// First all have their new values, then these take effect: a certificate is of no use without its key. If one is
   /// wrong, all are as they were.
-  private static void apply(Map<String, Wanted> wanted) {
-    Map<Setting<?>, String> before = new LinkedHashMap<>();
-    wanted.values().forEach(each -> before.put(each.setting, each.setting.text()));
-    Deque<Setting<?>> applied = new ArrayDeque<>();
-    String name = "";
+  ///
+  /// A setting that can survive a failed allocation reports it like a wrong value. Any other one may
+  /// have taken effect in part, so the server stops.
+  private void apply(List<Wanted> wanted) {
+    int at = 0;
+    int applied = 0;
     try {
-      for (Map.Entry<String, Wanted> each : wanted.entrySet()) {
-        name = each.getKey();
-        each.getValue().setting.change(each.getValue().text);
+      for (; at < wanted.size(); at++) {
+        wanted.get(at).setting.change(wanted.get(at).text);
       }
-      for (Map.Entry<String, Wanted> each : wanted.entrySet()) {
-        name = each.getKey();
-        applied.push(each.getValue().setting);
-        each.getValue().setting.apply();
+      for (at = 0; at < wanted.size(); at++) {
+        applied++;
+        wanted.get(at).setting.apply();
       }
     } catch (IllegalArgumentException wrong) {
-      before.forEach(Setting::change);
-      applied.forEach(ConfigCommands::applyAgain);
-      throw failed(name, wrong.getMessage());
+      restore(wanted, applied);
+      throw failed(wanted.get(at).name, wrong.getMessage());
+    } catch (OutOfMemoryError full) {
+      if (applied == 0) {
+        restore(wanted, 0);
+      } else {
+        failStop.stop(full);
+      }
+      throw full;
+    }
+  }
+
+  /// @param applied how many of the settings have begun to take effect
+  private void restore(List<Wanted> wanted, int applied) {
+    try {
+      for (int i = 0; i < wanted.size(); i++) {
+        wanted.get(i).setting.change(wanted.get(i).before);
+      }
+      for (int i = applied - 1; i >= 0; i--) {
+        applyAgain(wanted.get(i).setting);
+      }
+    } catch (OutOfMemoryError full) {
+      failStop.stop(full);
+      throw full;
     }
   }
 
@@ -174,6 +202,9 @@ public record ConfigCommands(
     try {
       setting.apply();
     } catch (IllegalArgumentException wrong) {
+      if (wrong.getCause() instanceof OutOfMemoryError full) {
+        throw full;
+      }
       LOG.warn("Restored {} but could not apply it again: {}", setting.name(), wrong.getMessage());
     }
   }

@@ -10,6 +10,7 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Help;
 import dev.rediscover.command.traits.CommandRows;
+import dev.rediscover.command.traits.Trait;
 import dev.rediscover.ops.SlowLog;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
@@ -30,7 +31,8 @@ record SlowLogCommands(SlowLog slowLog) {
         .doc("2.2.12", "O(N) for N entries returned", "Returns the newest slow log entries.")
         .tips("request_policy:all_nodes", "nondeterministic_output")
         .syntax("[count=integer]")
-        .changed("4.0.0", "Reports the client's address and name.");
+        .changed("4.0.0", "Reports the client's address and name.")
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
     rows.add("LEN", 2, NONE, this::len, ADMIN, LOADING, STALE)
         .doc("2.2.12", "O(1)", "Counts the slow log entries.")
         .tips("request_policy:all_nodes", "response_policy:agg_sum", "nondeterministic_output");

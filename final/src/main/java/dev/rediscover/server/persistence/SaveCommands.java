@@ -14,6 +14,7 @@ import dev.rediscover.command.Call;
 import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.traits.CommandRows;
+import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.storage.AppendOnlyFile;
@@ -31,7 +32,8 @@ record SaveCommands(RdbSaver snapshots, AppendOnlyFile log) {
   void addTo(CommandTable table) {
     CommandRows rows = new CommandRows(table, CommandGroup.SERVER);
     rows.add("SAVE", 1, NONE, this::save, ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
-        .doc("1.0.0", "O(N) for N keys", "Writes an RDB snapshot, blocking all clients.");
+        .doc("1.0.0", "O(N) for N keys", "Writes an RDB snapshot, blocking all clients.")
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
     rows.add("BGSAVE", -1, NONE, this::background, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
         .doc("1.0.0", "O(1)", "Writes an RDB snapshot in the background.")
         .syntax("[SCHEDULE @3.2.2]")

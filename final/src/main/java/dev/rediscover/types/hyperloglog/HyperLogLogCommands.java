@@ -29,6 +29,7 @@ import dev.rediscover.hyperloglog.SelfTest;
 import dev.rediscover.hyperloglog.Union;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import java.util.function.Consumer;
 
 /// The commands that count different elements (Redis' `hyperloglog.c`). The letters are for Philippe Flajolet.
 ///
@@ -37,14 +38,18 @@ import dev.rediscover.resp.RespWriter;
 /// Thread: engine.
 public final class HyperLogLogCommands {
   private final CompactLimits limits;
+  private final Consumer<Runnable> guard;
 
-  private HyperLogLogCommands(CompactLimits limits) {
+  private HyperLogLogCommands(CompactLimits limits, Consumer<Runnable> guard) {
     this.limits = limits;
+    this.guard = guard;
   }
 
   /// Adds the rows.
-  public static void addTo(CommandTable table, CompactLimits limits) {
-    HyperLogLogCommands commands = new HyperLogLogCommands(limits);
+  ///
+  /// @param guard runs the write that PFCOUNT makes although it is flagged as a read
+  public static void addTo(CommandTable table, CompactLimits limits, Consumer<Runnable> guard) {
+    HyperLogLogCommands commands = new HyperLogLogCommands(limits, guard);
     CommandRows rows = new CommandRows(table, CommandGroup.HYPERLOGLOG);
     // formatter:off
     rows.add("PFADD", -2, ONE.with(RW, INSERT), commands::pfAdd, WRITE, DENYOOM, FAST)
@@ -128,9 +133,11 @@ public final class HyperLogLogCommands {
     }
     reply.integer(seen.count());
     if (seen.isChanged()) {
-      write(call, key, seen);
-      call.changed(1);
-      call.effect("PFCOUNT", key);
+      guard.accept(() -> {
+        write(call, key, seen);
+        call.changed(1);
+        call.effect("PFCOUNT", key);
+      });
     }
   }
 
