@@ -4,6 +4,7 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.ClientMemory;
 import dev.rediscover.connection.Clients;
+import dev.rediscover.connection.CommandRunner;
 import dev.rediscover.connection.OutputGuard;
 import dev.rediscover.connection.OutputPage;
 import dev.rediscover.connection.blocked.BlockedClients;
@@ -42,6 +43,7 @@ public final class ServerInternals {
   public final CommandTable table;
   public final WriteLogs writeLogs;
   public final Clients clients;
+  public final CommandRunner runner;
   public final ClientMemory clientMemory;
   public final ClientPeaks clientPeaks;
   public final OutputGuard outputGuard;
@@ -72,6 +74,7 @@ public final class ServerInternals {
     table = engine.table();
     writeLogs = context.writeLogs();
     clients = server.io.clients();
+    runner = server.io.runner();
     clientMemory = server.io.limits().memory();
     clientPeaks = server.clients.peaks();
     outputGuard = server.io.limits().output();

@@ -64,6 +64,7 @@ public final class RunningServer
   private Disk disk = Disk.REAL;
   private LongSupplier uptime = Environment::uptimeMillis;
   private volatile boolean moves;
+  private boolean isEmbedded;
   private boolean perClass;
   private Server server;
 
@@ -96,6 +97,12 @@ public final class RunningServer
   public void stopClock() {
     clock.set(System.currentTimeMillis());
     moves = false;
+  }
+
+  /// Makes it leave the JVM's heap alone, as an embedded server does.
+  public RunningServer embedded() {
+    isEmbedded = true;
+    return this;
   }
 
   /// Puts another disk in the place of the real one.
@@ -142,7 +149,8 @@ public final class RunningServer
       LongSupplier time = () -> moves ? System.currentTimeMillis() : clock.getAsLong();
       server =
           ServerInternals.start(
-              config, new Environment(time, uptime, disk, () -> death.set("exit"), death::set));
+              config,
+              new Environment(time, uptime, disk, () -> death.set("exit"), death::set, isEmbedded));
     } catch (IOException cannotListen) {
       throw new UncheckedIOException(cannotListen);
     }
