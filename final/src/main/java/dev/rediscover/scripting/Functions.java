@@ -3,6 +3,7 @@ package dev.rediscover.scripting;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Databases;
+import dev.rediscover.engine.RequestAdmission;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.scripting.library.LuaLibraries;
@@ -41,6 +42,9 @@ public final class Functions {
   /// What a library takes beside its code.
   private static final int BYTES_PER_LIBRARY = 200;
 
+  /// Stands for the codes while they are being compiled, so that a failure is retried.
+  private static final List<Slice> INCOMPLETE = List.of(new Slice());
+
   private final ScriptRunner runner;
   private final ScriptCalls calls;
   private final Databases databases;
@@ -60,6 +64,9 @@ public final class Functions {
   /// Whether libraries were stored uncompiled because Lua was unavailable.
   private boolean hasUncompiled;
 
+  /// Whether `register_function` has run out of memory, which Lua reports like a bad library.
+  private boolean lackedMemory;
+
   /// When the loading of a library is given up, or [#NO_END].
   private long loadEndNanos = NO_END;
 
@@ -73,8 +80,7 @@ public final class Functions {
         new LuaLibraries(() ->
             List.of(
                 new RedisLibrary(calls, runner).make(),
-                new LuaLibrary(LuaMachine.AT_LOAD)
-                    .add("register_function", registration::register)));
+                new LuaLibrary(LuaMachine.AT_LOAD).add("register_function", this::register)));
   }
 
   /// Why the interpreter is to stop, or null.
@@ -93,14 +99,28 @@ public final class Functions {
     if (codes == databases.libraries() && !isWornOut && !canCompileNow) {
       return;
     }
+    codes = INCOMPLETE;
     clear();
-    codes = databases.libraries();
-    for (Slice code : codes) {
+    lackedMemory = false;
+    for (Slice code : databases.libraries()) {
       try {
         add(made(code, false));
       } catch (RespError broken) {
+        if (lackedMemory) {
+          throw new RespError(RequestAdmission.NO_MEMORY);
+        }
         LOG.warn("Cannot load a function library: {}", broken.getMessage());
       }
+    }
+    codes = databases.libraries();
+  }
+
+  private int register(LuaStack stack) {
+    try {
+      return registration.register(stack);
+    } catch (OutOfMemoryError full) {
+      lackedMemory = true;
+      throw full;
     }
   }
 
