@@ -29,7 +29,8 @@ public abstract class AbstractDict {
   /// The field of a record that holds the address of its cell.
   static final int CELL = 2;
 
-  private static final int RANDOM_TRIES = 64;
+  /// A random draw misses the CPU cache, so it is charged as this many steps of a walk.
+  private static final int HANDLES_PER_DRAW = 16;
 
   /// Limits the buckets that an announced key count can allocate to 16 MiB.
   private static final int EXPECTED_MAX = (1 << 22) - 1;
@@ -214,19 +215,25 @@ public abstract class AbstractDict {
     return held;
   }
 
-  /// Returns a record chosen almost uniformly at random, or [Dict#NONE] if the table is empty.
+  /// Returns a record chosen uniformly at random, or [Dict#NONE] if the table is empty.
+  ///
+  /// It draws handles until one is live. If that takes about as long as a walk over all handles,
+  /// it draws a rank instead and walks to it.
   public final int random(RandomGenerator random) {
     if (size() == 0) {
       return Records.NONE;
     }
     int highest = records.highest();
-    int handle = 1 + random.nextInt(highest);
-    for (int tries = 1; !isLive(handle) && tries < RANDOM_TRIES; tries++) {
-      handle = 1 + random.nextInt(highest);
+    for (int tries = 1 + highest / HANDLES_PER_DRAW; tries > 0; tries--) {
+      int handle = 1 + random.nextInt(highest);
+      if (isLive(handle)) {
+        return handle;
+      }
     }
-    // Few handles are live, so take the next live one, which is less fair but bounded.
-    while (!isLive(handle)) {
-      handle = handle % highest + 1;
+    int handle = Records.NONE;
+    for (int rank = random.nextInt(size()); rank >= 0; ) {
+      handle++;
+      rank -= isLive(handle) ? 1 : 0;
     }
     return handle;
   }

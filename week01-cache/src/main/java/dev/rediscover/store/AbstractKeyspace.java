@@ -92,10 +92,14 @@ public abstract class AbstractKeyspace {
     expiry = deadlines;
   }
 
-  /// Installs an eviction policy and reports every existing key to it as added.
+  /// Installs an eviction policy and reports every existing key to it as added. Does not allocate.
   public final void plugIn(Eviction policy) {
     eviction = policy;
-    dict.forEach(policy::added);
+    for (int handle = 1; handle <= highestRecord(); handle++) {
+      if (isRecord(handle)) {
+        policy.added(handle);
+      }
+    }
   }
 
   /// Installs a secondary index. The keyspace must be empty.

@@ -220,6 +220,32 @@ public final class ByteArena {
     }
   }
 
+  /// Returns the bytes in pages that hold no cell, apart from the page that each size is filling.
+  long strandedBytes() {
+    long bytes = reservedBytes - usedBytes;
+    for (Page page : roomy) {
+      bytes -= page == null ? 0 : PAGE_BYTES - page.live * page.cellBytes;
+    }
+    return bytes;
+  }
+
+  /// Moves a cell to the page that its size is filling, if more than a quarter of its own page is
+  /// unused. This never takes a new page.
+  ///
+  /// @return the cell's address afterwards
+  int evacuate(int address) {
+    Page page = address > NOWHERE ? pages[address >>> PAGE_BITS] : null;
+    if (page == null
+        || page.live * page.cellBytes >= PAGE_BYTES / 4 * 3
+        || page == roomy[sizeClass(page.cellBytes)]) {
+      return address;
+    }
+    int moved = allocate(page.cellBytes);
+    System.arraycopy(array(address), offset(address), array(moved), offset(moved), page.cellBytes);
+    free(address);
+    return moved;
+  }
+
   /// The array in which a cell lies.
   public byte[] array(int address) {
     return address > 0 ? bytes[address >>> PAGE_BITS] : ownArray(address);

@@ -1,11 +1,9 @@
 package dev.rediscover.store;
 
-import java.util.Arrays;
-
 /// One `long` beside every record, by handle: 0 until it is set.
 ///
 /// Pages come into being with the first value in them, so a column that few records use costs little.
-/// They go when the last value of all goes.
+/// A page is released with its last value.
 ///
 /// You may skip this file until week 2, which keeps the deadlines in one.
 ///
@@ -15,10 +13,7 @@ public final class LongColumn {
   private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
 
   private long[][] pages = {};
-  private int pagesInUse;
-
-  /// How many are not 0.
-  private int count;
+  private final ColumnPages<long[]> used = new ColumnPages<>(() -> new long[1 << PAGE_BITS]);
 
   public long get(int handle) {
     int page = handle >>> PAGE_BITS;
@@ -27,36 +22,22 @@ public final class LongColumn {
 
   public void set(int handle, long value) {
     int page = handle >>> PAGE_BITS;
-    if (page >= pages.length) {
+    if (page >= pages.length || pages[page] == null) {
       if (value == 0) {
         return;
       }
-      pages = Arrays.copyOf(pages, Math.max(page + 1, pages.length + pages.length / 2));
-    }
-    if (pages[page] == null) {
-      if (value == 0) {
-        return;
-      }
-      pages[page] = new long[1 << PAGE_BITS];
-      pagesInUse++;
+      pages = used.add(pages, page);
     }
     int at = handle & PAGE_MASK;
-    count += (value == 0 ? 0 : 1) - (pages[page][at] == 0 ? 0 : 1);
+    int change = (value == 0 ? 0 : 1) - (pages[page][at] == 0 ? 0 : 1);
     pages[page][at] = value;
-    giveBackIfEmpty();
-  }
-
-  /// One page stays: a column with one value that is set and cleared again and again takes no new one
-  /// each time.
-  private void giveBackIfEmpty() {
-    if (count == 0 && pagesInUse > 1) {
-      pages = new long[0][];
-      pagesInUse = 0;
+    if (change != 0) {
+      used.count(pages, page, change);
     }
   }
 
   /// Bytes that the column's pages take.
   public long bytes() {
-    return (long) pagesInUse * Long.BYTES << PAGE_BITS;
+    return (long) used.inUse() * Long.BYTES << PAGE_BITS;
   }
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.store;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /// Records of a few ints each, in pages, named by handles.
 ///
@@ -14,7 +15,8 @@ import java.util.Arrays;
 /// An object for each record would cost 12 to 16 bytes of header, 4 for each reference to it, and a
 /// visit by the garbage collector; a record here costs its ints and nothing else. Growing adds a
 /// page, so no record ever moves (only the first page doubles while the table is tiny). When the last
-/// record goes, the pages go back to the [ArrayPool].
+/// record goes, the pages go back to the [ArrayPool]. The final server also shrinks a table that
+/// still has records: it copies the highest ones to free handles, and calls [#dropHighest()].
 ///
 /// Thread: engine.
 /// Invariant: handle 0 names no record; every other one up to [#highest()] is live or on the list
@@ -28,11 +30,20 @@ public final class Records {
   private static final int PAGE_MASK = PAGE_RECORDS - 1;
   private static final int FIRST_PAGE_RECORDS = 8;
 
+  /// The fields that link a free record into the free list. The first record's `PREVIOUS` is stale.
+  private static final int NEXT = 0;
+
+  private static final int PREVIOUS = 1;
+
   private int width;
   private final ArrayPool pool;
   private int[][] pages;
   private int highest;
   private int firstFree = NONE;
+
+  /// The record that has been free for longest, if any is free.
+  private int lastFree;
+
   private int live;
 
   /// @param width ints a record has, at least 1
@@ -77,8 +88,8 @@ public final class Records {
   public int allocate() {
     if (firstFree != NONE) {
       int handle = firstFree;
-      firstFree = get(handle, 0);
-      set(handle, 0, 0);
+      firstFree = get(handle, NEXT);
+      clearLinks(handle);
       live++;
       return handle;
     }
@@ -87,17 +98,75 @@ public final class Records {
     return ++highest;
   }
 
-  /// Gives a record back: its ints are 0, but for the first. Its handle may name another record
-  /// soon.
+  /// Gives a record back: its ints are 0, but for the first two. Its handle may name another
+  /// record soon.
   public void free(int handle) {
     int at = (handle & PAGE_MASK) * width;
     Arrays.fill(pages[handle >>> PAGE_BITS], at, at + width, 0);
-    // A free record holds the next free one in its first int.
-    set(handle, 0, firstFree);
+    set(handle, NEXT, firstFree);
+    if (firstFree == NONE) {
+      lastFree = handle;
+    } else if (width > PREVIOUS) {
+      set(firstFree, PREVIOUS, handle);
+    }
     firstFree = handle;
     live--;
     if (live == 0 && highest > PAGE_RECORDS) {
       clear();
+    }
+  }
+
+  /// Copies a record to the handle that has been free for longest, and returns that handle. There
+  /// must be a free one, and records must have at least two ints.
+  int duplicate(int handle) {
+    int copy = lastFree;
+    unlinkFree(copy);
+    live++;
+    for (int field = 0; field < width; field++) {
+      set(copy, field, get(handle, field));
+    }
+    return copy;
+  }
+
+  /// Gives up the highest handle, whose record must be free and have at least two ints, and the
+  /// memory that is no longer needed. A failed allocation leaves only that memory behind.
+  void dropHighest() {
+    int page = highest >>> PAGE_BITS;
+    unlinkFree(highest);
+    highest--;
+    int have = Math.min(pages[0].length / width, PAGE_RECORDS);
+    if (highest >>> PAGE_BITS < page) {
+      int[] unused = pages[page];
+      pages[page] = null;
+      pool.give(unused);
+      if (page < pages.length / 4) {
+        pages = Arrays.copyOf(pages, pages.length / 2);
+      }
+    } else if (highest < have / 2 && have > FIRST_PAGE_RECORDS) {
+      pages[0] = Arrays.copyOf(pages[0], have / 2 * width);
+    }
+  }
+
+  private void unlinkFree(int handle) {
+    int next = get(handle, NEXT);
+    int previous = handle == firstFree ? NONE : get(handle, PREVIOUS);
+    if (previous == NONE) {
+      firstFree = next;
+    } else {
+      set(previous, NEXT, next);
+    }
+    if (next == NONE) {
+      lastFree = previous;
+    } else {
+      set(next, PREVIOUS, previous);
+    }
+    clearLinks(handle);
+  }
+
+  private void clearLinks(int handle) {
+    set(handle, NEXT, 0);
+    if (width > PREVIOUS) {
+      set(handle, PREVIOUS, 0);
     }
   }
 
@@ -114,19 +183,47 @@ public final class Records {
     live = 0;
   }
 
-  /// Inserts `count` fields that are 0 before `field` in every record, by copying page by page.
+  /// Inserts `count` fields that are 0 before `field` in every record. If an allocation fails, no
+  /// record changes.
   void insertFields(int field, int count) {
+    insertFields(field, count, int[]::new);
+  }
+
+  /// As [#insertFields(int, int)], with an allocator that a test can make fail.
+  ///
+  /// All pages are lengthened first, one at a time and with their layout unchanged, so the heap
+  /// never holds the table twice. The records are then spread out in place, which cannot fail.
+  void insertFields(int field, int count, IntFunction<int[]> allocator) {
     int wider = width + count;
+    int perPage = Math.min(pages[0].length / width, PAGE_RECORDS);
+    try {
+      resizePages(perPage * wider, allocator);
+    } catch (OutOfMemoryError e) {
+      // This returns the memory taken so far. If it fails too, some pages keep an unused tail.
+      resizePages(perPage * width, allocator);
+      throw e;
+    }
     for (int page = 0; page < pages.length && pages[page] != null; page++) {
-      int[] old = pages[page];
-      int[] copy = new int[old.length / width * wider];
-      for (int from = 0, to = 0; from < old.length; from += width, to += wider) {
-        System.arraycopy(old, from, copy, to, field);
-        System.arraycopy(old, from + field, copy, to + field + count, width - field);
+      int[] ints = pages[page];
+      for (int record = perPage - 1; record >= 0; record--) {
+        int from = record * width;
+        int to = record * wider;
+        System.arraycopy(ints, from + field, ints, to + field + count, width - field);
+        System.arraycopy(ints, from, ints, to, field);
+        Arrays.fill(ints, to + field, to + field + count, 0);
       }
-      pages[page] = copy;
     }
     width = wider;
+  }
+
+  private void resizePages(int length, IntFunction<int[]> allocator) {
+    for (int page = 0; page < pages.length && pages[page] != null; page++) {
+      if (pages[page].length != length) {
+        int[] copy = allocator.apply(length);
+        System.arraycopy(pages[page], 0, copy, 0, Math.min(length, pages[page].length));
+        pages[page] = copy;
+      }
+    }
   }
 
   private void makeRoomFor(int handle) {

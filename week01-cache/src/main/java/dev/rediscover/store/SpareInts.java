@@ -43,7 +43,7 @@ public final class SpareInts {
 
   /// Returns the bytes that [#allocateDeferred()] would add.
   public long deferredBytes() {
-    return (long) deferred * Integer.BYTES * records.live();
+    return (long) deferred * Integer.BYTES * records.highest();
   }
 
   /// Makes room for the deferred ints, if there are any, which visits every record.

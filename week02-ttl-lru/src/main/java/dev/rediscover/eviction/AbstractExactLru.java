@@ -6,12 +6,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// The part of [ExactLru] that no exercise teaches: placing records whose last access is in the
-/// past, after a policy change or a restore.
+/// past, after a policy change or a restore, and following a record that gets another handle.
 ///
 /// It links and unlinks through [#added(int)] and [#removed(int)], which keep an LRU stamp.
 @NullMarked
 public abstract class AbstractExactLru extends AbstractLru {
   private static final int OLDEST_LOOKED_AT = 100;
+  private static final int DIGIT_BITS = 8;
+  private static final int DIGITS = 1 << DIGIT_BITS;
 
   /// The head of the list, or [Keyspace#NONE].
   int newest = Keyspace.NONE;
@@ -21,24 +23,69 @@ public abstract class AbstractExactLru extends AbstractLru {
 
   final Keyspace keyspace;
 
+  /// For [#sortByUse()], the last record with each digit. Empty if there is nothing to sort.
+  private final int[] lastWithDigit;
+
   AbstractExactLru(Keyspace keyspace, LongSupplier nowMillis) {
     super(keyspace, nowMillis);
     this.keyspace = keyspace;
+    this.lastWithDigit = new int[keyspace.size() == 0 ? 0 : DIGITS];
   }
 
-  /// Sorts the list by the stamps that an earlier policy left in the records.
+  /// Sorts the list by the stamps that an earlier policy left in the records. It is a radix sort of
+  /// the links in place, so it works on a full heap.
   final void sortByUse() {
-    long[] byUse = new long[keyspace.size()];
-    int count = 0;
-    for (int at = newest; at != Keyspace.NONE; at = records.get(at, Stamps.OLDER)) {
-      byUse[count++] = ((long) idleUnits(at) << 32) | at;
+    long now = nowMillis.getAsLong();
+    int idleBits = 0;
+    for (int at = oldest; at != Keyspace.NONE; at = records.get(at, Stamps.NEWER)) {
+      idleBits |= Stamps.idleUnits(records.get(at, Stamps.STAMP), now);
     }
-    Arrays.sort(byUse);
+    int first = oldest;
+    for (int shift = 0; idleBits != 0; shift += DIGIT_BITS, idleBits >>>= DIGIT_BITS) {
+      first = sortByDigit(first, shift, now);
+    }
+    // The chain now begins with the most recently used record.
     newest = Keyspace.NONE;
     oldest = Keyspace.NONE;
-    for (int i = count - 1; i >= 0; i--) {
-      added((int) byUse[i]);
+    while (first != Keyspace.NONE) {
+      int next = records.get(first, Stamps.NEWER);
+      records.set(first, Stamps.NEWER, oldest);
+      records.set(first, Stamps.OLDER, next);
+      newest = newest == Keyspace.NONE ? first : newest;
+      oldest = first;
+      first = next;
     }
+  }
+
+  /// Sorts a chain of NEWER links by one digit of the idle time, keeping the order of equal digits.
+  /// The records with the same digit form a ring, so that the last one leads to the first.
+  ///
+  /// @return the first record of the sorted chain
+  private int sortByDigit(int chain, int shift, long now) {
+    Arrays.fill(lastWithDigit, Keyspace.NONE);
+    for (int at = chain; at != Keyspace.NONE; ) {
+      int next = records.get(at, Stamps.NEWER);
+      int digit = (Stamps.idleUnits(records.get(at, Stamps.STAMP), now) >>> shift) & (DIGITS - 1);
+      int last = lastWithDigit[digit];
+      if (last == Keyspace.NONE) {
+        records.set(at, Stamps.NEWER, at);
+      } else {
+        records.set(at, Stamps.NEWER, records.get(last, Stamps.NEWER));
+        records.set(last, Stamps.NEWER, at);
+      }
+      lastWithDigit[digit] = at;
+      at = next;
+    }
+    int sorted = Keyspace.NONE;
+    for (int digit = DIGITS - 1; digit >= 0; digit--) {
+      int last = lastWithDigit[digit];
+      if (last != Keyspace.NONE) {
+        int first = records.get(last, Stamps.NEWER);
+        records.set(last, Stamps.NEWER, sorted);
+        sorted = first;
+      }
+    }
+    return sorted;
   }
 
   /// Also moves the record to its place in the list. The search covers only the hundred oldest
@@ -59,6 +106,12 @@ public abstract class AbstractExactLru extends AbstractLru {
     } else {
       pushBehind(at, handle);
     }
+  }
+
+  /// Lets a copy of a record take the original's place in the list.
+  public final void moved(int from, int to) {
+    pushBehind(from, to);
+    removed(from);
   }
 
   /// Inserts a record that is not on the list as the next older one after `newer`.

@@ -2,6 +2,7 @@ package dev.rediscover.eviction;
 
 import dev.rediscover.store.Keyspace;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -62,34 +63,34 @@ public final class MemoryLimit {
   /// @param withDeadline its records that have a deadline
   public void add(Keyspace keyspace, Candidates withDeadline) {
     tenants.add(new Tenant(keyspace, withDeadline));
-    plugIn();
+    plugIn(policy, settings, evictions.length);
   }
 
-  /// Changes policy and settings. The records' stamps stay where both policies understand them.
+  /// Changes policy and settings. The records' stamps stay where both policies understand them. If
+  /// an allocation fails, the old policy stays in effect.
   public void use(EvictionPolicy newPolicy, EvictionSettings newSettings) {
-    policy = newPolicy;
-    settings = newSettings;
-    evictions = new RankedEviction[0];
-    plugIn();
+    plugIn(newPolicy, newSettings, 0);
   }
 
-  /// Makes and plugs in the evictions that are missing.
-  private void plugIn() {
-    RankedEviction[] all = new RankedEviction[tenants.size()];
-    for (int i = 0; i < all.length; i++) {
+  /// Replaces the evictions of all keyspaces but the first `kept`. All of them are constructed
+  /// before the first is plugged in, because only constructing allocates.
+  private void plugIn(EvictionPolicy newPolicy, EvictionSettings newSettings, int kept) {
+    RankedEviction[] all = Arrays.copyOf(evictions, tenants.size());
+    for (int i = kept; i < all.length; i++) {
       Tenant tenant = tenants.get(i);
-      if (i < evictions.length) {
-        all[i] = evictions[i];
-      } else {
-        all[i] =
-            Evictions.of(policy, settings, tenant.keyspace, tenant.withDeadline, nowMillis, random);
-        tenant.keyspace.plugIn(all[i]);
-        if (all[i] instanceof ExactLru list) {
-          list.sortByUse();
-        }
+      all[i] =
+          Evictions.of(
+              newPolicy, newSettings, tenant.keyspace, tenant.withDeadline, nowMillis, random);
+    }
+    for (int i = kept; i < all.length; i++) {
+      tenants.get(i).keyspace.plugIn(all[i]);
+      if (all[i] instanceof ExactLru list) {
+        list.sortByUse();
       }
     }
     evictions = all;
+    policy = newPolicy;
+    settings = newSettings;
   }
 
   public EvictionPolicy policy() {
