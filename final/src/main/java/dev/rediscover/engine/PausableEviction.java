@@ -25,7 +25,8 @@ final class PausableEviction implements RankedEviction {
     this.policy = (RankedEviction) keyspace.eviction();
   }
 
-  /// Puts this wrapper in front of the policy that the keyspace has just received. Does not allocate.
+  /// Puts this wrapper in front of the policy that the keyspace has just received. Does not
+  /// allocate.
   void install() {
     policy = (RankedEviction) keyspace.eviction();
     isInstalled = false;

@@ -12,9 +12,9 @@ import org.jspecify.annotations.NullMarked;
 ///   | a |   | b |   |   |   | c |      -->      | a | c | b |
 /// ```
 ///
-/// A **step** gives up the highest handle, after moving its record to a free one if it is live. Steps
-/// are due while more than a third of the handles are free, so a removal causes at most two. A
-/// record stays in its bucket, so a move does not affect SCAN.
+/// A **step** gives up the highest handle, after moving its record to a free one if it is live.
+/// Steps are due while more than a third of the handles are free, so a removal causes at most two.
+/// A record stays in its bucket, so a move does not affect SCAN.
 ///
 /// A learner's [Dict] or [Keyspace] from version 1 has no superclass and is not compacted.
 ///
@@ -82,8 +82,8 @@ public final class RecordCompaction {
     }
   }
 
-  /// Takes up to `steps` steps in a keyspace, and moves objects with their records. No command may be
-  /// running, because commands hold handles.
+  /// Takes up to `steps` steps in a keyspace, and moves objects with their records. No command may
+  /// be running, because commands hold handles.
   ///
   /// @return whether more steps can be taken now
   public static boolean compact(Keyspace keyspace, int steps, MoveListener listener) {

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A collection that has grown and was drained costs about as much as one that has never been large.
+/// A collection that has grown and was drained costs about as much as one that has never been
+/// large.
 class DrainedCollectionsTest {
   private final LoggedEngine node = newNode();
   private final LoggedEngine neverLarge = newNode();

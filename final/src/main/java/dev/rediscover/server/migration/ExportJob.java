@@ -332,9 +332,10 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     machine.tick(nowMillis);
     long timeout = context.config().cluster.clusterNodeTimeout.get();
     boolean hasTimedOut = isWaitingForTarget() && migration.millisSinceAcknowledged() > timeout;
+    String obstacle = ownership.obstacle(migration);
     if (isIn(State.GIVEN)) {
       pollTarget(hasTimedOut);
-    } else if (ownership.obstacle(migration) instanceof String obstacle) {
+    } else if (obstacle != null) {
       fail(obstacle);
     } else if (hasTimedOut) {
       fail("the target timed out");

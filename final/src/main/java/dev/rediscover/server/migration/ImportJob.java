@@ -98,9 +98,10 @@ final class ImportJob implements SlotImportEffects {
 
   /// Fails an import that can no longer succeed.
   void failIfObstructed() {
+    String obstacle = ownership.obstacle(migration);
     if (!generation.isCurrent(engine)) {
       fail("the dataset was flushed");
-    } else if (ownership.obstacle(migration) instanceof String obstacle) {
+    } else if (obstacle != null) {
       fail(obstacle);
     } else if (ownership.foreign(migration.slots).size() < migration.slots.size()) {
       fail("this node acquired one of the slots outside the migration");

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whichever allocation of a command fails, the command takes effect completely, changes nothing, or
-/// stops the server. A server that continues keeps its invariants, and its log matches its data.
+/// Whichever allocation of a command fails, the command takes effect completely, changes nothing,
+/// or stops the server. A server that continues keeps its invariants, and its log matches its data.
 @Timeout(600)
 final class AllocationFailureTest {
   private static final ClassLoader INSTRUMENTED = new InstrumentingLoader();

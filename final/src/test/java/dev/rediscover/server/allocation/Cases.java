@@ -138,8 +138,8 @@ final class Cases {
       CONFIG SET maxmemory-policy allkeys-lru
       """;
 
-  /// Commands that change data only together with another server, a plugin or the process. They have
-  /// no case, so they must be among those that stop the server whenever an allocation fails.
+  /// Commands that change data only together with another server, a plugin or the process. They
+  /// have no case, so they must be among those that stop the server whenever an allocation fails.
   static final Set<String> ALWAYS_STOP =
       names(
           """

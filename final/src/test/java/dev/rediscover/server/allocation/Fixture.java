@@ -61,7 +61,7 @@ enum Fixture {
         commands.add("EXPIRE " + key + " 1");
       }
     }
-    return commands;
+    return List.copyOf(commands);
   }
 
   /// Six more elements, of which the first is too long for a compact encoding.

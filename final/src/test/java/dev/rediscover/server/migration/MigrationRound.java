@@ -107,7 +107,6 @@ final class MigrationRound {
     target = cluster.primaryOf(1 - source % 2);
     MigrationRelay relay = cluster.relay(target);
     Pending blocked = client.block(source);
-    int unblockedAt = random.nextInt(4);
     boolean isInterrupted = false;
     for (Stage stage : Stage.values()) {
       relay.runUntil(startOf(stage));
@@ -115,7 +114,7 @@ final class MigrationRound {
         assertThat(cluster.migrate(source, target)).isEqualTo("OK");
       }
       relay.awaitStop();
-      if (stage.ordinal() == unblockedAt && stage.compareTo(Stage.PAUSED) < 0) {
+      if (stage.compareTo(Stage.PAUSED) < 0 && random.nextBoolean()) {
         client.unblock(blocked);
         blocked = client.block(source);
       }
@@ -181,9 +180,7 @@ final class MigrationRound {
       case SOURCE_LOST -> takeOver(source, true);
       case TARGET_LOST -> takeOver(target, true);
     }
-    return fault.compareTo(Fault.TARGET_EVICTS) > 0
-        || fault == Fault.CANCEL
-        || fault == Fault.DISCONNECT;
+    return fault != Fault.NONE && fault != Fault.SOURCE_EVICTS && fault != Fault.TARGET_EVICTS;
   }
 
   /// The source and the model evict every key that has a TTL.

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the values in each page of a column, so that a page is released with its last value.
 ///
-/// Released pages stay weakly reachable. A value that is set and cleared repeatedly therefore reuses
-/// its page, but the garbage collector can reclaim the pages of a column that has shrunk.
+/// Released pages stay weakly reachable. A value that is set and cleared repeatedly therefore
+/// reuses its page, but the garbage collector can reclaim the pages of a column that has shrunk.
 ///
 /// You may skip this file: no exercise asks for it.
 ///
@@ -50,8 +50,8 @@ final class ColumnPages<P> {
     return result;
   }
 
-  /// Notes that a page has gained or lost a value, and releases it if it is empty. A column that has
-  /// never outgrown its first page keeps that.
+  /// Notes that a page has gained or lost a value, and releases it if it is empty. A column that
+  /// has never outgrown its first page keeps that.
   void count(@Nullable P[] pages, int index, int change) {
     counts[index] += change;
     P page = pages[index];
