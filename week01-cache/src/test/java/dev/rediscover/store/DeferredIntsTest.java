@@ -19,7 +19,7 @@ class DeferredIntsTest {
     }
     records.free(10_000);
     assertThat(spare.count()).isEqualTo(4);
-    assertThat(spare.deferredBytes()).isEqualTo(8 * 9_999);
+    assertThat(spare.deferredBytes()).isEqualTo(8 * 10_000);
 
     spare.allocateDeferred();
 
