@@ -332,7 +332,7 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     machine.tick(nowMillis);
     long timeout = context.config().cluster.clusterNodeTimeout.get();
     boolean hasTimedOut = isWaitingForTarget() && migration.millisSinceAcknowledged() > timeout;
-    String obstacle = ownership.obstacle(migration);
+    String obstacle = ownership.obstacle(migration.source, migration.slots);
     if (isIn(State.GIVEN)) {
       pollTarget(hasTimedOut);
     } else if (obstacle != null) {

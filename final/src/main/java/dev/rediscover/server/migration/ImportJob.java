@@ -98,7 +98,7 @@ final class ImportJob implements SlotImportEffects {
 
   /// Fails an import that can no longer succeed.
   void failIfObstructed() {
-    String obstacle = ownership.obstacle(migration);
+    String obstacle = ownership.obstacle(migration.source, migration.slots);
     if (!generation.isCurrent(engine)) {
       fail("the dataset was flushed");
     } else if (obstacle != null) {

@@ -42,14 +42,14 @@ record SlotOwnership(ClusterBus cluster, SlotTable table, Clients clients) {
 
   /// Returns why the source may no longer hand the slots over, or null if it may. The target's new
   /// epoch would override that of a replica that replaces the source, and discard its writes.
-  @Nullable String obstacle(SlotMigration migration) {
-    ClusterNode source = map().find(migration.source);
+  @Nullable String obstacle(String sourceId, SlotSet slots) {
+    ClusterNode source = map().find(sourceId);
     if (isReplica()) {
       return "this node is now a replica";
     } else if (source == null || source.is(Flags.FAILED)) {
       return "the source has failed";
     }
-    boolean isOwner = filter(migration.slots, slot -> !isOwnedBy(source.id(), slot)).isEmpty();
+    boolean isOwner = filter(slots, slot -> !isOwnedBy(sourceId, slot)).isEmpty();
     return isOwner ? null : "the source no longer owns the slots";
   }
 
