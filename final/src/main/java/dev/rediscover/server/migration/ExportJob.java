@@ -350,8 +350,14 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     return !isIn(State.CONNECTING) || replies != awaitedReply;
   }
 
+  /// Whether this node is now the replica of a node that owns the slots and is not the target.
+  private boolean hasSuccessorTakenSlots() {
+    return !ownership.table().primary().equals(migration.target)
+        && !SlotOwnership.filter(migration.slots, ownership.table()::isCopy).isEmpty();
+  }
+
   private void pollTarget(boolean hasTimedOut) {
-    if (ownership.isReplica() && !ownership.table().primary().equals(migration.target)) {
+    if (hasSuccessorTakenSlots()) {
       abortHandover(State.FAILED, "a replica has replaced this node");
     } else if (ownership.owned(migration.slots).isEmpty()) {
       machine.taken();
