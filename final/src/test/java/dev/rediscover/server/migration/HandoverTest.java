@@ -78,12 +78,25 @@ final class HandoverTest {
   void plannedFailover_waitsForAHandoverThatHasBegun() throws Exception {
     migrateUntil("TAKE");
     startEndlessFailover(SOURCE);
-    assertThat(cluster.isPausedForFailover(SOURCE)).isFalse();
+    assertThat(cluster.isPausedForFailover(SOURCE)).as("the failover has started").isFalse();
 
     cluster.relay(TARGET).resume();
 
     Poll.soon("the failover starts", () -> cluster.isPausedForFailover(SOURCE));
     assertThat(cluster.owner()).isEqualTo(TARGET);
+  }
+
+  @Test
+  void keyRenewedAfterTheSnapshot_outlivesItsOldDeadline() {
+    cluster.ask(SOURCE, "PEXPIRE", MOVING, "8000");
+    migrateUntil("STREAM");
+    cluster.ask(SOURCE, "PEXPIRE", MOVING, "60000");
+    cluster.advance(10_000);
+
+    cluster.relay(TARGET).resume();
+    cluster.awaitMigrationsEnded();
+
+    assertThat(cluster.ask(TARGET, "PTTL", MOVING)).as("the TTL on the target").isEqualTo("50000");
   }
 
   @Test
