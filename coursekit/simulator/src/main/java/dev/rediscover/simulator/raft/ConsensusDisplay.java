@@ -27,7 +27,7 @@ public final class ConsensusDisplay implements Display {
   }
 
   /// The view of a node that has applied its log up to `applied`.
-  public static NodeView view(Inspectable.State state, long applied) {
+  static NodeView view(Inspectable.State state, long applied) {
     var cells = new ArrayList<Cell>();
     long index = state.snapshot().lastIncludedIndex();
     if (index > 0) {

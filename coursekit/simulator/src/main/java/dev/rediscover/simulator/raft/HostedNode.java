@@ -65,7 +65,7 @@ public final class HostedNode implements RaftEnvironment {
   }
 
   /// The state after `entry` is applied to `state`.
-  public static String next(String state, LogEntry entry) {
+  static String next(String state, LogEntry entry) {
     return (state + " " + entry.command()).strip();
   }
 
@@ -101,7 +101,7 @@ public final class HostedNode implements RaftEnvironment {
     return answer;
   }
 
-  public void compact(long now, long index, String data) {
+  void compact(long now, long index, String data) {
     step(now, new RaftInput.Compact(index, data));
     if (storage.snapshot().lastIncludedIndex() < index) {
       throw RaftRule.COMPACTION.broken(
@@ -125,7 +125,7 @@ public final class HostedNode implements RaftEnvironment {
     return appliedIndex;
   }
 
-  public String state() {
+  String state() {
     return state;
   }
 

@@ -26,7 +26,7 @@ public class RaftFixture {
     return clusterOf(size, MAX_ENTRIES);
   }
 
-  public final ScriptedCluster clusterOf(int size, int maxEntries) {
+  final ScriptedCluster clusterOf(int size, int maxEntries) {
     return new ScriptedCluster(new HostedNode.Setup(factory, stage, size, maxEntries));
   }
 }

@@ -13,7 +13,7 @@ public enum RaftStage {
 
   /// The stage's ID on the board, in the week `p7` or `7`.
   @SuppressWarnings("EnumOrdinal") // The constants are in the order of the stages.
-  public String id(String week) {
+  String id(String week) {
     return week + "." + (ordinal() + 1);
   }
 

@@ -103,7 +103,7 @@ public class SafetyMonitor implements NodeObserver {
   }
 
   /// The highest term that has had a leader, or 0.
-  public long leaderTerm() {
+  long leaderTerm() {
     return leaderTerm;
   }
 
@@ -113,28 +113,28 @@ public class SafetyMonitor implements NodeObserver {
   }
 
   /// The highest index that a follower has acknowledged in [#leaderTerm].
-  public long acknowledged(int node) {
+  long acknowledged(int node) {
     return term(leaderTerm).acknowledged[node];
   }
 
   /// Whether all followers have acknowledged the command to the latest leader.
-  public boolean isReplicated(String command) {
+  boolean isReplicated(String command) {
     Term term = term(leaderTerm);
     Long index = term.leaderCommands.get(command);
     return index != null && Arrays.stream(term.acknowledged).allMatch(match -> match >= index);
   }
 
   /// The index at which some node has applied the command, or [Long#MAX_VALUE].
-  public long appliedAt(String command) {
+  long appliedAt(String command) {
     return appliedAt.getOrDefault(command, Long.MAX_VALUE);
   }
 
-  public long messages() {
+  long messages() {
     return messages;
   }
 
   /// One line on how far a node has got, for a failure screen.
-  public String progress(int node) {
+  String progress(int node) {
     String text = String.format(Locale.ROOT, "node %d last sent term %d", node, lastTerms[node]);
     if (node == leader()) {
       return text + ", was elected in term " + leaderTerm;
@@ -143,17 +143,17 @@ public class SafetyMonitor implements NodeObserver {
   }
 
   /// The term of the last message that a node sent.
-  public long lastTerm(int node) {
+  long lastTerm(int node) {
     return lastTerms[node];
   }
 
   /// The candidate that a node has voted for in a term, or [#NONE].
-  public int vote(int node, long number) {
+  int vote(int node, long number) {
     return term(number).votes[node];
   }
 
   /// The last role that a node's messages have shown in a term.
-  public String role(int node, long number) {
+  String role(int node, long number) {
     Term term = term(number);
     if (term.leader == node) {
       return "leader";
@@ -162,7 +162,7 @@ public class SafetyMonitor implements NodeObserver {
   }
 
   /// The log that a node has last sent as a leader or acknowledged as a follower.
-  public List<LogEntry> revealedLog(int node) {
+  List<LogEntry> revealedLog(int node) {
     for (Term term : new TreeMap<>(terms).descendingMap().values()) {
       long sent = term.leaderTerms.keySet().stream().max(Long::compare).orElse(0L);
       long index = Math.min(sent, term.acknowledged[node]);

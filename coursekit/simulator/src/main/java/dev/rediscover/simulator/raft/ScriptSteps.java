@@ -32,7 +32,7 @@ public final class ScriptSteps {
     }
   }
 
-  public void fail(String rule, String expected, String got) {
+  void fail(String rule, String expected, String got) {
     rule(rule).expectThat(expected, Object.class, _ -> false).got(new Text(got));
   }
 

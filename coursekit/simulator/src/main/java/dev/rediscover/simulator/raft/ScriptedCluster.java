@@ -39,7 +39,7 @@ public final class ScriptedCluster {
   private Predicate<Packet> delivers = _ -> true;
   private IntPredicate getsTicks = _ -> true;
 
-  public ScriptedCluster(HostedNode.Setup setup) {
+  ScriptedCluster(HostedNode.Setup setup) {
     this(setup, new SafetyMonitor(setup.stage(), setup.size()));
   }
 
@@ -82,7 +82,7 @@ public final class ScriptedCluster {
     }
   }
 
-  public Check rule(String rule) {
+  Check rule(String rule) {
     return steps.rule(rule);
   }
 
@@ -109,20 +109,20 @@ public final class ScriptedCluster {
     link(group);
   }
 
-  public void heal() {
+  void heal() {
     steps.add("all nodes are connected");
     delivers = _ -> true;
   }
 
   /// Also drops the matching messages, until the connections next change.
-  public void drop(String description, Predicate<Packet> dropped) {
+  void drop(String description, Predicate<Packet> dropped) {
     steps.add("drop " + description);
     delivers = delivers.and(dropped.negate());
   }
 
   /// Delivers a copy of every reply that was ever sent to a node, including the dropped ones. The
   /// oldest arrives last. A test cannot invent a rejection, because its hints are unspecified.
-  public void redeliverReplies(int to) {
+  void redeliverReplies(int to) {
     steps.add("node " + to + " receives a late copy of every reply so far, the oldest last");
     replies.reversed().stream().filter(packet -> packet.to() == to).toList().forEach(this::receive);
   }
@@ -139,7 +139,7 @@ public final class ScriptedCluster {
   }
 
   /// The node still handles messages, but never times out again.
-  public void stopClock(int id) {
+  void stopClock(int id) {
     steps.add("stop the clock of node " + id);
     getsTicks = getsTicks.and(other -> other != id);
   }
@@ -240,7 +240,7 @@ public final class ScriptedCluster {
         () -> Arrays.stream(members).allMatch(id -> nodes[id].state().equals(commands)));
   }
 
-  public String state(int id) {
+  String state(int id) {
     return nodes[id].state();
   }
 

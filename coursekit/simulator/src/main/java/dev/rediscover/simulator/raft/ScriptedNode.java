@@ -27,7 +27,7 @@ public class ScriptedNode {
   public static final int TIMEOUT_MAX = 650;
 
   /// The longest heartbeat interval that the contract allows.
-  public static final int HEARTBEAT_MAX = 100;
+  static final int HEARTBEAT_MAX = 100;
 
   private record Sent(int to, Rpc message) {}
 
@@ -243,7 +243,7 @@ public class ScriptedNode {
 
   /// Waits one heartbeat interval, and fails if the node has sent a message of this type since the
   /// last delivery.
-  public void expectNo(Class<? extends Rpc> type, String rule) {
+  void expectNo(Class<? extends Rpc> type, String rule) {
     advance(HEARTBEAT_MAX);
     for (Sent each : sent) {
       if (type.isInstance(each.message())) {
@@ -253,7 +253,7 @@ public class ScriptedNode {
   }
 
   /// Checks the end of the log, which the node reveals in its next RequestVote.
-  public void expectLastEntry(String position, String rule) {
+  void expectLastEntry(String position, String rule) {
     RequestVote request = awaitElection();
     rule(rule)
         .expect(position, "lastLogIndex@lastLogTerm")
@@ -267,7 +267,7 @@ public class ScriptedNode {
   }
 
   /// Checks the fields of a reply that the contract specifies.
-  public void expectReply(Rpc expected, Rpc actual, String rule) {
+  void expectReply(Rpc expected, Rpc actual, String rule) {
     if (!RpcText.of(expected).equals(RpcText.of(actual))) {
       steps.fail(rule, RpcText.of(expected), RpcText.of(actual));
     }
