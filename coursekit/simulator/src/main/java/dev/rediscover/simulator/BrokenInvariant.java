@@ -3,6 +3,8 @@ package dev.rediscover.simulator;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.simulator.run.Broken;
+import dev.rediscover.simulator.run.RunResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

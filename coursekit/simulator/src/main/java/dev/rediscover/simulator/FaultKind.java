@@ -74,12 +74,8 @@ public enum FaultKind {
     this.words = words;
   }
 
-  String words() {
+  /// How a trace describes this fault.
+  public String words() {
     return words;
-  }
-
-  /// Whether a node's line in the picture says it by itself.
-  boolean isOfProcess() {
-    return PROCESSES.contains(this);
   }
 }

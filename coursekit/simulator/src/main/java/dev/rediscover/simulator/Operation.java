@@ -13,7 +13,8 @@ public final class Operation {
   private long answeredAt = -1;
   private Object answer;
 
-  Operation(long id, long askedAt, int node, int life, Object command) {
+  /// Called only by the simulator. A scenario uses [Requests].
+  public Operation(long id, long askedAt, int node, int life, Object command) {
     this.id = id;
     this.askedAt = askedAt;
     this.node = node;
@@ -61,11 +62,13 @@ public final class Operation {
     return life == 0;
   }
 
-  int life() {
+  /// Which start of the node received the request, from 1, or 0 if the node was down.
+  public int life() {
     return life;
   }
 
-  void answered(long now, Object with) {
+  /// Called only by the simulator. A node uses [Effects#reply(long, Object)].
+  public void answered(long now, Object with) {
     answeredAt = now;
     answer = with;
   }

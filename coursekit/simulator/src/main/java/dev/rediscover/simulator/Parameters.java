@@ -1,5 +1,6 @@
 package dev.rediscover.simulator;
 
+import dev.rediscover.simulator.schedule.Seed;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -12,7 +13,7 @@ public final class Parameters {
   private final long seed;
   private final Map<String, Integer> picked = new TreeMap<>();
 
-  Parameters(long seed) {
+  public Parameters(long seed) {
     this.seed = seed;
   }
 
@@ -48,10 +49,5 @@ public final class Parameters {
       return max;
     }
     return min + (int) (Math.pow(values, random.nextDouble()) - 1);
-  }
-
-  /// What was picked, by name.
-  Map<String, Integer> picked() {
-    return picked;
   }
 }

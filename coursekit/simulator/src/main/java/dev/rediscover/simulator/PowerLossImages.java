@@ -1,5 +1,9 @@
 package dev.rediscover.simulator;
 
+import dev.rediscover.simulator.disk.Bytes;
+import dev.rediscover.simulator.disk.FileChange;
+import dev.rediscover.simulator.disk.Inode;
+import dev.rediscover.simulator.disk.NameChange;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;

@@ -1,5 +1,8 @@
 package dev.rediscover.simulator;
 
+import dev.rediscover.simulator.disk.Inode;
+import dev.rediscover.simulator.disk.NameChange;
+import dev.rediscover.simulator.disk.PowerCut;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -127,7 +130,7 @@ public final class SimulatedDisk {
   /// The power goes: what is not durable is kept in part, as `random` and `loss` have it.
   public void powerLoss(SplittableRandom random, PowerLoss loss) {
     crash();
-    new PowerCut(random, loss).apply(this);
+    become(new PowerCut(random, loss).apply(durableNames, pending));
   }
 
   /// One bit of a durable file changes.
@@ -190,7 +193,13 @@ public final class SimulatedDisk {
     return durableNames;
   }
 
-  boolean hasPendingWrites() {
+  /// Whether a file was created, renamed or deleted since the directory was last synced.
+  public boolean hasPendingNames() {
+    return !pending.isEmpty();
+  }
+
+  /// Whether a file has changed since it was last synced.
+  public boolean hasPendingWrites() {
     return names.values().stream().anyMatch(file -> !file.pending().isEmpty());
   }
 

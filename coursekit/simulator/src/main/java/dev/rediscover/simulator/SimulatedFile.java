@@ -1,5 +1,6 @@
 package dev.rediscover.simulator;
 
+import dev.rediscover.simulator.disk.Inode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;

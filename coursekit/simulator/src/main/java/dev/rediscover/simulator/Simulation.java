@@ -2,6 +2,16 @@ package dev.rediscover.simulator;
 
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.limits.SignOfLife;
+import dev.rediscover.simulator.run.Broken;
+import dev.rediscover.simulator.run.Run;
+import dev.rediscover.simulator.run.RunResult;
+import dev.rediscover.simulator.schedule.Schedule;
+import dev.rediscover.simulator.schedule.Step;
+import dev.rediscover.simulator.search.ShortestFailure;
+import dev.rediscover.simulator.search.Shrinker;
+import dev.rediscover.simulator.search.Sweep;
+import dev.rediscover.simulator.trace.Trace;
+import dev.rediscover.simulator.viewer.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -165,11 +175,9 @@ public final class Simulation {
       return notDeterministic(first);
     }
     Path page = draw(last, result, trace, steps, whole.steps().size());
-    TraceStep.Row event = trace.steps().getLast().rows.getFirst();
-    String text = event.kind() == Trace.Kind.END ? "" : event.sentence();
     String owner = owner(last, result);
     int hint = owner.isEmpty() ? 0 : scenario.ownerHint(result.broken().rule(), last);
-    return new BrokenInvariant(result, lines(steps), text, owner, hint, page);
+    return new BrokenInvariant(result, lines(steps), trace.lastEvent(), owner, hint, page);
   }
 
   /// An exception has its stack trace, and a livelock has no single owner.

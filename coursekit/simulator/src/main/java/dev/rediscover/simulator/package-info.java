@@ -7,6 +7,16 @@
 ///        └── of the first that breaks: Shrinker ──> Trace ──> Page, BrokenInvariant
 /// ```
 ///
+/// This package is the API, and `raft` builds the Raft test harness on it. The other subpackages
+/// are internal. Each uses the API's types and only the subpackages listed before it:
+///
+/// - `disk`: the page cache, durable contents and power loss behind [SimulatedDisk]
+/// - `trace`: the recorded steps of a run, and messages as text
+/// - `schedule`: the faults and requests that a seed plans
+/// - `run`: the event loop of one run, with its nodes and network
+/// - `search`: sweeps over many seeds, and the shrinking of a failure
+/// - `viewer`: the HTML page that shows a trace
+///
 /// How a scenario is written stands in `docs/testing.md`. The same seed gives the same run, event
 /// for event; each run's hash says so.
 ///

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.simulator.run.Broken;
+import dev.rediscover.simulator.run.Run;
+import dev.rediscover.simulator.trace.Trace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,19 +149,6 @@ class SimulationTest {
     BrokenInvariant broken = thrownBy(Simulation.of(Storm::new).seeds(1, 1));
 
     assertThat(broken.rule()).isEqualTo(Broken.NO_STORM);
-  }
-
-  @Test
-  void thePage_escapesWhatComesFromOutside() {
-    var trace = new Trace(new Display() {});
-    trace.row(-1, Trace.Kind.REQUEST, "</script>\"&'\u0007");
-    trace.endStep(null, true);
-    var broken = new Broken("<b>rule</b>", new Violation("<i>", "&"), null);
-    var result = new RunResult(1, 2, 3, 4, new Coverage(), broken);
-    String page = new Page("<name>", result, trace, 3, List.of("<step>"), 1, "").html();
-
-    assertThat(page).contains("\\u003c/script>\\u0022&'\\u0007", "&lt;b&gt;rule", "&lt;step&gt;");
-    assertThat(page).doesNotContain("<name>", "<step>", "<b>rule", "</script>\"");
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /// Selects the class files of a built checkout that other code may be written against.
 final class PublicClasses {
-  /// The modules whose public classes are all supported.
+  /// The modules whose public classes are supported.
   private static final List<String> LIBRARIES =
       List.of(
           "solutions/week01-cache",
@@ -35,12 +35,16 @@ final class PublicClasses {
           "week07-raft", "solutions/week07-raft",
           "exercises/project", "solutions/project");
 
+  /// These classes are public only because the simulator's packages call each other.
+  private static final Predicate<String> INTERNAL =
+      name -> name.matches(".*\\.simulator\\.(disk|trace|schedule|run|search|viewer)\\..*");
+
   private PublicClasses() {}
 
   /// The project's two classes are read from the reference, because a learner's code may not build.
   static List<Path> ofLibraries(Path root) {
     List<Path> files = new ArrayList<>();
-    LIBRARIES.forEach(module -> files.addAll(main(root, module, _ -> true)));
+    LIBRARIES.forEach(module -> files.addAll(main(root, module, INTERNAL.negate())));
     Set<String> supported = SupportedClasses.inManual(root);
     files.addAll(main(root, "final", supported::contains));
     files.addAll(main(root, "embedded", name -> !name.matches(".*\\.(direct|logging)\\..*")));

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.rooms;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -276,6 +277,14 @@ class RoomsTest {
       }
     }
     assertThat(broken).as("a subpackage imports only those listed before it").isEmpty();
+  }
+
+  /// The root package is left out, because it holds both the API's types and its entry points.
+  @Test
+  void simulatorSubpackages_formNoCycle() {
+    Path simulator = Repository.root().resolve("coursekit/simulator/target/classes");
+    var subpackages = slices().matching(ROOT + "simulator.(*)");
+    subpackages.should().beFreeOfCycles().check(new ClassFileImporter().importPath(simulator));
   }
 
   private static int rank(List<String> order, String name) {
