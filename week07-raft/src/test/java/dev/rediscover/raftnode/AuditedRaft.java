@@ -65,7 +65,8 @@ final class AuditedRaft implements Inspectable {
         && input instanceof RaftInput.Receive(int _, AppendEntries request)
         && request.term() == raft.currentTerm) {
       checkTerm();
-      checkAppend(request);
+      checkAcknowledgement(request, reply);
+      checkCommit(request);
     }
   }
 
@@ -101,7 +102,7 @@ final class AuditedRaft implements Inspectable {
   private void received(int from, Rpc message) {
     switch (message) {
       case RequestVote request -> checkVote(request);
-      case AppendEntries request -> checkAppend(request);
+      case AppendEntries request -> checkCommit(request);
       case AppendEntriesReply reply when reply.success() ->
           acknowledgedBy[from] = Math.max(acknowledgedBy[from], reply.matchIndex());
       case InstallSnapshotReply reply ->
@@ -121,23 +122,25 @@ final class AuditedRaft implements Inspectable {
     }
   }
 
-  private void checkAppend(AppendEntries request) {
-    long matched = 0;
-    for (Rpc message : sent) {
-      if (message instanceof AppendEntriesReply reply && reply.success()) {
-        matched = request.prevLogIndex();
-        acknowledged(matched, request.prevLogTerm());
-        for (LogEntry entry : request.entries()) {
-          acknowledged(++matched, entry.term());
-        }
-        if (reply.matchIndex() > Math.max(matched, raft.log.snapshotIndex())) {
-          throw broken(
-              RaftRule.ACKNOWLEDGED_ENTRIES,
-              "matchIndex " + matched + ", because later entries may differ from the leader's",
-              "acknowledged " + reply.matchIndex());
-        }
-      }
+  private void checkAcknowledgement(AppendEntries request, AppendEntriesReply reply) {
+    long matched = request.prevLogIndex();
+    acknowledged(matched, request.prevLogTerm());
+    for (LogEntry entry : request.entries()) {
+      acknowledged(++matched, entry.term());
     }
+    if (reply.matchIndex() > Math.max(matched, raft.log.snapshotIndex())) {
+      throw broken(
+          RaftRule.ACKNOWLEDGED_ENTRIES,
+          "matchIndex " + matched + ", because later entries may differ from the leader's",
+          "acknowledged " + reply.matchIndex());
+    }
+  }
+
+  /// Runs at the reply and after the step, because a follower may commit before or after replying.
+  private void checkCommit(AppendEntries request) {
+    boolean isAccepted =
+        sent.stream().anyMatch(rpc -> rpc instanceof AppendEntriesReply reply && reply.success());
+    long matched = isAccepted ? request.prevLogIndex() + request.entries().size() : 0;
     long known = Math.max(commitIndex, raft.log.snapshotIndex());
     long limit = Math.max(known, Math.min(matched, request.leaderCommit()));
     if (raft.commitIndex > limit) {
