@@ -18,7 +18,6 @@ import dev.rediscover.project.harness.RaftWorkload;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
-import dev.rediscover.project.harness.StageRun;
 import dev.rediscover.project.harness.StageServer;
 import java.time.Duration;
 import java.util.Collections;
@@ -130,10 +129,7 @@ class LinearizabilityStageTest extends Stage {
       long term = RaftCluster.term(cluster.connect(leader));
       leader.pause();
       StageClient client = cluster.connect(follower.start());
-      long deadline = System.nanoTime() + Duration.ofSeconds(3).toNanos();
-      while (RaftCluster.term(client) <= term && System.nanoTime() < deadline) {
-        StageRun.pause(50);
-      }
+      RaftCluster.happens(() -> RaftCluster.term(client) > term);
     }
     RaftCluster.start(List.of(follower, leader));
   }

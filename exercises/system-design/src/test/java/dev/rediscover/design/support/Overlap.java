@@ -1,6 +1,7 @@
 package dev.rediscover.design.support;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
@@ -35,15 +36,20 @@ public final class Overlap {
     try (var slow = SteppedCall.start(Executors.callable(victim))) {
       while (rivals < MAX_RIVALS && slow.advance(1)) {
         int number = ++rivals;
-        try (var fast = SteppedCall.start(Executors.callable(() -> rival.accept(number)))) {
-          if (fast.advance(MAX_STEPS)) {
-            SteppedCall.finishAll(List.of(slow, fast));
-          }
-          fast.finish();
-        }
+        runRival(slow, Executors.callable(() -> rival.accept(number)));
       }
       slow.finish();
     }
     return rivals;
+  }
+
+  /// Runs a whole rival operation. If it has to wait for `paused`, both continue in turns.
+  static void runRival(SteppedCall<?> paused, Callable<?> rival) {
+    try (var call = SteppedCall.start(rival)) {
+      if (call.advance(MAX_STEPS)) {
+        SteppedCall.finishAll(List.of(paused, call));
+      }
+      call.finish();
+    }
   }
 }
