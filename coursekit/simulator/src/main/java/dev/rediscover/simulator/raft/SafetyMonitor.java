@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// reveal its log. The replies reveal what the leader may commit.
 @NullMarked
 public class SafetyMonitor implements NodeObserver {
-  public static final int NONE = -1;
+  static final int NONE = -1;
 
   private static final int MESSAGES_MAX = 40_000;
 
