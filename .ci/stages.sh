@@ -1,10 +1,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The stages of run, cheapest first. A stage calls `step` for each part that can be skipped.
 
-stages=(lint test server course project proofs acceptance publishing)
-
-# A second try tells a flaky test from a broken one. A step with a flaky test is not recorded.
-retry=-Dsurefire.rerunFailingTestsCount=1
+default_stages=(lint test server course project proofs acceptance)
+release_stages=(mutants compatibility publishing)
+stages=("${default_stages[@]}" "${release_stages[@]}")
 
 # Maven on JDK 25 compiles in its own JVM, instead of starting javac for each module.
 maven() {
@@ -16,98 +15,98 @@ with_python() {
   PATH=$tools/python/bin:$tools/publishing/bin:$PATH "$@"
 }
 
+# Runs Maven with the given arguments on the test classes of the current step.
+run_tests() {
+  local tests
+  tests=$(tests_of "$current_step")
+  if [ -z "$tests" ]; then
+    echo "The step $current_step has no tests. Check tests_of in .ci/steps.sh." >&2
+    return 1
+  fi
+  maven "$@" -Dtier=full "-Dsurefire.includes=$tests"
+}
+
+# Many of the server's tests wait for timeouts, so they get more JVMs than there are cores. The
+# order starts the longest one, web.PageTest, first.
+run_slow_tests() {
+  run_tests verify "$@" -DforkCount=2 -Dfinal.forks=4 -Dsurefire.runOrder=reversealphabetical \
+    -Dmaven.test.redirectTestOutputToFile
+}
+
+# The steps of one run share one release build.
+run_acceptance_tests() {
+  with_python run_tests test -Pacceptance -pl acceptance "-Dacceptance.build=$scratch/release"
+}
+
+# The workers share the cores, so a test gets more time before it counts as hung.
+prove() {
+  maven -q verify -Pcourse -DskipTests -Dworkers=4 -Dlimit=90 "$@"
+}
+
 stage_lint() {
-  step check_style lint
+  step lint check_style
 }
 
 check_style() {
-  printf '%s\n' '**/CommandReferenceTest.java' '**/SettingsPageTest.java' >"$scratch/tests"
   # shellcheck disable=SC2046
   shellcheck .ci/* $(git ls-files distribution/release ':!*.py') &&
     actionlint &&
     with_python python/lint &&
-    maven verify -Plint,course -Dproof=sync -Dtier=slow "-Dsurefire.includesFile=$scratch/tests"
+    maven verify -Plint,course -Dproof=sync -Dsurefire.includes=CommandReferenceTest,SettingsPageTest
 }
 
 # The README's command, on the JDK that the user's shell selects. It is never skipped.
 stage_test() {
-  always mvn -B verify "$retry"
+  always mvn -B verify
 }
 
 stage_server() {
-  step run_slow_tests server
-  step run_with_io_threads io-threads
+  step server test_server
 }
 
-# The tests that depend most on the network path.
-run_with_io_threads() {
-  maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 "$retry" \
-    -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
+# The tests that depend most on the network path run again with I/O threads.
+test_server() {
+  run_slow_tests -pl final,embedded &&
+    maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 \
+      -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
 }
 
 stage_course() {
-  step run_slow_tests weeks workshop book handout released-clone other
+  step course run_slow_tests
 }
 
 stage_project() {
-  step run_slow_tests project project-on-server
+  step project run_slow_tests -pl solutions/project
+  step project-on-server run_slow_tests
 }
 
-# Runs the slow tests of the given steps in one build. Many of the server's tests wait for timeouts,
-# so they get more JVMs than there are cores. The order starts the longest one, web.PageTest, first.
-run_slow_tests() {
-  local name
-  for name; do slow_tests_of "$name"; done >"$scratch/tests"
-  if [ -s "$scratch/tests" ]; then
-    maven verify -Dtier=slow "-Dsurefire.includesFile=$scratch/tests" \
-      -DforkCount=2 -Dfinal.forks=4 -Dsurefire.runOrder=reversealphabetical "$retry"
-  fi
-}
-
+# The lint stage runs the sync proof, and the stages of tests prove what the green proof does.
 stage_proofs() {
-  # shellcheck disable=SC2046
-  step prove lessons $(proof_steps)
-}
-
-# The lint stage has run the sync proof, and the stages of tests prove what the green proof does.
-# A proof that held is recorded even if another one failed.
-prove() {
-  local held=coursekit/workshop/target/course/held.txt skip status=0
-  skip=$(IFS=, && echo "sync,green,${skipped[*]-}")
-  rm -f "$held"
-  # The workers share the cores, so a test gets more time before it counts as hung.
-  maven -q verify -Pcourse -DskipTests -Dworkers=4 -Dlimit=90 "-Dproof.skip=$skip" || status=$?
-  if [ -f "$held" ]; then
-    read -r -d '' -a passed < <(printf '%s\n' "$@" | grep -Fx -f "$held") || true
-  fi
-  return $status
+  step proofs prove -Dproof.skip=sync,green,mutants
 }
 
 stage_acceptance() {
-  step run_acceptance acceptance
+  step acceptance run_acceptance_tests
 }
 
-run_acceptance() {
-  with_python maven test -Pacceptance -pl acceptance "$retry"
+stage_mutants() {
+  step mutants prove -Dproof=mutants
+  step wrong-servers run_slow_tests -pl solutions/project
+}
+
+stage_compatibility() {
+  step upgrades run_slow_tests
+  step platforms run_acceptance_tests
 }
 
 # Dry runs of the workflows that publish. docs/releasing.md lists what stands in for each service.
 stage_publishing() {
-  step dry_run_book hosted-book
-  # The acceptance stage includes these tests.
-  is_selected acceptance || step dry_run_packages packages
-  step dry_run_image image
+  step hosted-book dry_run_book
+  step packages run_acceptance_tests
+  step image distribution/release/dry-run-image "$tools/debian-13" "$jdk" "$REDISCOVER_MAVEN_3_9"
 }
 
 # In a clone, because the book in the working tree must stay at the root of its site.
 dry_run_book() {
   git clone --quiet . "$scratch/book" && "$scratch/book/distribution/release/build-book" /rediscover
-}
-
-dry_run_packages() {
-  with_python maven test -Pacceptance -pl acceptance '-Dtest=publishing/*Test' "$retry"
-}
-
-dry_run_image() {
-  distribution/release/dry-run-image "$tools/debian-13" "$jdk" "$REDISCOVER_MAVEN_3_9"
 }

@@ -1,7 +1,7 @@
 # Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
 #   MACHINE   the description of the machine
 #   FAIL_ON   Maven fails if its arguments contain this text
-#   DURING    a command that runs during each build
+#   DURING    a command that runs during each build, and fails it by failing
 jdk=/none
 tools=/none
 REDISCOVER_MAVEN_3_9=/none
@@ -23,10 +23,10 @@ install_image_tools() {
 }
 
 mvn() {
-  eval "${DURING:-}"
+  eval "${DURING:-}" || return
   case $* in
     *-Dproof=sync*) ;;
-    *-Dsurefire.includesFile=*) cat "$scratch/tests" >>../slow-tests-run ;;
+    *-Dsurefire.includes=*) echo "$*" | sed 's/.*=//' | tr , '\n' >>"$TMPDIR/tests-run" ;;
   esac
   [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]]
 }

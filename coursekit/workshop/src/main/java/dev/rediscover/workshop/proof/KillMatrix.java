@@ -28,9 +28,6 @@ final class KillMatrix implements Proof {
   private static final int AT_LEAST_OF_A_DRILL = 3;
   private static final int LINES_SHOWN = 6;
 
-  /// How often a mutant that survives is tried again: threads may have been lucky.
-  private static final int TRIES_MORE = 2;
-
   private static final double SLOW_SECONDS = 10;
 
   /// A test that is known to hang need not be watched for long.
@@ -79,12 +76,7 @@ final class KillMatrix implements Proof {
                 mutant.where(), String.format(Locale.ROOT, "took %.0f s", result.seconds())));
       }
       if (result.tests().stream().anyMatch(test -> test.verdict() == Verdict.PASSED)) {
-        if (onlySurvived(mutant, result) && isKilledBy(result.job(), mutant, bench)) {
-          problems.add(Problem.warn(mutant.where(), "survived once: its test depends on luck"));
-          wrong = List.of();
-        } else {
-          survivors.add(result);
-        }
+        survivors.add(result);
       }
       killed += wrong.isEmpty() ? 1 : 0;
       problems.addAll(wrong);
@@ -136,27 +128,6 @@ final class KillMatrix implements Proof {
   /// Long messages are wrapped: where is no matter of what they say.
   private static String onOneLine(String text) {
     return text.replaceAll("\\s+", " ");
-  }
-
-  /// True if another try kills the mutant as its entry says.
-  private static boolean isKilledBy(Job job, Mutant mutant, Workbench bench) {
-    for (int tries = 0; tries < TRIES_MORE; tries++) {
-      JobResult result = bench.pool().run(job);
-      if (judge(mutant, result).isEmpty()) {
-        return true;
-      }
-      if (!onlySurvived(mutant, result)) {
-        return false;
-      }
-    }
-    return false;
-  }
-
-  /// True if each named test either passed or killed the mutant as its entry says. A mutant that
-  /// died for another reason is never tried again, because that would hide a faulty test.
-  private static boolean onlySurvived(Mutant mutant, JobResult result) {
-    long passed = result.tests().stream().filter(test -> test.verdict() == Verdict.PASSED).count();
-    return judge(mutant, result).size() == passed;
   }
 
   private static boolean hangs(Mutant mutant) {

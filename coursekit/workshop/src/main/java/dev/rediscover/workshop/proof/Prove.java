@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -37,9 +36,6 @@ public final class Prove {
   private final List<Problem> problems = new ArrayList<>();
   private final Set<String> built = new HashSet<>();
   private final Set<String> skip;
-
-  /// The proofs and rows that ran without an error, named as in `skip`.
-  private final Set<String> held = new LinkedHashSet<>();
 
   private int passed;
   private int failed;
@@ -74,17 +70,11 @@ public final class Prove {
   /// Proves a course, and prints the table and what is untrue.
   ///
   /// @param only the name of one proof, or nothing for all
+  /// @param skip the proofs and rows to leave out
   /// @param workers how many processes may run tests at once
   /// @param limitSeconds how long a test may take
   /// @return true if all of it holds
   /// @throws IllegalArgumentException if there is no such proof
-  public static boolean prove(
-      Course course, String only, int workers, double limitSeconds, PrintStream out) {
-    return prove(course, only, Set.of(), workers, limitSeconds, out);
-  }
-
-  /// The same without the proofs and rows in `skip`. Lists the others that hold in
-  /// `coursekit/workshop/target/course/held.txt`, for `.ci/run`.
   static boolean prove(
       Course course,
       String only,
@@ -113,15 +103,11 @@ public final class Prove {
     if (skip.contains(proof.name())) {
       return;
     }
-    int failedBefore = failed;
     for (CourseModule module : bench.course().modules()) {
       row(proof.name(), module.key(), () -> proof.judge(module, bench));
     }
     if (proof instanceof LessonsAreTrue) {
       row(proof.name(), "all pages", () -> LessonsAreTrue.links(bench));
-    }
-    if (failed == failedBefore) {
-      held.add(proof.name());
     }
   }
 
@@ -146,7 +132,6 @@ public final class Prove {
       mark = "✗";
     } else if (finding.built()) {
       passed++;
-      held.add(name);
       mark = "✓";
     }
     if (finding.built()) {
@@ -175,7 +160,6 @@ public final class Prove {
     out.printf(Locale.ROOT, "%n%s%n", last);
     Path results = course.root().resolve("coursekit/workshop/target/course");
     Texts.write(results.resolve("result.txt"), last);
-    Texts.write(results.resolve("held.txt"), String.join("\n", held));
   }
 
   private void list(String title, boolean warnings) {

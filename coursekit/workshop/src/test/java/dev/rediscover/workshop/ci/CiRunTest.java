@@ -2,8 +2,8 @@ package dev.rediscover.workshop.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +39,7 @@ class CiRunTest {
   }
 
   private static List<String> skipped(String output) {
-    return List.of(String.join(" ", groups("^== already passed: (.*)", output)).split(" ", -1));
+    return groups("^== already passed: (.*)", output);
   }
 
   @Test
@@ -48,8 +48,8 @@ class CiRunTest {
         .isEqualTo(
             "setup passed, lint passed, test passed, server passed, course passed,"
                 + " project passed, proofs passed, acceptance passed, total passed");
-    assertThat(checkout.slowTestsRun())
-        .containsExactlyInAnyOrderElementsOf(ToyCheckout.SLOW_TESTS.keySet());
+    assertThat(checkout.testsRun())
+        .containsExactlyInAnyOrderElementsOf(ToyCheckout.DEFAULT_TESTS.keySet());
     assertThat(checkout.succeed("git status --porcelain --ignored")).isEmpty();
 
     assertThat(String.join(", ", table(checkout.succeed(".ci/run"))))
@@ -65,17 +65,25 @@ class CiRunTest {
   }
 
   @Test
-  void publishingRunsAlone_orWithAll() throws Exception {
-    assertThat(checkout.succeed(".ci/run publishing"))
-        .contains("book built", "-Dtest=publishing/", "image built");
+  void publishingRunsAlone() throws Exception {
+    assertThat(checkout.succeed(".ci/run publishing")).contains("book built", "image built");
+    assertThat(checkout.testsRun()).containsExactly("a/publishing/NotesTest.java");
+  }
+
+  @Test
+  void allRunsEveryTestOnce() throws Exception {
     assertThat(checkout.succeed(".ci/run --all"))
-        .contains("book built", "image built")
-        .containsOnlyOnce("-Pacceptance");
+        .contains("-Dproof=mutants", "book built", "image built")
+        .doesNotContain("rerunFailingTestsCount");
+    assertThat(checkout.testsRun())
+        .containsAll(ToyCheckout.DEFAULT_TESTS.keySet())
+        .containsAll(ToyCheckout.RELEASE_TESTS.keySet())
+        .doesNotHaveDuplicates();
   }
 
   @Test
   void unknownStageIsRefused() throws Exception {
-    ToyCheckout.Result result = checkout.run(".ci/run lint sever");
+    TestShell.Result result = checkout.run(".ci/run lint sever");
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.output()).contains("no stage or option \"sever\"").doesNotContain("== mvn");
   }
@@ -87,53 +95,57 @@ class CiRunTest {
     "XDG_CACHE_HOME=$PWD/../empty .ci/run lint",
     "rm week02-ttl-lru/pom.xml; .ci/run lint",
     "chmod +x week02-ttl-lru/pom.xml; .ci/run lint",
-    "FAIL_ON=lint .ci/run --all lint >/dev/null; .ci/run lint"
+    "FAIL_ON=lint .ci/run --all lint >/dev/null || .ci/run lint"
   })
   void recordDoesNotApply(String command) throws Exception {
     checkout.succeed(".ci/run lint");
     assertThat(table(checkout.succeed(command))).contains("lint passed");
   }
 
-  /// Each row is a file, and the steps that must run again after a change to it.
+  /// Each row is a file, and the only steps that are still skipped after a change to it.
   @ParameterizedTest
   @CsvSource({
-    "week02-ttl-lru/week2/2.1-ttl.md, workshop book handout released-clone other lessons"
-        + " order:week02 mutants:week02",
-    "week02-ttl-lru/week2/wrap-up.md, workshop book handout released-clone other lessons"
-        + " order:week02 mutants:week02 acceptance",
-    "week02-ttl-lru/src/main/java/Lru.java, lint weeks workshop book handout released-clone"
-        + " other lessons red:week02 order:week02 mutants:week02 acceptance",
-    "final/src/main/java/Set.java, lint server io-threads handout other project-on-server lessons"
-        + " mutants:final red:design mutants:design acceptance",
-    "solutions/week01-cache/src/main/java/Dict.java, lint server io-threads weeks workshop book"
-        + " handout released-clone other project project-on-server lessons red:week01"
-        + " order:week01 mutants:week01 red:week02 order:week02 mutants:week02"
-        + " mutants:final red:design mutants:design acceptance",
-    "week01-cache/src/test/java/DictTest.java, lint weeks workshop book handout released-clone"
-        + " other lessons red:week01 order:week01 mutants:week01 acceptance",
-    "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, lint workshop book handout"
-        + " other lessons mutants:week02",
-    "exercises/system-design/src/main/java/Feed.java, lint workshop book handout other lessons"
-        + " red:design mutants:design",
-    "exercises/system-design/feed.md, workshop book handout released-clone other lessons"
-        + " order:exercises mutants:exercises red:design",
-    "coursekit/workshop/src/main/resources/mutants/design-feed.txt, lint workshop book handout"
-        + " other lessons mutants:design",
-    "coursekit/workshop/src/test/resources/released/solved-clone.txt, lint workshop book handout"
-        + " released-clone other lessons",
-    "coursekit/lessons/src/main/java/Wire.java, all",
-    "final/pom.xml, all",
-    "unknown/file, all"
+    "week02-ttl-lru/week2/2.1-ttl.md, server project",
+    "week01-cache/src/main/java/FirstStore.java, server project",
+    "exercises/src/main/java/Glob.java, server project",
+    "exercises/system-design/src/main/java/Feed.java, server project",
+    "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, server project",
+    "exercises/project/src/main/java/Main.java, server",
+    "final/src/main/java/Set.java, project",
+    "docs/java-client.md, project",
+    "solutions/week01-cache/src/main/java/Dict.java, ''",
+    "coursekit/lessons/src/main/java/Wire.java, ''",
+    "final/pom.xml, ''",
+    "unknown/file, ''"
   })
   void changeInvalidatesTheStepsThatDependOnIt(String file, String steps) throws Exception {
     checkout.succeed(".ci/run");
-    List<String> all = skipped(checkout.succeed(".ci/run"));
     checkout.write(file, "changed");
+    assertThat(String.join(" ", skipped(checkout.succeed(".ci/run")))).isEqualTo(steps);
+  }
 
-    var due = new ArrayList<>(all);
-    due.removeAll(skipped(checkout.succeed(".ci/run")));
+  @Test
+  void stepReadsItsUncommittedInputs_butNoIgnoredFileOrOldBuild() throws Exception {
+    for (String file : List.of("final/New.java", "docs/new.md", "final/target/Old.class")) {
+      checkout.write(file, "text");
+    }
+    assertThat(checkout.run("DURING='cat docs/new.md' .ci/run server").status()).isOne();
+    assertThat(checkout.run("DURING='ls final/target' .ci/run server").status()).isOne();
+    checkout.succeed("DURING='cat final/New.java' .ci/run server");
+  }
 
-    assertThat(due).isEqualTo(steps.equals("all") ? all : List.of(steps.split(" ")));
+  @Test
+  void failedStepKeepsTheReportsOfItsCopy() throws Exception {
+    String output = checkout.run("FAIL_ON=verify DURING='report A 1' .ci/run server").output();
+    Path copy = Path.of(groups(", now in (.*)", output).getFirst());
+    assertThat(copy.resolve("final/target/surefire-reports/TEST-A.xml")).exists();
+  }
+
+  @Test
+  void stepWithoutTestsFails() throws Exception {
+    TestShell.Result result = checkout.run("rm -r final; .ci/run server");
+    assertThat(result.status()).isOne();
+    assertThat(result.output()).contains("The step server has no tests");
   }
 
   @Test
@@ -146,31 +158,21 @@ class CiRunTest {
   }
 
   @Test
-  void newSlowTestInvalidatesOnlyItsStep() throws Exception {
+  void newSlowTestIsRun() throws Exception {
     checkout.write("final/src/test/java/a/FastTest.java", "");
     checkout.succeed(".ci/run server project");
     checkout.succeed("echo a/FastTest.java >>coursekit/slow-tests.txt");
-    assertThat(skipped(checkout.succeed(".ci/run server project")))
-        .containsExactly("io-threads", "project", "project-on-server");
+    checkout.succeed(".ci/run server project");
+    assertThat(checkout.testsRun()).containsOnlyOnce("a/FastTest.java");
   }
 
   @Test
   void failureEndsTheRun_andIsNotRecorded() throws Exception {
-    ToyCheckout.Result result = checkout.run("FAIL_ON=ioThreads .ci/run server acceptance");
+    TestShell.Result result = checkout.run("FAIL_ON=ioThreads .ci/run server acceptance");
     assertThat(result.status()).isOne();
     assertThat(table(result.output()))
         .containsExactly("setup passed", "server FAILED", "acceptance not run", "total failed");
-    assertThat(skipped(checkout.succeed(".ci/run server"))).containsExactly("server");
-  }
-
-  @Test
-  void proofThatHeldIsRecorded_evenIfAnotherFailed() throws Exception {
-    String held = "coursekit/workshop/target/course";
-    String during = "mkdir -p " + held + "; echo mutants:week01 >" + held + "/held.txt";
-    assertThat(checkout.run("FAIL_ON=course DURING='" + during + "' .ci/run proofs").status())
-        .isOne();
-    assertThat(checkout.succeed(".ci/run proofs"))
-        .contains("-Dproof.skip=sync,green,mutants:week01\n");
+    assertThat(skipped(checkout.succeed(".ci/run server"))).isEmpty();
   }
 
   @Test
@@ -181,29 +183,21 @@ class CiRunTest {
   }
 
   @Test
-  void flakyTestIsNamed_andItsStepIsNotRecorded() throws Exception {
-    assertThat(checkout.succeed("DURING='report A 1 \"<flakyFailure>\"' .ci/run acceptance"))
-        .endsWith("which is a bug:\n./final/target/surefire-reports/TEST-A.xml\n");
-    assertThat(table(checkout.succeed(".ci/run acceptance"))).contains("acceptance passed");
-  }
-
-  @Test
-  void summaryShowsWhyEachAttemptFailed() throws Exception {
+  void summaryShowsWhyEachTestFailed() throws Exception {
     checkout.write(
         "cases.xml",
         """
 
         <testcase name="fails" classname="A" time="1">
           <failure message="&lt;1&gt; &amp; &quot;2&quot;LINES&#10;  got  3" type="Error"/>
-          <rerunError type="NoMessage"/>
-        <testcase name="flakes" classname="A" time="1">
-          <flakyFailure message="once" type="Error"/>
+        <testcase name="throws" classname="A" time="1">
+          <error type="NoMessage"/>
         """
             .replace("LINES", "&#10;line".repeat(30)));
     String command = "FAIL_ON=verify DURING='report A 1 \"$(cat cases.xml)\"' .ci/run test";
     assertThat(checkout.run(command).output())
         .contains("A#fails\n  <1> & \"2\"\n" + "  line\n".repeat(9) + "    got  3\n")
-        .contains("A#fails\n  NoMessage\nA#flakes\n  once\n");
+        .contains("A#throws\n  NoMessage\n");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -37,7 +38,7 @@ class CiSoakTest {
 
   @Test
   void failureNamesACommandThatRepeatsTheRun() throws Exception {
-    ToyCheckout.Result result = checkout.run("FAIL_ON=test .ci/soak 8h 41");
+    TestShell.Result result = checkout.run("FAIL_ON=test .ci/soak 8h 41");
     assertThat(result.status()).isOne();
     assertThat(result.output()).endsWith("Repeat it with: .ci/soak 1s 41\n");
     assertThat(checkout.succeed(HOUR_PER_RUN + ".ci/soak 1s 41"))
@@ -47,7 +48,7 @@ class CiSoakTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "30", "1.5h", "1h x", "1h -1", "1h 1 2"})
   void invalidArgumentsAreRefused(String arguments) throws Exception {
-    ToyCheckout.Result result = checkout.run(".ci/soak " + arguments);
+    TestShell.Result result = checkout.run(".ci/soak " + arguments);
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.output()).startsWith("Usage: .ci/soak DURATION [SEED]");
   }

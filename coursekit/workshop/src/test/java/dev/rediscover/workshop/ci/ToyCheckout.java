@@ -1,10 +1,9 @@
 package dev.rediscover.workshop.ci;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,29 +11,38 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// A repository with the real scripts of `.ci` and placeholder files, in which Maven is a script.
 final class ToyCheckout {
-  record Result(int status, String output) {}
-
-  static final Map<String, String> SLOW_TESTS =
+  /// The slow tests and acceptance tests of a default run, with their modules.
+  static final Map<String, String> DEFAULT_TESTS =
       Map.of(
           "a/ServerTest.java", "final",
           "a/WeekTest.java", "week01-cache",
           "a/GradeTest.java", "coursekit/workshop",
-          "a/book/BookTest.java", "coursekit/workshop",
-          "a/handout/HandoutTest.java", "coursekit/workshop",
-          "a/handout/ReleasedCloneTest.java", "coursekit/workshop",
           "a/StageTest.java", "exercises/project",
           "a/RediscoverStagesTest.java", "solutions/project",
+          "a/StartHereTest.java", "acceptance",
           "a/NewTest.java", "new-module");
+
+  /// The tests that `--all` adds.
+  static final Map<String, String> RELEASE_TESTS =
+      Map.of(
+          "a/ReleasedCloneTest.java", "coursekit/workshop",
+          "a/WrongSolutionsTest.java", "solutions/project",
+          "a/ide/ImportTest.java", "acceptance",
+          "a/publishing/NotesTest.java", "acceptance");
 
   private final Path folder;
   private final Path root;
+  private final TestShell shell;
 
   ToyCheckout(Path folder) throws Exception {
     this.folder = folder;
     this.root = folder.resolve("checkout");
+    this.shell =
+        new TestShell(root, Map.of("XDG_CACHE_HOME", folder + "/cache", "TMPDIR", "" + folder));
     Files.createDirectories(root.resolve(".ci"));
     for (Path script : CourseModule.files(Repository.root().resolve(".ci")).values()) {
       Path copy = root.resolve(".ci").resolve(script.getFileName());
@@ -48,8 +56,11 @@ final class ToyCheckout {
     write("distribution/release/build-book", "#!/bin/sh\necho book built\n");
     write("distribution/release/dry-run-image", "#!/bin/sh\necho image built\n");
     write("week02-ttl-lru/pom.xml", "");
-    SLOW_TESTS.forEach((test, module) -> write(module + "/src/test/java/" + test, ""));
-    write("coursekit/slow-tests.txt", String.join("\n", SLOW_TESTS.keySet()) + "\n");
+    var tests = new TreeMap<>(DEFAULT_TESTS);
+    tests.putAll(RELEASE_TESTS);
+    tests.forEach((test, module) -> write(module + "/src/test/java/" + test, ""));
+    tests.values().removeIf("acceptance"::equals);
+    write("coursekit/slow-tests.txt", String.join("\n", tests.keySet()) + "\n");
     succeed("chmod +x python/lint distribution/release/* && git init --quiet");
     commit();
   }
@@ -58,26 +69,20 @@ final class ToyCheckout {
     Texts.write(root.resolve(path), text);
   }
 
-  void commit() throws Exception {
-    succeed("git add --all && git -c user.name=A -c user.email=a@localhost commit -qm Change");
+  void commit() {
+    shell.commitAll("Change");
   }
 
-  /// The slow tests that Maven has been asked to run.
-  List<String> slowTestsRun() {
-    return Texts.read(folder.resolve("slow-tests-run")).lines().toList();
+  /// The test classes that Maven has been asked to run.
+  List<String> testsRun() {
+    return Texts.read(folder.resolve("tests-run")).lines().toList();
   }
 
   String succeed(String command) throws IOException, InterruptedException {
-    Result result = run(command);
-    assertThat(result.status()).as("%s:%n%s", command, result.output()).isZero();
-    return result.output();
+    return shell.succeed(command);
   }
 
-  Result run(String command) throws IOException, InterruptedException {
-    var builder = new ProcessBuilder("bash", "-c", command).directory(root.toFile());
-    builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-    Process process = builder.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Result(process.waitFor(), output);
+  TestShell.Result run(String command) throws IOException, InterruptedException {
+    return shell.run(command);
   }
 }

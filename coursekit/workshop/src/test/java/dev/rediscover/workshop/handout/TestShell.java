@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /// Runs commands in a folder, as a student or an instructor would.
-record TestShell(Path folder, Map<String, String> environment) {
-  record Result(int status, String output) {}
+public record TestShell(Path folder, Map<String, String> environment) {
+  public record Result(int status, String output) {}
 
   TestShell(Path folder) {
     this(folder, Map.of());
@@ -41,14 +41,14 @@ record TestShell(Path folder, Map<String, String> environment) {
     return builder.redirectErrorStream(true).start();
   }
 
-  Result run(String script) throws IOException, InterruptedException {
+  public Result run(String script) throws IOException, InterruptedException {
     Process process = start(script);
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Result(process.waitFor(), output);
   }
 
   /// Runs a script that must succeed, and returns its output.
-  String succeed(String script) throws IOException, InterruptedException {
+  public String succeed(String script) throws IOException, InterruptedException {
     Result result = run(script);
     assertThat(result.status()).as("%s:%n%s", script, result.output()).isZero();
     return result.output();
@@ -62,7 +62,7 @@ record TestShell(Path folder, Map<String, String> environment) {
     return answer.text().strip();
   }
 
-  void commitAll(String subject) {
+  public void commitAll(String subject) {
     git("add", "--all");
     git("commit", "--quiet", "--message", subject);
   }

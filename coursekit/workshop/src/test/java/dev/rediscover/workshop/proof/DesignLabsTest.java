@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +73,7 @@ class DesignLabsTest {
 
   private String prove(String proof) {
     var out = new ByteArrayOutputStream();
-    Prove.prove(Course.at(root).withDesignLabs(), proof, 1, 30, new PrintStream(out, true, UTF_8));
+    Prove.prove(Course.at(root).withDesignLabs(), proof, Set.of(), 1, 30, new PrintStream(out, true, UTF_8));
     return out.toString(UTF_8);
   }
 

@@ -48,14 +48,11 @@ class ProveTest {
   }
 
   @Test
-  void prove_leavesOutWhatIsSkipped_andListsOnlyWhatHeld() {
+  void prove_leavesOutWhatIsSkipped() {
     toy.change(ToyCourse.WEEK + "1.1-add.md", "(3 tests)", "(4 tests)");
     assertThat(toy.prove("", "red", "green:week01", "order:week01", "mutants:week01"))
         .doesNotContain("red for that reason", "tests passed", "needed", "killed")
         .endsWith("2 passed, 1 failed\n");
-    assertThat(toy.read("coursekit/workshop/target/course/held.txt").lines())
-        .contains("sync", "sync:week01")
-        .doesNotContain("red", "red:week01", "mutants:week01", "lessons", "lessons:week01");
   }
 
   @Test
@@ -218,8 +215,8 @@ class ProveTest {
         "count + (new java.io.File(\"once\").mkdir() ? by : 2 * by);",
         "add_one_countsOne");
     assertThat(toy.prove("mutants"))
-        .contains("14 of 21 wrong solutions killed")
-        .contains("survived once: its test depends on luck")
+        .contains("13 of 21 wrong solutions killed")
+        .contains("\"is lucky once\": SURVIVED")
         .contains("isFull_whenItIs_isTrue found it out the wrong way: an exception\n")
         .contains("    IllegalStateException: full?\n    at Counter.java:41")
         .contains("add_negative_isRefused found it out, but does not say \"the sum\"")

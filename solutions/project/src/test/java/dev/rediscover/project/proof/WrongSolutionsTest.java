@@ -1,7 +1,6 @@
 package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageFailure;
@@ -14,9 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -30,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WrongSolutionsTest {
   /// Half of a learner's limit, because many mistakes show as a missing reply.
   private static final Duration LIMIT = Duration.ofSeconds(5);
-
-  /// A learner gets one attempt, so these mistakes also fail when Surefire reruns a failed test.
-  private static final Set<String> ESCAPED = ConcurrentHashMap.newKeySet();
 
   @TempDir static Path classes;
 
@@ -98,21 +92,8 @@ class WrongSolutionsTest {
     }
   }
 
-  @Test
-  void escape_isNotUndoneByALaterCatch() {
-    try (StageRun run = Checks.newRun(ServerCommand.of(), LIMIT)) {
-      Optional<StageFailure> caught = Optional.of(run.failure("a reply", "none"));
-      expectCaught("always caught", caught, "");
-      assertThatThrownBy(() -> expectCaught("racy", Optional.empty(), ""))
-          .hasMessageContaining("passed its check");
-      assertThatThrownBy(() -> expectCaught("racy", caught, ""))
-          .hasMessageContaining("passed its check");
-    }
-  }
-
   private static void expectCaught(String mistake, Optional<StageFailure> outcome, String rule) {
-    if (outcome.isEmpty() || ESCAPED.contains(mistake)) {
-      ESCAPED.add(mistake);
+    if (outcome.isEmpty()) {
       throw new AssertionError(mistake + ": the wrong server passed its check");
     }
     StageFailure failure = outcome.get();

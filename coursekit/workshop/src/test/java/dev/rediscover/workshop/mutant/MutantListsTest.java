@@ -1,0 +1,35 @@
+package dev.rediscover.workshop.mutant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.format.Repository;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+/// Finds a mutant whose quoted line has changed, without running the mutants proof.
+class MutantListsTest {
+  @Test
+  void everyMutant_appliesToTheReference() {
+    var problems = new ArrayList<Problem>();
+    for (CourseModule module : Course.at(Repository.root()).withDesignLabs().modules()) {
+      assertThat(module.mutants()).as("the mutant lists of " + module.key()).isNotEmpty();
+      for (Path list : module.mutants()) {
+        MutantFile file = MutantFile.read(module.show(list), Texts.read(list));
+        problems.addAll(file.problems());
+        for (Mutant mutant : file.mutants()) {
+          try {
+            Editor.apply(module, mutant.edits());
+          } catch (Editor.DoesNotFit e) {
+            problems.add(Problem.at(mutant.where(), e.getMessage()));
+          }
+        }
+      }
+    }
+    assertThat(problems).isEmpty();
+  }
+}
