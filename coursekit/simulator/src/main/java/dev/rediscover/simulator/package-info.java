@@ -17,7 +17,7 @@
 /// - `search`: sweeps over many seeds, and the shrinking of a failure
 /// - `viewer`: the HTML page that shows a trace
 ///
-/// How a scenario is written stands in `docs/testing.md`. The same seed gives the same run, event
+/// How a scenario is written stands in `docs/simulation.md`. The same seed gives the same run, event
 /// for event; each run's hash says so.
 ///
 /// What is not simulated: threads and the memory model of the JVM, real disks and sockets, and time

@@ -3,7 +3,7 @@ package dev.rediscover.simulator;
 import java.util.List;
 import java.util.Set;
 
-/// Nodes in a ring ping each other: the example of `docs/testing.md`.
+/// Nodes in a ring ping each other: the example of `docs/simulation.md`.
 final class PingScenario implements Scenario {
   @Override
   public String name() {
