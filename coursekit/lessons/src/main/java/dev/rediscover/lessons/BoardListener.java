@@ -15,7 +15,6 @@ import dev.rediscover.lessons.limits.Debugger;
 import dev.rediscover.lessons.limits.ExitWatch;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.SignOfLife;
-import dev.rediscover.lessons.progress.RetiredResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -250,7 +249,7 @@ public final class BoardListener implements TestExecutionListener {
     TestSelection selection = namesTests() ? TestSelection.ALL : SelectionFilter.selectionHere();
     RunResult run = result(folder, isLearners(folder), isPartial(folder)).selectedBy(selection);
     if (!namesTests() && !isIde()) {
-      RetiredResults.record(folder, exercises(check -> check.isRetired));
+      Progress.recordRetired(folder, exercises(check -> check.isRetired));
     }
     Surroundings around = run.learners() ? Surroundings.of(run) : Surroundings.NONE;
     write(folder.resolve("target"), Json.of(run, around.progress()));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class DesignTrack {
   /// The learner's module, as `-pl` takes it.
-  public static final String MODULE = "exercises/system-design";
+  public static final String MODULE = ExercisePages.DESIGN_MODULE;
 
   /// The generated copies of the starter's files, from which `./course reset` restores a lab.
   public static final String ORIGINALS = "solutions/system-design/starter";

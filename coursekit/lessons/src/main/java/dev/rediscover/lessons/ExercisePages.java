@@ -1,6 +1,5 @@
 package dev.rediscover.lessons;
 
-import dev.rediscover.lessons.project.OptionalStages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +16,11 @@ import org.jspecify.annotations.NullMarked;
 /// Finds a module's exercise pages, such as `week7/7.1-leader-election.md`.
 @NullMarked
 public final class ExercisePages {
+  /// The folder of the pages that belong to no week.
+  public static final String OPTIONAL_FOLDER = "optional";
+
+  static final String DESIGN_MODULE = "exercises/system-design";
+
   private static final Pattern NAME = Pattern.compile("(p?\\d{1,4}\\.\\d{1,4})-.*\\.md");
   private static final Pattern SOURCE_LINK = Pattern.compile("]\\((src/main/[^)#]+\\.java)");
   private static final String WEEK_FOLDER = "week\\d{1,4}";
@@ -26,7 +30,7 @@ public final class ExercisePages {
   /// The page of each exercise, in exercise order. Empty for a module with a single-page lesson.
   public static SortedMap<String, Path> byId(Path module) {
     var pages = new TreeMap<String, Path>(ExerciseId.IN_ORDER);
-    for (Path folder : list(module, WEEK_FOLDER + "|" + OptionalStages.FOLDER)) {
+    for (Path folder : list(module, WEEK_FOLDER + "|" + OPTIONAL_FOLDER)) {
       for (Path page : markdownIn(folder)) {
         idOf(page).ifPresent(id -> pages.merge(id, page, ExercisePages::original));
       }
@@ -52,7 +56,7 @@ public final class ExercisePages {
 
   /// The learner's modules in a repository: the weeks in order, the drills, the design labs.
   public static List<Path> modules(Path root) {
-    Stream<Path> others = Stream.of("exercises", DesignTrack.MODULE).map(root::resolve);
+    Stream<Path> others = Stream.of("exercises", DESIGN_MODULE).map(root::resolve);
     var weeks = new TreeMap<String, Path>();
     for (Path module : list(root, "week\\d\\d-.+")) {
       String week = String.valueOf(module.getFileName()).replaceFirst("-.*", "");

@@ -2,6 +2,7 @@ package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.board.ExerciseResult;
 import dev.rediscover.lessons.board.RunResult;
+import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.ProjectServer;
@@ -31,7 +32,7 @@ public final class LearnerPosition {
     return last(StateFile.POSITION.read(module, options))
         .map(stored -> {
           Progress progress = Progress.read(module, options);
-          LearnerCode code = LearnerCode.of(module, options);
+          LearnerCode code = CurrentCode.of(module, options);
           return progress.stale().stream()
               .filter(id ->
                   ProjectTrack.isStage(id) || (code.isUntouched(id) && code.isUntouched(stored)))
@@ -51,7 +52,7 @@ public final class LearnerPosition {
       return "";
     }
     Map<String, String> options = ProjectServer.optionsOfThisJvm();
-    LearnerCode code = LearnerCode.of(run.folder(), options);
+    LearnerCode code = CurrentCode.of(run.folder(), options);
     List<String> done =
         run.numbered().stream()
             .filter(exercise -> exercise.state() == ExerciseResult.State.DONE)

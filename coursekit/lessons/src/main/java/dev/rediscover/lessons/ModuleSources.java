@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// The source roots of a module. A file in an earlier root replaces the file with the same path in
@@ -13,17 +12,15 @@ import org.jspecify.annotations.NullMarked;
 /// @param roots in order of precedence; they need not exist
 @NullMarked
 public record ModuleSources(List<Path> roots) {
-  /// The root of the learner's files.
-  public static final String MAIN = "src/main/java";
-
-  /// The root of a week's files that contain no exercise.
-  public static final String GIVEN = "src/given/java";
-
   /// The main sources of a module: the learner's files, the given ones, then the retired ones.
   public static ModuleSources of(Path module) {
     var retired = new RetiredSources(module);
     return new ModuleSources(
-        List.of(module.resolve(MAIN), module.resolve(GIVEN), retired.given(), retired.starter()));
+        List.of(
+            module.resolve(SourcePaths.MAIN),
+            module.resolve(SourcePaths.GIVEN),
+            retired.given(),
+            retired.starter()));
   }
 
   /// The tests of a module. They include the retired ones only if the learner has code for them.
@@ -35,15 +32,7 @@ public record ModuleSources(List<Path> roots) {
 
   /// The Java files to compile, sorted by their path, such as `dev/rediscover/store/Dict.java`.
   public Map<String, Path> files() {
-    var files = new TreeMap<String, Path>();
-    for (Path root : roots) {
-      for (Path file : Fingerprint.files(root)) {
-        if (file.toString().endsWith(".java")) {
-          files.putIfAbsent(root.relativize(file).toString().replace('\\', '/'), file);
-        }
-      }
-    }
-    return files;
+    return SourcePaths.javaFiles(roots);
   }
 
   /// The file that is compiled for such a path, or its place in the first root if there is none.

@@ -3,9 +3,9 @@ package dev.rediscover.lessons;
 import dev.rediscover.lessons.board.ExerciseResult;
 import dev.rediscover.lessons.board.RunResult;
 import dev.rediscover.lessons.board.WholeModule;
+import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.progress.RetiredCode;
-import dev.rediscover.lessons.progress.RetiredResults;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.nio.file.Path;
@@ -70,7 +70,52 @@ public record Progress(
     }
     return results.isEmpty() && retired.isEmpty()
         ? new Progress(results)
-        : RetiredResults.load(module, results, retired).against(LearnerCode.of(module, options));
+        : load(module, results, retired).against(CurrentCode.of(module, options));
+  }
+
+  /// The stored results, without the retired ones whose code has changed.
+  ///
+  /// A pass that a release up to 1.2.0 recorded becomes a retired result. The results of its steps
+  /// are dropped, because the current exercise has different steps.
+  private static Progress load(
+      Path module, Map<String, Result> current, Map<String, Result> stored) {
+    if (stored.isEmpty()
+        && current.values().stream().map(Result::code).noneMatch(LearnerCode::isLegacy)) {
+      return new Progress(current);
+    }
+    RetiredCode code = RetiredCode.of(module);
+    List<String> written = code.written();
+    String fingerprint = code.fingerprint();
+    var results = new HashMap<>(current);
+    var retired = new HashMap<>(stored);
+    retired.values().removeIf(result -> !result.code().equals(fingerprint));
+    current.forEach((id, result) -> {
+      if (LearnerCode.isLegacy(result.code())
+          && code.exercises().contains(ExerciseId.exercise(id))) {
+        results.remove(id);
+        if (result.done() && written.contains(id)) {
+          retired.put(id, new Result(true, result.points(), fingerprint));
+        }
+      }
+    });
+    return new Progress(results, Set.of(), retired);
+  }
+
+  /// Stores the results of retired exercises whose tests were all selected.
+  static void recordRetired(Path module, List<ExerciseResult> tested) {
+    if (tested.isEmpty()) {
+      return;
+    }
+    Progress before = read(module);
+    String fingerprint = RetiredCode.of(module).fingerprint();
+    var retired = new HashMap<>(before.retired());
+    for (ExerciseResult exercise : tested) {
+      if (exercise.state() != ExerciseResult.State.NOT_RUN) {
+        boolean isDone = exercise.state() == ExerciseResult.State.DONE;
+        retired.put(exercise.id(), new Result(isDone, exercise.earned(), fingerprint));
+      }
+    }
+    new Progress(before.results(), before.stale(), retired).write(module);
   }
 
   /// Finds the stale results. The other passes of an older release adopt the current code.

@@ -1,8 +1,8 @@
 package dev.rediscover.lessons;
 
-import dev.rediscover.lessons.project.ProjectServer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,7 +53,20 @@ public final class ProjectTrack {
 
   /// The options that select this JVM's server again, each after a space. Empty without `--server`.
   public static String serverFlags() {
-    return ProjectServer.flags(ProjectServer.optionsOfThisJvm());
+    return serverFlags(ProjectTrack::option);
+  }
+
+  /// The same for other options, where a missing one is an empty string.
+  public static String serverFlags(UnaryOperator<String> options) {
+    var flags = new StringBuilder();
+    for (String name : List.of("server", "server.dir")) {
+      String value = options.apply(name).strip();
+      if (value.isEmpty()) {
+        break;
+      }
+      flags.append(" \"-D").append(name).append('=').append(value.replace("\"", "\\\"") + "\"");
+    }
+    return flags.toString();
   }
 
   private static String option(String name) {

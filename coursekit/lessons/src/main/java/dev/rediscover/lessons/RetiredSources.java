@@ -30,20 +30,20 @@ public record RetiredSources(Path module) {
 
   /// The exercise files with their placeholders, by their path under the source root.
   public Map<String, Path> starters() {
-    return new ModuleSources(List.of(starter())).files();
+    return SourcePaths.javaFiles(List.of(starter()));
   }
 
   /// The classes that a learner's module gets from here, because the week no longer has them.
   public Map<String, Path> removedClasses() {
-    Map<String, Path> files = new ModuleSources(List.of(given(), starter())).files();
-    files.keySet().removeIf(path -> Files.exists(module.resolve(ModuleSources.GIVEN + "/" + path)));
+    Map<String, Path> files = SourcePaths.javaFiles(List.of(given(), starter()));
+    files.keySet().removeIf(path -> Files.exists(module.resolve(SourcePaths.GIVEN + "/" + path)));
     return files;
   }
 
   /// Whether the learner has one of the exercise files.
   public boolean isInUse() {
     return starters().keySet().stream()
-        .anyMatch(path -> Files.exists(module.resolve(ModuleSources.MAIN).resolve(path)));
+        .anyMatch(path -> Files.exists(module.resolve(SourcePaths.MAIN).resolve(path)));
   }
 
   /// Whether a test, named as `package.Class` or `package.Class#method`, is in this folder.

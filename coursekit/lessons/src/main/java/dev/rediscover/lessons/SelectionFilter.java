@@ -23,7 +23,7 @@ public final class SelectionFilter implements PostDiscoveryFilter {
   }
 
   /// The selection that applies to the module in the working directory.
-  static TestSelection selectionHere() {
+  public static TestSelection selectionHere() {
     return hasExercises(Path.of("").toAbsolutePath()) ? TestSelection.current() : TestSelection.ALL;
   }
 

@@ -7,7 +7,6 @@ import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.limits.Patience;
-import dev.rediscover.lessons.progress.ProgressNotes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

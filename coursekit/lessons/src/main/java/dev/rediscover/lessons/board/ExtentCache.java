@@ -2,7 +2,6 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.board.WholeModule.Extent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

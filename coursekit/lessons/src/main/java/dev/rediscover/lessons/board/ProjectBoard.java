@@ -5,7 +5,6 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.board.ExerciseResult.State;
-import dev.rediscover.lessons.progress.ProgressNotes;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.io.IOException;

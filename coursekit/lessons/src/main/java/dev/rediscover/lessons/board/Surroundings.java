@@ -8,8 +8,8 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
-import dev.rediscover.lessons.progress.ProgressNotes;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.source.SourceEncoding;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public record Surroundings(
     Layers layers = Layers.ofThisRun();
     WholeModule module = WholeModule.of(run);
     Map<String, String> options = ProjectServer.optionsOfThisJvm();
-    LearnerCode code = LearnerCode.of(folder, options);
+    LearnerCode code = CurrentCode.of(folder, options);
     List<String> whole =
         run.withSteps().stream().filter(module::isWhole).map(ExerciseResult::id).toList();
     Progress before = Progress.read(folder);

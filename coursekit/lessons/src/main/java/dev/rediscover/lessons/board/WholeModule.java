@@ -25,14 +25,6 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /// @param exercises how much there is of each, by its id
 /// @param steps the same for their steps
 public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> steps) {
-  /// @param checks how many test methods it has
-  /// @param points what it is worth
-  record Extent(int checks, int points) {
-    Extent plus(int morePoints) {
-      return new Extent(checks + 1, Math.max(points, morePoints));
-    }
-  }
-
   /// Separates the exercises from the steps.
   WholeModule(Map<String, Extent> all) {
     this(only(false, all), only(true, all));

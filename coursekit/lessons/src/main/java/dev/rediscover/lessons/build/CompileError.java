@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.SourcePaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ public record CompileError(Path file, int line, int column, String message, List
     if (!file.startsWith(copies)) {
       return this;
     }
-    Path original = module.resolve(ModuleSources.GIVEN).resolve(copies.relativize(file));
+    Path original = module.resolve(SourcePaths.GIVEN).resolve(copies.relativize(file));
     return new CompileError(original, line, column, message, details);
   }
 

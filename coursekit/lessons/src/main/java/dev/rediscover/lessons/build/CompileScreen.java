@@ -2,6 +2,7 @@ package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.source.SourceEncoding;
 import java.io.BufferedReader;
 import java.io.File;
@@ -221,7 +222,7 @@ public final class CompileScreen {
     ModuleSources.of(module)
         .files()
         .forEach((path, file) -> {
-          Path given = module.resolve(ModuleSources.GIVEN).resolve(path);
+          Path given = module.resolve(SourcePaths.GIVEN).resolve(path);
           if (fileName(file).equals(name) && !file.equals(given) && Files.exists(given)) {
             rows.add(Layout.row("note", "your " + name + " replaces " + inRepository(given)));
           }

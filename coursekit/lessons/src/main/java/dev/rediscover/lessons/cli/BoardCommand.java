@@ -5,7 +5,7 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
-import dev.rediscover.lessons.progress.ProgressNotes;
+import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.nio.file.Path;

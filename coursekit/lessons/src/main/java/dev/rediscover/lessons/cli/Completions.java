@@ -2,10 +2,12 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.Labs;
 import java.util.Iterator;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.AutoComplete;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /// Shell completion. Picocli creates the lists of values on every run, so they read nothing until
@@ -13,21 +15,21 @@ import picocli.CommandLine.Command;
 @Command(name = "completion", description = "Print a completion script for bash and zsh.")
 @NullMarked
 final class Completions implements Runnable {
-  private final Context context;
+  private final Supplier<CommandLine> parser;
 
-  Completions(Context context) {
-    this.context = context;
+  Completions(Supplier<CommandLine> parser) {
+    this.parser = parser;
   }
 
   @Override
   public void run() {
-    System.out.print(AutoComplete.bash("course", Course.parser(context, "")));
+    System.out.print(AutoComplete.bash("course", parser.get()));
   }
 
   static final class Targets implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      var catalog = new Catalog(Course.root());
+      var catalog = new Catalog(Context.root());
       Stream<String> weeks = IntStream.rangeClosed(1, catalog.lastWeek()).mapToObj(n -> "week" + n);
       Stream<String> ids =
           catalog.modules().stream()
@@ -45,7 +47,7 @@ final class Completions implements Runnable {
   static final class LabNames implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Labs.find(Course.root()).keySet().iterator();
+      return Labs.find(Context.root()).keySet().iterator();
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// What every subcommand starts from.
 ///
@@ -50,6 +51,18 @@ record Context(Catalog catalog, Map<String, String> defaults) {
           "This repository has no source of the reference solution, so "
               + command
               + " is not available.");
+    }
+  }
+
+  /// The repository that the launcher has named.
+  static Path root() {
+    return Path.of(System.getProperty("course.root", "")).toAbsolutePath().normalize();
+  }
+
+  /// Sets an option unless its value is null or empty.
+  static void putIfGiven(Map<String, String> options, String name, @Nullable Object value) {
+    if (value != null && !value.toString().isEmpty()) {
+      options.put(name, value.toString());
     }
   }
 }

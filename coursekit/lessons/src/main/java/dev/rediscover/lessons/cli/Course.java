@@ -3,12 +3,10 @@ package dev.rediscover.lessons.cli;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.build.Nearest;
 import dev.rediscover.lessons.project.ServerError;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,11 +33,7 @@ public final class Course {
 
   /// The launcher names the repository in the system property `course.root`.
   public static void main(String[] args) {
-    System.exit(execute(Context.of(root()), args));
-  }
-
-  static Path root() {
-    return Path.of(System.getProperty("course.root", "")).toAbsolutePath().normalize();
+    System.exit(execute(Context.of(Context.root()), args));
   }
 
   static int execute(Context context, String... args) {
@@ -94,7 +88,7 @@ public final class Course {
     commands.put("book", () -> new SetupCommands.BookCommand(context));
     commands.put("handout", () -> new InstructorCommands.HandoutCommand(context));
     commands.put("grade", () -> new InstructorCommands.GradeCommand(context));
-    commands.put("completion", () -> new Completions(context));
+    commands.put("completion", () -> new Completions(() -> parser(context, "")));
     return commands;
   }
 
@@ -115,12 +109,5 @@ public final class Course {
       command.getErr().println("For help: " + CourseCommand.of(command.getCommandName(), "--help"));
     }
     return CommandLine.ExitCode.USAGE;
-  }
-
-  /// Sets an option unless its value is null or empty.
-  static void putIfGiven(Map<String, String> options, String name, @Nullable Object value) {
-    if (value != null && !value.toString().isEmpty()) {
-      options.put(name, value.toString());
-    }
   }
 }

@@ -4,7 +4,7 @@ import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Hints;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.progress.ProgressNotes;
+import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.progress.StateFile;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -51,10 +51,10 @@ final class InstructorCommands {
     public Integer call() {
       var options = new TreeMap<String, String>();
       options.put("handout", absolute(folder));
-      Course.putIfGiven(options, "week", week);
-      Course.putIfGiven(options, "cohort", cohort);
-      Course.putIfGiven(options, "handout.url", url);
-      Course.putIfGiven(options, "handout.references", references);
+      Context.putIfGiven(options, "week", week);
+      Context.putIfGiven(options, "cohort", cohort);
+      Context.putIfGiven(options, "handout.url", url);
+      Context.putIfGiven(options, "handout.references", references);
       return run(context, "handout", "handout.HandoutCommand", options);
     }
   }
@@ -129,19 +129,19 @@ final class InstructorCommands {
         throw new UsageError("Give either --submissions and --report, or --gradescope.");
       }
       var options = new TreeMap<String, String>();
-      Course.putIfGiven(options, "week", module);
-      Course.putIfGiven(options, "submissions", absolute(submissions));
-      Course.putIfGiven(options, "report", absolute(report));
-      Course.putIfGiven(options, "autograder", absolute(autograder));
-      Course.putIfGiven(options, "grading", absolute(grading));
-      Course.putIfGiven(options, "roster", absolute(roster));
-      Course.putIfGiven(options, "extensions", absolute(extensions));
-      Course.putIfGiven(options, "cohort", cohort);
-      Course.putIfGiven(options, "alike", checksSimilarity ? "true" : "");
-      Course.putIfGiven(options, "track", track);
-      Course.putIfGiven(options, "stage", stage);
-      Course.putIfGiven(options, "from", from);
-      Course.putIfGiven(options, "workers", workers);
+      Context.putIfGiven(options, "week", module);
+      Context.putIfGiven(options, "submissions", absolute(submissions));
+      Context.putIfGiven(options, "report", absolute(report));
+      Context.putIfGiven(options, "autograder", absolute(autograder));
+      Context.putIfGiven(options, "grading", absolute(grading));
+      Context.putIfGiven(options, "roster", absolute(roster));
+      Context.putIfGiven(options, "extensions", absolute(extensions));
+      Context.putIfGiven(options, "cohort", cohort);
+      Context.putIfGiven(options, "alike", checksSimilarity ? "true" : "");
+      Context.putIfGiven(options, "track", track);
+      Context.putIfGiven(options, "stage", stage);
+      Context.putIfGiven(options, "from", from);
+      Context.putIfGiven(options, "workers", workers);
       return run(context, "grade", isGrading ? "grade.Grade" : "grade.AutograderPackage", options);
     }
   }

@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.desk.ModuleTests;
-import dev.rediscover.lessons.progress.ProgressNotes;
 import dev.rediscover.lessons.project.ServerError;
 import java.nio.file.Path;
 import java.util.List;

@@ -45,9 +45,9 @@ final class RunOptions {
     requirePositive("--seeds", seeds);
     requirePositive("--repeat", repeat);
     requirePositive("--timeout", timeout);
-    Course.putIfGiven(options, "seed", seed);
-    Course.putIfGiven(options, "seeds", seeds);
-    Course.putIfGiven(options, "timeout", timeout);
+    Context.putIfGiven(options, "seed", seed);
+    Context.putIfGiven(options, "seeds", seeds);
+    Context.putIfGiven(options, "timeout", timeout);
     if (seeds != null && options.containsKey("seed")) {
       throw noEffect("--seeds", "--seed runs only one seed");
     }

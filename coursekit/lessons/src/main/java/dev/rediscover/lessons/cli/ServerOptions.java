@@ -25,8 +25,8 @@ final class ServerOptions {
 
   /// Adds these options to the given ones, and returns them.
   Map<String, String> over(Map<String, String> options) {
-    Course.putIfGiven(options, "server", command);
-    Course.putIfGiven(options, "server.dir", directory);
+    Context.putIfGiven(options, "server", command);
+    Context.putIfGiven(options, "server.dir", directory);
     if (!directory.isEmpty() && !options.containsKey("server")) {
       throw RunOptions.noEffect("--server-dir", "--server is missing");
     }

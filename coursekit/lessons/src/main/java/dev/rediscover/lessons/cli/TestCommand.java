@@ -5,7 +5,7 @@ import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.desk.ModuleTests;
 import dev.rediscover.lessons.desk.SelectedTests;
 import dev.rediscover.lessons.desk.Workspace;
-import dev.rediscover.lessons.progress.LearnerCode;
+import dev.rediscover.lessons.progress.CurrentCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,7 +101,7 @@ final class TestCommand implements Callable<Integer> {
           target.exercise().isEmpty()
               ? catalog.ids(target.module()).stream().filter(target::includes).toList()
               : List.of(ExerciseId.exercise(target.exercise()));
-      if (!ids.stream().allMatch(LearnerCode.of(target.module(), options)::isUntouched)) {
+      if (!ids.stream().allMatch(CurrentCode.of(target.module(), options)::isUntouched)) {
         return;
       }
       tested.addAll(ids);
@@ -165,8 +165,8 @@ final class TestCommand implements Callable<Integer> {
               + " stages.");
     }
     Map<String, String> options = server.over(common.over(context));
-    Course.putIfGiven(options, "from", from);
-    Course.putIfGiven(options, "keepGoing", keepsGoing ? "true" : "");
+    Context.putIfGiven(options, "from", from);
+    Context.putIfGiven(options, "keepGoing", keepsGoing ? "true" : "");
     run.addTo(options);
     return options;
   }

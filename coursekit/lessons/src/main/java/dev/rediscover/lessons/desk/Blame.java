@@ -4,8 +4,9 @@ import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.progress.ProgressNotes;
 import dev.rediscover.lessons.worker.TestResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class Blame {
   Blame(Workspace workspace, Consumer<String> out) {
     root = workspace.root();
     module = workspace.module();
-    classPath = ModuleTests.classPath(workspace);
+    classPath = workspace.classPath();
     settings = new PomSettings(workspace);
     this.out = out;
     String flags = workspace.property("rediscover.layers");
@@ -149,7 +150,7 @@ public final class Blame {
         String shortest = failing.shortestFirst(cured).getFirst();
         ownTest(layer, tell(trials, layer, shortest));
         out.accept(
-            Layout.row("then", command(SourceSet.pathIn(root, module), shortest, layerFlags)));
+            Layout.row("then", command(SourcePaths.pathIn(root, module), shortest, layerFlags)));
         return;
       }
     }

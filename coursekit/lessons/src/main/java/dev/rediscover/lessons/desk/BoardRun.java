@@ -67,7 +67,7 @@ final class BoardRun implements AutoCloseable {
 
   /// The class path for class-data sharing, which covers only the jars before the first folder.
   private static List<Path> jarsFirst(Workspace workspace) {
-    var path = new ArrayList<>(ModuleTests.classPath(workspace));
+    var path = new ArrayList<>(workspace.classPath());
     Path lessons = workspace.root().resolve("coursekit/lessons/target/classes");
     Path tools = ownLocation();
     if (Files.isDirectory(workspace.testClasses().resolve("META-INF/services"))) {
@@ -116,7 +116,7 @@ final class BoardRun implements AutoCloseable {
     Map<String, String> properties = settings.properties();
     properties.putAll(selection);
     properties.put(ServerBuild.DONE, "true");
-    List<Path> classPath = ModuleTests.classPath(workspace);
+    List<Path> classPath = workspace.classPath();
     // Tests that start a JVM pass this on.
     properties.put("java.class.path", JavaCommand.join(classPath));
     List<String> tests = TestPicker.pick(workspace.testClasses(), properties);

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.SourcePaths;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -89,7 +90,7 @@ record CompileState(String context, Map<String, String> sources, Map<String, Out
     int found = 0;
     for (Path file : Fingerprint.files(folder)) {
       if (file.toString().endsWith(".class")) {
-        Output known = classes.get(SourceSet.pathIn(folder, file));
+        Output known = classes.get(SourcePaths.pathIn(folder, file));
         if (known == null || !known.content.equals(checksum(Files.readAllBytes(file)))) {
           return false;
         }

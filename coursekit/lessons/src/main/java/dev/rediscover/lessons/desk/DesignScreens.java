@@ -20,7 +20,7 @@ record DesignScreens(DesignRound round) {
   List<String> opening() {
     var lines = new ArrayList<>(task());
     for (Phase phase : round.phases()) {
-      lines.add("  " + Mock.time(phase.from()) + "  " + phase.heading());
+      lines.add("  " + MockText.time(phase.from()) + "  " + phase.heading());
     }
     lines.addAll(List.of("", "The timer is running. Answer aloud while you draw.", ""));
     lines.addAll(prompt(1, 0));
@@ -53,7 +53,7 @@ record DesignScreens(DesignRound round) {
 
   /// The points of each part. The model answers contain tables and figures, so they are linked.
   List<String> review(long seconds) {
-    var lines = new ArrayList<>(List.of(round.title(), "", Mock.took(seconds, round.minutes())));
+    var lines = new ArrayList<>(List.of(round.title(), "", MockText.took(seconds, round.minutes())));
     lines.add("Count the points that you made in each part. The links lead to the model answers.");
     for (int i = 0; i < round.phases().size(); i++) {
       Phase phase = round.phases().get(i);
@@ -70,19 +70,19 @@ record DesignScreens(DesignRound round) {
   /// The whole round on paper, for a friend who plays the interviewer.
   List<String> sheet() {
     var lines = new ArrayList<>(task());
-    lines.addAll(Mock.wrapped("", SHEET_INSTRUCTIONS));
+    lines.addAll(MockText.wrapped("", SHEET_INSTRUCTIONS));
     lines.add("");
     lines.addAll(facts());
     lines.add("");
     lines.add("After the first prompt, read out the facts that the candidate did not ask for.");
     for (Phase phase : round.phases()) {
-      lines.addAll(List.of("", Mock.time(phase.from()) + "  " + phase.heading()));
+      lines.addAll(List.of("", MockText.time(phase.from()) + "  " + phase.heading()));
       lines.addAll(listed("  Ask: ", phase.prompts()));
       lines.addAll(listed("  [ ] ", phase.points()));
       lines.add("  Model answers: " + round.link(phase.heading()));
     }
     lines.add("");
-    lines.add(Mock.time(round.minutes()) + "  Stop, and give the candidate this sheet.");
+    lines.add(MockText.time(round.minutes()) + "  Stop, and give the candidate this sheet.");
     lines.add("To record the result, start the round and enter each part's ticks, for example:");
     lines.add("  " + CourseCommand.of("mock", "design", round.id()));
     lines.add("  " + DesignScore.example(round));
@@ -97,7 +97,7 @@ record DesignScreens(DesignRound round) {
 
   private List<String> task() {
     var lines = new ArrayList<>(List.of(round.title() + ", " + round.minutes() + " minutes", ""));
-    lines.addAll(Mock.wrapped("  ", round.task()));
+    lines.addAll(MockText.wrapped("  ", round.task()));
     lines.add("");
     return lines;
   }
@@ -116,7 +116,7 @@ record DesignScreens(DesignRound round) {
                 seconds / 60,
                 phase.to());
         var lines = new ArrayList<>(List.of(heading, ""));
-        lines.addAll(Mock.wrapped("  ", phase.prompts().get(index)));
+        lines.addAll(MockText.wrapped("  ", phase.prompts().get(index)));
         return lines;
       }
       index -= phase.prompts().size();
@@ -125,6 +125,6 @@ record DesignScreens(DesignRound round) {
   }
 
   private static List<String> listed(String lead, List<String> items) {
-    return items.stream().flatMap(item -> Mock.wrapped(lead, item).stream()).toList();
+    return items.stream().flatMap(item -> MockText.wrapped(lead, item).stream()).toList();
   }
 }

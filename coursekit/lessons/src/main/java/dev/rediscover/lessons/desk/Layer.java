@@ -4,6 +4,7 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.source.ExerciseCode;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.Marked;
@@ -143,7 +144,7 @@ final class Layer {
     var texts = new TreeMap<String, String>();
     for (Path file : Fingerprint.files(folder)) {
       if (file.toString().endsWith(".java")) {
-        texts.put(SourceSet.pathIn(folder, file), Place.read(file));
+        texts.put(SourcePaths.pathIn(folder, file), Place.read(file));
       }
     }
     return texts;

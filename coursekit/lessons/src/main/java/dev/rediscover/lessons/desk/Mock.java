@@ -2,6 +2,7 @@ package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.desk.Question.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,8 +17,6 @@ import java.util.function.Predicate;
 /// An interviewer: `mvn -Dmock` asks a question of the course and starts a clock, `-Dmock=answer` says what a good
 /// answer has, and `-Dmock=3` notes that three points of it were in yours.
 public final class Mock {
-  private static final int WIDTH = 90;
-
   private static final int ROUND_MINUTES = 45;
 
   /// The longest drill that leaves time for follow-ups in a coding round.
@@ -124,7 +123,7 @@ public final class Mock {
         .findFirst()
         .map(moved ->
             List.of(
-                took(elapsed(), Level.HARD.minutes),
+                MockText.took(elapsed(), Level.HARD.minutes),
                 moved.notice(),
                 "Read more: " + moved.question().source().link(),
                 "Score yourself out of "
@@ -135,7 +134,7 @@ public final class Mock {
 
   /// What is asked, with the line that it's about.
   private static List<String> shown(Question question) {
-    var lines = new ArrayList<>(wrapped("  ", question.text()));
+    var lines = new ArrayList<>(MockText.wrapped("  ", question.text()));
     if (!question.code().isEmpty()) {
       lines.add("");
       question.code().lines().forEach(line -> lines.add("      " + line));
@@ -191,14 +190,14 @@ public final class Mock {
     var lines = new ArrayList<String>();
     lines.addAll(shown(question));
     lines.add("");
-    lines.add(took(elapsed(), question.level().minutes));
+    lines.add(MockText.took(elapsed(), question.level().minutes));
     if (!question.spoken().isEmpty()) {
       lines.addAll(List.of("", "Model answer:"));
-      lines.addAll(wrapped("  ", question.spoken()));
+      lines.addAll(MockText.wrapped("  ", question.spoken()));
     }
     lines.addAll(List.of("", "Checklist:"));
     for (int i = 0; i < question.points().size(); i++) {
-      lines.addAll(wrapped("  " + (i + 1) + "  ", question.points().get(i)));
+      lines.addAll(MockText.wrapped("  " + (i + 1) + "  ", question.points().get(i)));
     }
     lines.add("");
     lines.add("Record how many points you covered, for example: " + CourseCommand.of("mock", "1"));
@@ -321,17 +320,17 @@ public final class Mock {
     lines.add("0:00  " + source.topic());
     lines.add("      Read \"The question\" in " + source.place() + ", and close the page.");
     for (Path file : ExercisePages.filesToEdit(root.resolve(source.place()))) {
-      lines.add("      Edit: " + SourceSet.pathIn(root, file));
+      lines.add("      Edit: " + SourcePaths.pathIn(root, file));
     }
     lines.add("      Test: " + CourseCommand.of("test", id));
     lines.add("      If you have solved it before: " + CourseCommand.of("reset", id));
-    lines.add(time(coding) + "  Follow-up questions, even if the code is unfinished:");
-    lines.addAll(wrapped("      ", followUp.text()));
+    lines.add(MockText.time(coding) + "  Follow-up questions, even if the code is unfinished:");
+    lines.addAll(MockText.wrapped("      ", followUp.text()));
     questions.stream()
         .filter(each -> each.source().equals(source) && !each.equals(followUp))
         .limit(1)
-        .forEach(each -> lines.addAll(wrapped("      ", each.text())));
-    lines.add(time(end) + "  " + CourseCommand.of("mock", "answer"));
+        .forEach(each -> lines.addAll(MockText.wrapped("      ", each.text())));
+    lines.add(MockText.time(end) + "  " + CourseCommand.of("mock", "answer"));
     lines.add("      The answers to all follow-ups are in " + source.link());
     return lines;
   }
@@ -353,34 +352,5 @@ public final class Mock {
 
   private int minutesOfDrill(Question question) {
     return QuestionPages.minutesOfDrill(root.resolve(question.source().place()));
-  }
-
-  /// A point in a schedule, in hours and minutes.
-  static String time(int minutes) {
-    return String.format(Locale.ROOT, "%d:%02d", minutes / 60, minutes % 60);
-  }
-
-  static String took(long seconds, int targetMinutes) {
-    return String.format(
-        Locale.ROOT,
-        "You took %d:%02d; the target is %d minutes.",
-        seconds / 60,
-        seconds % 60,
-        targetMinutes);
-  }
-
-  /// A text in lines that fit, the first one behind `lead`, the others below it.
-  static List<String> wrapped(String lead, String text) {
-    var lines = new ArrayList<String>();
-    var line = new StringBuilder(lead);
-    for (String word : text.split(" ")) {
-      if (line.length() + word.length() > WIDTH) {
-        lines.add(line.toString().stripTrailing());
-        line = new StringBuilder(" ".repeat(lead.length()));
-      }
-      line.append(word).append(' ');
-    }
-    lines.add(line.toString().stripTrailing());
-    return lines;
   }
 }

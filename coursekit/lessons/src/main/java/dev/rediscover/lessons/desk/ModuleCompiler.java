@@ -3,6 +3,7 @@ package dev.rediscover.lessons.desk;
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.project.ServerConfig;
@@ -97,7 +98,7 @@ final class ModuleCompiler {
       }
       return List.of();
     } catch (ServerError e) {
-      String folder = SourceSet.pathIn(workspace.root(), server.directory());
+      String folder = SourcePaths.pathIn(workspace.root(), server.directory());
       return (folder + " does not build.\n" + e.getMessage()).lines().toList();
     }
   }

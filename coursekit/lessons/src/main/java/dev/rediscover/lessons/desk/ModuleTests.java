@@ -3,7 +3,6 @@ package dev.rediscover.lessons.desk;
 import dev.rediscover.lessons.build.SelectionErrors;
 import dev.rediscover.lessons.worker.Processes;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,9 +28,7 @@ public final class ModuleTests {
 
   /// The class path of the module's tests and labs, in Maven's order.
   public static List<Path> classPath(Workspace workspace) {
-    var path = new ArrayList<>(List.of(workspace.testClasses(), workspace.classes()));
-    path.addAll(workspace.libraries());
-    return List.copyOf(path);
+    return workspace.classPath();
   }
 
   /// Compiles, then runs the tests that the properties select and prints their board.

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.build.CompileError;
 import dev.rediscover.lessons.build.CompileScreen;
 import dev.rediscover.lessons.desk.CompileState.Output;
@@ -73,7 +74,7 @@ final class SourceSet {
       Path file = source.getValue();
       Optional<byte[]> bytes = read(file);
       if (bytes.isPresent()) {
-        Optional<String> problem = SourceEncoding.problem(pathIn(root, file), bytes.get());
+        Optional<String> problem = SourceEncoding.problem(SourcePaths.pathIn(root, file), bytes.get());
         if (problem.isPresent()) {
           return List.of(problem.get());
         }
@@ -153,7 +154,7 @@ final class SourceSet {
     invalidateMaven(after);
     // Deleting comes first, because a renamed class may differ only in case.
     for (Path file : Fingerprint.files(classes)) {
-      String path = pathIn(classes, file);
+      String path = SourcePaths.pathIn(classes, file);
       if (path.endsWith(".class") && !after.classes().containsKey(path)) {
         Files.deleteIfExists(file);
       }
@@ -198,10 +199,5 @@ final class SourceSet {
     var screen = new CompileScreen(root, module, errors);
     List<String> entries = classPath.stream().map(Path::toString).toList();
     return isTests ? screen.ofTests() : screen.ofSources(String.join(File.pathSeparator, entries));
-  }
-
-  /// The path of a file below a folder, with forward slashes.
-  static String pathIn(Path folder, Path file) {
-    return folder.relativize(file).toString().replace('\\', '/');
   }
 }

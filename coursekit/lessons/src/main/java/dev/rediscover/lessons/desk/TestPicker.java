@@ -3,6 +3,7 @@ package dev.rediscover.lessons.desk;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.build.TestClasses;
 import dev.rediscover.lessons.build.TestPattern;
@@ -40,7 +41,7 @@ final class TestPicker {
     // JUnit would load every class, only to filter out most of them.
     var candidates = new HashSet<String>();
     for (Path file : Fingerprint.files(testClasses)) {
-      String path = SourceSet.pathIn(testClasses, file);
+      String path = SourcePaths.pathIn(testClasses, file);
       if (path.endsWith(".class") && mayTest(file, exercises, testClasses)) {
         candidates.add(path.replaceFirst("[$.].*", "").replace('/', '.'));
       }
@@ -66,7 +67,7 @@ final class TestPicker {
   static List<String> pick(Path testClasses, String pattern) {
     if (pattern.isBlank()) {
       return Fingerprint.files(testClasses).stream()
-          .map(file -> SourceSet.pathIn(testClasses, file))
+          .map(file -> SourcePaths.pathIn(testClasses, file))
           .filter(path -> path.matches("[^$]*(Test|Properties)\\.class"))
           .map(path -> path.substring(0, path.lastIndexOf('.')).replace('/', '.'))
           .toList();

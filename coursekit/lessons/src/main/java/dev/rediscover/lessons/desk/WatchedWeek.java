@@ -9,6 +9,7 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.project.OptionalStages;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ final class WatchedWeek {
 
   private String sourceFolder() {
     return ProjectTrack.isModule(module)
-        ? SourceSet.pathIn(workspace.root(), workspace.server().directory())
+        ? SourcePaths.pathIn(workspace.root(), workspace.server().directory())
         : moduleName() + "/src/main/java";
   }
 

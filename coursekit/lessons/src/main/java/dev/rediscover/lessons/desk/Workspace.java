@@ -1,9 +1,11 @@
 package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,7 @@ public record Workspace(
 
   /// The module's path in the repository, such as `solutions/week01-cache`.
   String name() {
-    return SourceSet.pathIn(root, module);
+    return SourcePaths.pathIn(root, module);
   }
 
   Path classes() {
@@ -61,6 +63,12 @@ public record Workspace(
 
   Path testClasses() {
     return module.resolve("target/test-classes");
+  }
+
+  List<Path> classPath() {
+    var path = new ArrayList<>(List.of(testClasses(), classes()));
+    path.addAll(libraries);
+    return List.copyOf(path);
   }
 
   /// The server that the project's stages test.

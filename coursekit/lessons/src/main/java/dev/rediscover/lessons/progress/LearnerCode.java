@@ -1,21 +1,10 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.project.ProjectServer;
-import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /// What the sources say about each exercise, step or stage of a module, without running a test.
 @NullMarked
 public interface LearnerCode {
-  /// The current code of a module, or of the project's server that the options select.
-  static LearnerCode of(Path module, Map<String, String> options) {
-    return ProjectTrack.isModule(module)
-        ? new ServerSources(module, ProjectServer.of(module, options))
-        : ExerciseSources.of(module);
-  }
-
   /// Whether the code is known to equal the starter's.
   boolean isUntouched(String id);
 

@@ -2,8 +2,8 @@ package dev.rediscover.lessons.progress;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.RetiredSources;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.update.Placeholders;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public final class RetiredCode {
 
   /// The code in a learner's module.
   public static RetiredCode of(Path module) {
-    Path sources = module.resolve(ModuleSources.MAIN);
+    Path sources = module.resolve(SourcePaths.MAIN);
     return new RetiredCode(module, path -> StateFile.text(sources.resolve(path)));
   }
 
@@ -91,7 +91,7 @@ public final class RetiredCode {
 
   /// The files of an exercise that are now given code, so that the rest of the course calls them.
   public List<String> givenFiles(String id) {
-    Path given = module.resolve(ModuleSources.GIVEN);
+    Path given = module.resolve(SourcePaths.GIVEN);
     return files(id).stream().filter(path -> Files.exists(given.resolve(path))).toList();
   }
 
@@ -116,7 +116,7 @@ public final class RetiredCode {
     String text = mine.get(path);
     if (text == null) {
       return currentFiles.stream()
-          .map(module.resolve(ModuleSources.MAIN)::relativize)
+          .map(module.resolve(SourcePaths.MAIN)::relativize)
           .anyMatch(file -> !source.apply(file.toString().replace('\\', '/')).isEmpty());
     }
     return currentFiles.stream()

@@ -30,9 +30,6 @@ public enum StateFile {
   /// The unfinished exercises for which `./course compare` has asked for confirmation.
   COMPARED("asked-to-compare.txt");
 
-  /// The name of the folder within a module.
-  public static final String FOLDER = ".progress";
-
   private final String fileName;
 
   StateFile(String fileName) {
@@ -41,7 +38,7 @@ public enum StateFile {
 
   /// The file's path. In the project, each server has its own results and position.
   public Path path(Path module, Map<String, String> options) {
-    Path state = module.resolve(FOLDER);
+    Path state = module.resolve(ProjectServer.STATE_FOLDER);
     migrate(module.resolve("target"), state);
     File[] servers = module.resolve("target").resolve(ProjectServer.FOLDER).toFile().listFiles();
     for (File server : servers == null ? new File[0] : servers) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.NullMarked;
 /// @param path the folders of the PATH
 @NullMarked
 public record Executables(List<String> path, boolean isWindows) {
+  /// The file in which a learner writes the commands.
+  static final String CONFIG_FILE = "course.conf";
+
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
 
   private static final Map<String, String> TOOLCHAINS =
@@ -66,7 +69,7 @@ public record Executables(List<String> path, boolean isWindows) {
       return executable(parent + portable)
           .orElseThrow(() ->
               new ServerError(
-                  name + " is not a program in " + directory + ". Check its " + ServerConfig.FILE));
+                  name + " is not a program in " + directory + ". Check its " + CONFIG_FILE));
     }
     boolean isPython = name.matches("python3?|py");
     Optional<String> found = isPython ? python() : onPath(name).findFirst();

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.project;
 
+import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.ProjectTrack;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OptionalStages {
   /// The folder of their pages within the project's module.
-  public static final String FOLDER = "optional";
+  public static final String FOLDER = ExercisePages.OPTIONAL_FOLDER;
 
   /// The number that their IDs have in place of a week.
   public static final int NUMBER = 9;

@@ -3,10 +3,6 @@ package dev.rediscover.lessons.project;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.progress.StateFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,6 +24,9 @@ public record ProjectServer(String name, Path directory, String flags) {
 
   /// The folder of the servers in other languages, within the module.
   public static final String FOLDER = "servers";
+
+  /// The folder of the learner's progress, within any module.
+  public static final String STATE_FOLDER = ".progress";
 
   /// The file that names the selected server, within the module.
   public static final String SELECTION = FOLDER + "/selected.txt";
@@ -75,20 +74,12 @@ public record ProjectServer(String name, Path directory, String flags) {
   }
 
   public static String flags(Map<String, String> options) {
-    var flags = new StringBuilder();
-    for (String name : List.of("server", "server.dir")) {
-      String value = options.getOrDefault(name, "").strip();
-      if (value.isEmpty()) {
-        break;
-      }
-      flags.append(" \"-D").append(name).append('=').append(value.replace("\"", "\\\"") + "\"");
-    }
-    return flags.toString();
+    return ProjectTrack.serverFlags(name -> options.getOrDefault(name, ""));
   }
 
   private static String selection(Path module) {
     Path file = module.resolve(SELECTION);
-    String name = Files.exists(file) ? read(file).strip() : "";
+    String name = Files.exists(file) ? ServerConfig.readText(file).strip() : "";
     if (name.isEmpty()) {
       return JAVA;
     }
@@ -101,15 +92,6 @@ public record ProjectServer(String name, Path directory, String flags) {
               + CourseCommand.of("language", JAVA));
     }
     return name;
-  }
-
-  /// Reads a small text file. Windows editors may put a byte order mark in front.
-  static String read(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   public boolean isJava() {
@@ -134,7 +116,7 @@ public record ProjectServer(String name, Path directory, String flags) {
   /// The folder with the progress of a module. In the project, each server has its own.
   public static Path stateFolder(Path module, Map<String, String> options) {
     String name = ProjectTrack.isModule(module) ? of(module, options).name() : JAVA;
-    Path state = module.resolve(StateFile.FOLDER);
+    Path state = module.resolve(STATE_FOLDER);
     return name.equals(JAVA) ? state : state.resolve(FOLDER).resolve(name);
   }
 }

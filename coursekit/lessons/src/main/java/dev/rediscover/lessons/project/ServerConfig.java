@@ -1,6 +1,9 @@
 package dev.rediscover.lessons.project;
 
 import dev.rediscover.lessons.CourseCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param isRaftInJava whether week 7 tests the Java class `Raft` instead of this server
 @NullMarked
 public record ServerConfig(Path directory, String build, String run, boolean isRaftInJava) {
-  public static final String FILE = "course.conf";
+  public static final String FILE = Executables.CONFIG_FILE;
 
   private static final Pattern SETTING =
       Pattern.compile("(build|run|raft)\\s*=\\s*(.*?)(?:\\s+#[^\"']*)?");
@@ -29,7 +32,7 @@ public record ServerConfig(Path directory, String build, String run, boolean isR
       throw new ServerError(
           file + " is missing. To select another server: " + CourseCommand.of("language"));
     }
-    return parse(directory, ProjectServer.read(file));
+    return parse(directory, readText(file));
   }
 
   /// Parses the text of the file. Properties files are no option, because they drop the backslashes
@@ -60,5 +63,14 @@ public record ServerConfig(Path directory, String build, String run, boolean isR
   /// The run command with the path of its program. Call it after the build.
   public List<String> argv() {
     return Executables.ofThisMachine().resolve(run, directory);
+  }
+
+  /// Reads a small text file. Windows editors may put a byte order mark in front.
+  static String readText(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
@@ -92,7 +94,7 @@ final class RunListener implements TestExecutionListener {
     for (Optional<TestIdentifier> at = Optional.of(identifier);
         at.isPresent();
         at = plan.getParent(at.get())) {
-      if (TestRun.method(at.get().getSource()).isPresent()) {
+      if (method(at.get().getSource()).isPresent()) {
         found = at.get();
       }
     }
@@ -104,6 +106,14 @@ final class RunListener implements TestExecutionListener {
   }
 
   private static String name(TestIdentifier identifier) {
-    return TestRun.name(TestRun.method(identifier.getSource()).orElseThrow());
+    return name(method(identifier.getSource()).orElseThrow());
+  }
+
+  static Optional<MethodSource> method(Optional<TestSource> source) {
+    return source.filter(MethodSource.class::isInstance).map(MethodSource.class::cast);
+  }
+
+  static String name(MethodSource source) {
+    return source.getClassName() + "#" + source.getMethodName();
   }
 }

@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -65,8 +64,8 @@ public final class TestRun {
       TestPlan plan = launcher().discover(request());
       for (TestIdentifier root : plan.getRoots()) {
         for (TestIdentifier each : plan.getDescendants(root)) {
-          method(each.getSource())
-              .ifPresent(source -> listed.putIfAbsent(name(source), listed(source)));
+          RunListener.method(each.getSource())
+              .ifPresent(source -> listed.putIfAbsent(RunListener.name(source), listed(source)));
         }
       }
     });
@@ -127,11 +126,11 @@ public final class TestRun {
   }
 
   private FilterResult isWanted(TestDescriptor descriptor) {
-    Optional<MethodSource> method = method(descriptor.getSource());
+    Optional<MethodSource> method = RunListener.method(descriptor.getSource());
     return FilterResult.includedIf(
         tests.isEmpty()
             || method.isEmpty()
-            || tests.contains(name(method.get()))
+            || tests.contains(RunListener.name(method.get()))
             || tests.contains(outerClass(method.get())));
   }
 
@@ -140,18 +139,10 @@ public final class TestRun {
     return dollar < 0 ? source.getClassName() : source.getClassName().substring(0, dollar);
   }
 
-  static Optional<MethodSource> method(Optional<TestSource> source) {
-    return source.filter(MethodSource.class::isInstance).map(MethodSource.class::cast);
-  }
-
-  static String name(MethodSource source) {
-    return source.getClassName() + "#" + source.getMethodName();
-  }
-
   private static Listed listed(MethodSource source) {
     Optional<Exercise> exercise = TestMarks.exercise(source);
     return new Listed(
-        name(source),
+        RunListener.name(source),
         exercise.map(Exercise::value).orElse(""),
         exercise.map(Exercise::points).orElse(0),
         TestMarks.step(source),

@@ -81,7 +81,7 @@ class BoardTest {
             layers,
             List.of("! This ran on your own week01-cache, which is not green (1.2 wrong):"),
             List.of("src/test/java/DictTest.java"),
-            new WholeModule(Map.of("1.1", new WholeModule.Extent(1, 4))),
+            new WholeModule(Map.of("1.1", new Extent(1, 4))),
             new Progress(Map.of()),
             List.of(),
             "");
@@ -107,7 +107,7 @@ class BoardTest {
             List.of(),
             List.of(),
             new WholeModule(
-                Map.of("1.1", new WholeModule.Extent(1, 2), "1.2", new WholeModule.Extent(3, 3))),
+                Map.of("1.1", new Extent(1, 2), "1.2", new Extent(3, 3))),
             new Progress(Map.of("1.1", new Progress.Result(true, 2, "old"))),
             List.of("1.1"),
             "1.1");
@@ -128,7 +128,7 @@ class BoardTest {
   }
 
   private static String boardWithAPrediction(boolean isCodeDone) {
-    var extent = new WholeModule.Extent(isCodeDone ? 1 : 2, 1);
+    var extent = new Extent(isCodeDone ? 1 : 2, 1);
     var around =
         new Surroundings(
             Layers.REFERENCE,

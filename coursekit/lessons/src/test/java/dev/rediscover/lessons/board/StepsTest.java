@@ -12,7 +12,6 @@ import dev.rediscover.lessons.SelectionFilter;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.Told;
-import dev.rediscover.lessons.board.WholeModule.Extent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.RunResult;
 import dev.rediscover.lessons.board.Surroundings;
-import dev.rediscover.lessons.progress.LearnerCode;
+import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.ReferenceSources;
 import dev.rediscover.lessons.source.Starter;
@@ -228,9 +228,9 @@ class LearnerHabitsTest {
             file.getKey(),
             Starter.of(Marked.read("Reference.java", Files.readString(file.getValue()))));
       }
-      assertThat(ids).allMatch(LearnerCode.of(module, Map.of())::isUntouched);
+      assertThat(ids).allMatch(CurrentCode.of(module, Map.of())::isUntouched);
       solve(catalog.name(module), ids.toArray(String[]::new));
-      assertThat(ids).allMatch(LearnerCode.of(module, Map.of())::isWritten);
+      assertThat(ids).allMatch(CurrentCode.of(module, Map.of())::isWritten);
     }
   }
 }

@@ -6,7 +6,7 @@ import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.progress.ProgressNotes;
+import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.project.ServerConfig;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import java.io.IOException;

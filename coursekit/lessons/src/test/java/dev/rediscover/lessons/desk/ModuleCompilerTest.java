@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.source.SourceEncoding;
 import java.io.File;
 import java.io.IOException;
@@ -201,7 +202,7 @@ class ModuleCompilerTest {
     for (String root : List.of("main", "given")) {
       Path copy = source("week01-toy/src/" + root + ":A 2", "class A {}");
       assertThat(compile(workspace("week01-toy")).getFirst())
-          .startsWith(SourceSet.pathIn(folder, copy) + " is a copy of A.java");
+          .startsWith(SourcePaths.pathIn(folder, copy) + " is a copy of A.java");
       Files.delete(copy);
     }
   }
@@ -219,7 +220,7 @@ class ModuleCompilerTest {
         assertThat(compile(week))
             .singleElement()
             .asString()
-            .startsWith(SourceSet.pathIn(folder, copy) + " is a copy of " + original.getFileName())
+            .startsWith(SourcePaths.pathIn(folder, copy) + " is a copy of " + original.getFileName())
             .contains("move it out of src");
         Files.delete(copy);
       }

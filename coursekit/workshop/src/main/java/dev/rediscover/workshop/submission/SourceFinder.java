@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.submission;
 
-import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.TextDecoder;
@@ -24,9 +24,9 @@ import java.util.regex.Pattern;
 /// folder is known by the course's files in it, and a file that lies alone by the package that it names.
 final class SourceFinder {
   /// Where the sources of a module are.
-  static final String MAIN = ModuleSources.MAIN + "/";
+  static final String MAIN = SourcePaths.MAIN + "/";
 
-  private static final String GIVEN = ModuleSources.GIVEN + "/";
+  private static final String GIVEN = SourcePaths.GIVEN + "/";
 
   private static final int FILES_MAX = 5_000;
   private static final int FILE_BYTES_MAX = 1 << 20;

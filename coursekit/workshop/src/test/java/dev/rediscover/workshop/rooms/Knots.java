@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Finds files of one package that know each other in a circle.
 ///
@@ -20,12 +21,12 @@ import java.util.TreeSet;
 final class Knots {
   private final Map<String, Set<String>> known = new TreeMap<>();
 
-  private Knots(Iterable<JavaClass> classes) {
+  private Knots(Iterable<JavaClass> classes, Function<JavaClass, String> layerOf) {
     for (JavaClass type : classes) {
       Set<String> others = known.computeIfAbsent(file(type), _ -> new TreeSet<>());
       for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
         JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        if (target.getPackageName().equals(type.getPackageName())) {
+        if (layerOf.apply(target).equals(layerOf.apply(type))) {
           others.add(file(target));
         }
       }
@@ -34,10 +35,15 @@ final class Knots {
 
   /// The knots, each as its package and the names of its files: `blocking: KeyQueue, Waiter`.
   static Set<String> in(Iterable<JavaClass> classes) {
-    return new Knots(classes).all();
+    return in(classes, JavaClass::getPackageName);
   }
 
-  private static String file(JavaClass type) {
+  /// The same within layers that may span packages.
+  static Set<String> in(Iterable<JavaClass> classes, Function<JavaClass, String> layerOf) {
+    return new Knots(classes, layerOf).all();
+  }
+
+  static String file(JavaClass type) {
     String name = type.getName();
     int nested = name.indexOf('$');
     return nested < 0 ? name : name.substring(0, nested);
@@ -64,7 +70,7 @@ final class Knots {
     String room = first.substring(0, behindPackage - 1);
     return room.substring(room.lastIndexOf('.') + 1)
         + ": "
-        + knot.stream().map(name -> name.substring(behindPackage)).collect(joining(", "));
+        + knot.stream().map(name -> name.replaceFirst(".*\\.", "")).collect(joining(", "));
   }
 
   private Set<String> reachableFrom(String file) {

@@ -263,18 +263,8 @@ class RoomsTest {
     var broken = new TreeSet<String>();
     for (JavaClass type : classes) {
       String room = room(type).orElseThrow();
-      List<String> order = PARTS.getOrDefault(room, List.of(room));
-      String from = packageOf(type);
-      if (rank(order, from) < 0) {
-        broken.add(from + " is missing from PARTS");
-        continue;
-      }
-      for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-        String to = packageOf(dependency.getTargetClass().getBaseComponentType());
-        if (!to.equals(from) && rank(order, to) >= rank(order, from)) {
-          broken.add(from + " must not import " + to + ": " + place(dependency));
-        }
-      }
+      var order = new ImportOrder(PARTS.getOrDefault(room, List.of(room)), RoomsTest::packageOf);
+      broken.addAll(order.violations(type));
     }
     assertThat(broken).as("a subpackage imports only those listed before it").isEmpty();
   }
@@ -285,10 +275,6 @@ class RoomsTest {
     Path simulator = Repository.root().resolve("coursekit/simulator/target/classes");
     var subpackages = slices().matching(ROOT + "simulator.(*)");
     subpackages.should().beFreeOfCycles().check(new ClassFileImporter().importPath(simulator));
-  }
-
-  private static int rank(List<String> order, String name) {
-    return order.indexOf(order.contains(name) ? name : name.replaceFirst("\\..*", ".*"));
   }
 
   @Test

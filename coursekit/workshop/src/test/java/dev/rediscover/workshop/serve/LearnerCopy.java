@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.serve.ClassSet;
 import dev.rediscover.lessons.serve.LearnerClasses;
 import dev.rediscover.lessons.serve.ReferenceServer;
@@ -86,7 +87,7 @@ final class LearnerCopy {
     CourseModule week = Course.at(COURSE).taught().get(weeks.size() - 1);
     copy(week.starterGiven());
     copy(week.retired().starter());
-    Path own = lastWeek().resolve(ModuleSources.MAIN);
+    Path own = lastWeek().resolve(SourcePaths.MAIN);
     week.retiredSolutions()
         .forEach((path, file) -> Texts.write(own.resolve(path), Texts.read(file)));
   }

@@ -1,5 +1,11 @@
-package dev.rediscover.lessons;
+package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.RetiredSources;
+import dev.rediscover.lessons.SelectionFilter;
+import dev.rediscover.lessons.TestMarks;
+import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.progress.RetiredCode;
 import java.nio.file.Path;

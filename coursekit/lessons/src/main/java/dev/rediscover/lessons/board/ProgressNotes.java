@@ -1,4 +1,4 @@
-package dev.rediscover.lessons.progress;
+package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.ExerciseId;
@@ -6,6 +6,9 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.progress.CurrentCode;
+import dev.rediscover.lessons.progress.LearnerCode;
+import dev.rediscover.lessons.progress.RetiredCode;
 import dev.rediscover.lessons.project.OptionalStages;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +34,7 @@ public final class ProgressNotes {
     if (ProjectTrack.isModule(module) && !known.isEmpty()) {
       return List.of();
     }
-    LearnerCode code = LearnerCode.of(module, options);
+    LearnerCode code = CurrentCode.of(module, options);
     Stream<String> retired =
         RetiredCode.of(module).written().stream().filter(id -> !progress.retired().containsKey(id));
     Stream<String> current =

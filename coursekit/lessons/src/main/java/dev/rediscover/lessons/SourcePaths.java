@@ -1,0 +1,37 @@
+package dev.rediscover.lessons;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// The source roots within a module, and the portable paths of the files below them.
+@NullMarked
+public final class SourcePaths {
+  /// The root of the learner's files.
+  public static final String MAIN = "src/main/java";
+
+  /// The root of a week's files that contain no exercise.
+  public static final String GIVEN = "src/given/java";
+
+  private SourcePaths() {}
+
+  /// The path of a file below a folder, with forward slashes.
+  public static String pathIn(Path folder, Path file) {
+    return folder.relativize(file).toString().replace('\\', '/');
+  }
+
+  /// The Java files by their path below a root. The first root that has a path wins.
+  static Map<String, Path> javaFiles(List<Path> roots) {
+    var files = new TreeMap<String, Path>();
+    for (Path root : roots) {
+      for (Path file : Fingerprint.files(root)) {
+        if (file.toString().endsWith(".java")) {
+          files.putIfAbsent(pathIn(root, file), file);
+        }
+      }
+    }
+    return files;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.rediscover.workshop.rooms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.rediscover.workshop.format.Repository;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Keeps import cycles out of `coursekit/lessons`. It reads class files, so it does not see the use
+/// of a constant that the compiler inlines.
+class LessonsArchitectureTest {
+  private static final String ROOT = "dev.rediscover.lessons";
+
+  /// The packages in dependency order.
+  private static final List<String> LAYERS =
+      List.of(
+          "page",
+          ROOT,
+          "chart",
+          "question",
+          "source",
+          "build",
+          "update",
+          "project",
+          "progress",
+          "limits",
+          "board",
+          "worker",
+          "desk",
+          "serve",
+          "cli");
+
+  /// The layers of the classes that cannot move to their package, because their names are released.
+  private static final Map<String, String> PINNED =
+      Map.ofEntries(
+          Map.entry("limits.Debugger", ROOT),
+          Map.entry("limits.MachineLoad", ROOT),
+          Map.entry("source.TemporaryFiles", ROOT),
+          Map.entry("ExerciseOrder", "limits"),
+          Map.entry("SourceOrder", "limits"),
+          Map.entry("BoardListener", "board"),
+          Map.entry("JupiterPatience", "board"),
+          Map.entry("LearnerPosition", "board"),
+          Map.entry("Progress", "board"),
+          Map.entry("PropertyPatience", "board"),
+          Map.entry("Labs", "cli"),
+          Map.entry("build.SelectionCheck", "cli"));
+
+  private static JavaClasses classes;
+
+  @BeforeAll
+  @Timeout(120)
+  static void importClasses() {
+    Path folder = Repository.root().resolve("coursekit/lessons/target/classes");
+    classes = new ClassFileImporter().importPath(folder);
+  }
+
+  private static String layerOf(JavaClass type) {
+    String file = Knots.file(type).replace(ROOT + ".", "");
+    return PINNED.getOrDefault(file, type.getPackageName().replace(ROOT + ".", ""));
+  }
+
+  @Test
+  void layers_importOnlyEarlierOnes() {
+    var order = new ImportOrder(LAYERS, LessonsArchitectureTest::layerOf);
+    assertThat(classes.stream().flatMap(type -> order.violations(type).stream())).isEmpty();
+  }
+
+  /// Released methods of `Layout` and `Told` use the record `Row`, which `CheckFailed` encloses.
+  @Test
+  void filesOfALayer_formNoCycle_exceptAroundTheReleasedRow() {
+    assertThat(Knots.in(classes, LessonsArchitectureTest::layerOf))
+        .containsExactly("lessons: CheckFailed, Layout, Told");
+  }
+}
