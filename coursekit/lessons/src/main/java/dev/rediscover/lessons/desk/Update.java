@@ -6,8 +6,10 @@ import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.update.BrokenMembers;
 import dev.rediscover.lessons.update.MovedSource;
 import dev.rediscover.lessons.update.RetiredWork;
+import dev.rediscover.lessons.update.UpdateError;
+import dev.rediscover.lessons.update.Upstream;
+import dev.rediscover.lessons.update.WorkingCopy;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -42,12 +43,6 @@ public final class Update {
   /// Files in which a learner adds lines of their own.
   private static final String NOTES = "\\.mvn/maven\\.config|\\.gitignore|vibing-history/.*";
 
-  /// The remote that holds the course when `origin` is the learner's fork.
-  private static final String UPSTREAM = "upstream";
-
-  /// `HandoutLayout.PROPERTIES`. That class needs JSpecify, so this file cannot refer to it.
-  private static final String HANDOUT = "coursekit/handout.properties";
-
   private static final String MERGE_SUBJECT = "Update the course";
   private static final String REPAIR_SUBJECT = "Restore given lines of the course";
 
@@ -64,6 +59,8 @@ public final class Update {
 
   private final Path root;
   private final Git git;
+  private final WorkingCopy clone;
+  private final Upstream upstream;
   private final Kept kept;
   private final List<String> lines = new ArrayList<>();
   private boolean hasKept;
@@ -72,19 +69,24 @@ public final class Update {
     this.root = root;
     this.kept = kept;
     git = new Git(root);
+    clone = new WorkingCopy(root);
+    upstream = new Upstream(root);
   }
 
   /// @param arguments the repository, and optionally the URL of the course
   public static void main(String[] arguments) {
-    DeskError.tell(() -> {
+    try {
       Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
       var update = new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
       // Maven passes "true" for -Dupdate without a value.
       if (arguments.length > 1 && !arguments[1].matches("true|")) {
-        update.setUpstream(arguments[1]);
+        update.upstream.set(arguments[1]);
       }
       System.out.println(String.join(System.lineSeparator(), update.run()));
-    });
+    } catch (UpdateError e) {
+      System.out.println(e.getMessage());
+      System.exit(1);
+    }
   }
 
   /// Restores the changes that the last update dropped, and says what was done. A clone updates
@@ -92,7 +94,7 @@ public final class Update {
   public static List<String> finish(Path root) {
     try {
       return new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC))).finish();
-    } catch (DeskError | UncheckedIOException e) {
+    } catch (UpdateError | UncheckedIOException e) {
       return List.of("The last update could not be finished: " + e.getMessage());
     }
   }
@@ -101,35 +103,35 @@ public final class Update {
     String subjects = "--grep=^(" + MERGE_SUBJECT + "|" + LOSSY_SUBJECT + ")$";
     Git.Answer last = git.run("rev-list", "-1", "--merges", "-E", subjects, "HEAD");
     String merge = last.text().strip();
-    if (!last.isGood() || merge.isEmpty() || isMerging() || isDetached()) {
+    if (!last.isGood() || merge.isEmpty() || clone.isMerging() || clone.isDetached()) {
       return List.of();
     }
-    if (!must("rev-list", "--grep=^" + FINISH_SUBJECT + "$", merge + "..HEAD").isEmpty()) {
+    if (!clone.must("rev-list", "--grep=^" + FINISH_SUBJECT + "$", merge + "..HEAD").isEmpty()) {
       return List.of();
     }
     var retired = new RetiredWork(root, merge);
     var restored =
         new ArrayList<>(
             retired.restore(
-                path -> isUntouchedSince(merge, path),
+                path -> clone.isUntouchedSince(merge, path),
                 edit -> SourceMerge.of(edit.base(), edit.mine(), edit.retired()).text(),
                 this::keep));
     for (MovedSource file : MovedSource.between(git, merge + "^1", merge + "^2")) {
       String given = MovedSource.given(file.path());
       if (!retired.covers(file.path())
-          && isUntouchedSince(merge, file.path())
-          && isUntouchedSince(merge, given)) {
+          && clone.isUntouchedSince(merge, file.path())
+          && clone.isUntouchedSince(merge, given)) {
         carry(file, merge + "^1", merge + "^2").ifPresent(restored::add);
       }
     }
     for (String path : withChangedImports(merge + "^1", merge)) {
-      if (isUntouchedSince(merge, path) && restoreImports(path, merge + "^1")) {
+      if (clone.isUntouchedSince(merge, path) && restoreImports(path, merge + "^1")) {
         restored.add(path);
       }
     }
     var all = new ArrayList<String>();
     if (!restored.isEmpty()) {
-      commit(FINISH_SUBJECT, restored.toArray(String[]::new));
+      clone.commit(FINISH_SUBJECT, restored.toArray(String[]::new));
       reportCompileErrors();
       all.add("Restored and committed the changes of yours that the last update had dropped:");
       all.addAll(lines);
@@ -139,16 +141,10 @@ public final class Update {
     return all;
   }
 
-  /// What the learner has done with a file since the update takes precedence.
-  private boolean isUntouchedSince(String merge, String path) {
-    return must("rev-list", "-1", merge + "..HEAD", "--", path).isEmpty()
-        && git.run("diff", "--quiet", "HEAD", "--", path).isGood();
-  }
-
   /// The learner's files whose JDK imports differ between two arguments of `git diff`.
   private List<String> withChangedImports(String from, String to) {
     String imports = "-G^" + JDK_IMPORT;
-    return must("diff", "--name-only", "--no-renames", "--diff-filter=M", imports, from, to)
+    return clone.must("diff", "--name-only", "--no-renames", "--diff-filter=M", imports, from, to)
         .lines()
         .filter(path -> path.matches(OWN_SOURCES))
         .toList();
@@ -163,8 +159,8 @@ public final class Update {
     if (text.equals(merged)) {
       return false;
     }
-    write(root.resolve(path), text);
-    must("add", "--", path);
+    clone.write(path, text);
+    clone.must("add", "--", path);
     lines.add("  " + path + " keeps the imports that your code uses.");
     return true;
   }
@@ -184,7 +180,7 @@ public final class Update {
     String base = show(file.base() + ":" + path);
     String mine = show(learner + ":" + path);
     if (file.isOwn() || SourceMerge.isSolved(base, mine)) {
-      must("checkout", learner, "--", path);
+      clone.must("checkout", learner, "--", path);
       lines.add("  " + path + " stays as you wrote it.");
       return Optional.of(path);
     }
@@ -208,73 +204,23 @@ public final class Update {
     } else {
       lines.add("  ! " + path + " had a syntax error and was replaced. Yours is in kept/.");
     }
-    write(root.resolve(path), text);
-    must("add", "--", path);
+    clone.write(path, text);
+    clone.must("add", "--", path);
     return !text.equals(theirs);
-  }
-
-  private boolean isMerging() {
-    return git.run("rev-parse", "--verify", "--quiet", "MERGE_HEAD").isGood();
-  }
-
-  private boolean isDetached() {
-    return !git.run("symbolic-ref", "--quiet", "HEAD").isGood();
-  }
-
-  /// Records where this and later updates come from.
-  void setUpstream(String url) {
-    requireClone();
-    Git.Answer reachable = git.run("ls-remote", "--exit-code", "--", url, "HEAD");
-    if (!reachable.isGood()) {
-      throw new DeskError(
-          "There is no git repository at " + url + ":\n" + reachable.text().strip());
-    }
-    String resolved = must("ls-remote", "--get-url", "--", url);
-    must("remote", hasUpstream() ? "set-url" : "add", "--", UPSTREAM, resolved);
-  }
-
-  /// A handout may name the repository in which the instructor releases the later weeks.
-  private void followHandout() {
-    String text = read(HANDOUT);
-    if (text == null || hasUpstream()) {
-      return;
-    }
-    var handout = new Properties();
-    try {
-      handout.load(new StringReader(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    if (!handout.getProperty("url", "").isEmpty()) {
-      setUpstream(handout.getProperty("url"));
-    }
-  }
-
-  private boolean hasUpstream() {
-    return git.run("remote", "get-url", UPSTREAM).isGood();
-  }
-
-  private void requireClone() {
-    if (!git.run("rev-parse", "--is-inside-work-tree").isGood()) {
-      throw new DeskError(
-          "This folder is not a git clone, so it cannot be updated.\n"
-              + "Clone the course again, and copy your weekNN-*/src/main folders into the clone.");
-    }
   }
 
   /// Does it, and says what was done.
   List<String> run() {
-    requireClone();
-    if (isMerging()) {
-      throw new DeskError("A merge is in progress. Finish it, or run: git merge --abort");
+    clone.requireClone();
+    if (clone.isMerging()) {
+      throw new UpdateError("A merge is in progress. Finish it, or run: git merge --abort");
     }
-    if (isDetached()) {
-      throw new DeskError(
+    if (clone.isDetached()) {
+      throw new UpdateError(
           "HEAD is detached, so new commits could be lost.\n"
               + "Create a branch, then update: git switch -c my-work");
     }
-    followHandout();
-    String newest = fetch();
+    String newest = upstream.fetch();
     var all = new ArrayList<>(finish());
     all.addAll(updateTo(newest));
     return all;
@@ -282,34 +228,34 @@ public final class Update {
 
   private List<String> updateTo(String newest) {
     Map<String, SourceMerge> repairs = repairs();
-    if (isKnown(newest) && repairs.isEmpty()) {
-      return hasUpstream()
+    if (clone.isKnown(newest) && repairs.isEmpty()) {
+      return upstream.isSet()
           ? List.of("You have the latest version.")
           : List.of(
               "You have the latest version from " + newest + ".",
               "If that is your own fork, give the course's URL once: ./course update URL");
     }
-    must("add", "--all");
+    clone.must("add", "--all");
     // git status also names files in which only the line ends differ.
     boolean hadWork = !git.run("diff", "--cached", "--quiet").isGood();
     if (hadWork) {
-      commit("My work before the update");
+      clone.commit("My work before the update");
     }
-    String before = must("rev-parse", "--short", "HEAD");
+    String before = clone.must("rev-parse", "--short", "HEAD");
     try {
       repair(repairs, newest);
-      connectHistory(newest);
-      if (!isKnown(newest)) {
+      upstream.connectHistory(newest);
+      if (!clone.isKnown(newest)) {
         merge(newest);
       }
-    } catch (DeskError e) {
+    } catch (UpdateError e) {
       // All of the learner's work is committed, so this undoes only the update.
       git.run("reset", "--hard", "--quiet", before);
       throw e;
     }
     reportCompileErrors();
     var all = new ArrayList<String>();
-    all.add("Updated to the version of " + must("log", "-1", "--format=%cs", newest) + ".");
+    all.add("Updated to the version of " + clone.must("log", "-1", "--format=%cs", newest) + ".");
     if (hadWork) {
       all.add("Your uncommitted work was committed first.");
     }
@@ -321,78 +267,22 @@ public final class Update {
     return all;
   }
 
-  /// Gets the news, and says what the newest version is called here.
-  private String fetch() {
-    Git.Answer upstream =
-        git.run("rev-parse", "--abbrev-ref", "--symbolic-full-name", "@{upstream}");
-    String tracked = upstream.isGood() ? upstream.text().strip() : "origin/HEAD";
-    String branch =
-        hasUpstream() && !tracked.startsWith(UPSTREAM + "/") ? UPSTREAM + "/HEAD" : tracked;
-    String remote = branch.substring(0, Math.max(0, branch.indexOf('/')));
-    // A shallow clone does not know what both versions have in common.
-    boolean isShallow = must("rev-parse", "--is-shallow-repository").equals("true");
-    Git.Answer fetched =
-        isShallow
-            ? git.run("fetch", "--quiet", "--unshallow", remote)
-            : git.run("fetch", "--quiet", remote);
-    if (!fetched.isGood()) {
-      throw new DeskError("git could not fetch the latest version:\n" + fetched.text().strip());
-    }
-    // Only a clone's first remote has a HEAD without this.
-    git.run("remote", "set-head", remote, "--auto");
-    // Who has pushed a branch of their own finds nothing new in it.
-    String head = remote + "/HEAD";
-    boolean isOwn = isKnown(branch) && git.run("rev-parse", "--verify", "--quiet", head).isGood();
-    return isOwn ? head : branch;
-  }
-
-  /// Whether all of that version is in the learner's.
-  private boolean isKnown(String version) {
-    return git.run("merge-base", "--is-ancestor", version, "HEAD").isGood();
-  }
-
-  /// A repository that was created from a template shares no commit with the course. This records
-  /// the version that it was copied from as an ancestor, without changing a file.
-  private void connectHistory(String newest) {
-    if (git.run("merge-base", "HEAD", newest).isGood()) {
-      return;
-    }
-    String original =
-        git.copiedFrom(newest)
-            .orElseThrow(() ->
-                new DeskError(
-                    "This repository was not copied from "
-                        + newest
-                        + ", so nothing was changed.\n"
-                        + "Give the URL of your course: ./course update URL"));
-    must(
-        identified(
-            "merge",
-            "--quiet",
-            "--no-commit",
-            "--no-ff",
-            "--strategy=ours",
-            "--allow-unrelated-histories",
-            original));
-    commit("Connect this repository to the course's history");
-  }
-
   private void merge(String newest) {
     List<MovedSource> moved = MovedSource.between(git, "HEAD", newest);
     // The learner's own files stay in their folder, even if all of the course's have left it.
     String stay = "merge.directoryRenames=false";
     Git.Answer merged =
-        git.run(identified("-c", stay, "merge", "--quiet", "--no-commit", "--no-ff", newest));
-    String open = must("-c", "core.quotePath=false", "diff", "--name-only", "--diff-filter=U");
+        git.run(clone.identified("-c", stay, "merge", "--quiet", "--no-commit", "--no-ff", newest));
+    String open = clone.must("-c", "core.quotePath=false", "diff", "--name-only", "--diff-filter=U");
     if (!merged.isGood() && open.isEmpty()) {
-      throw new DeskError("git could not merge the latest version:\n" + merged.text().strip());
+      throw new UpdateError("git could not merge the latest version:\n" + merged.text().strip());
     }
     for (String path : open.lines().toList()) {
       String old = MovedSource.replacement(path);
       if (moved.stream().anyMatch(file -> !file.isOwn() && file.path().equals(old))) {
         keep(old, show("HEAD:" + old));
-        must("rm", "--quiet", "--force", "--", path);
-        must("checkout", newest, "--", MovedSource.given(old));
+        clone.must("rm", "--quiet", "--force", "--", path);
+        clone.must("checkout", newest, "--", MovedSource.given(old));
       } else {
         settle(path, newest);
       }
@@ -401,12 +291,12 @@ public final class Update {
     withChangedImports("--cached", "HEAD").forEach(path -> restoreImports(path, "HEAD"));
     reportReplacements(newest);
     restoreTests(newest);
-    commit(MERGE_SUBJECT);
+    clone.commit(MERGE_SUBJECT);
   }
 
   /// Names the learner's files that hide a given file which this update has changed.
   private void reportReplacements(String newest) {
-    for (String path : modified(must("merge-base", "HEAD", newest), newest)) {
+    for (String path : clone.modified(clone.must("merge-base", "HEAD", newest), newest)) {
       if (isReplaced(path)) {
         String own = MovedSource.replacement(path);
         lines.add("  ! " + own + " replaces a given file that the course has changed.");
@@ -421,7 +311,7 @@ public final class Update {
   /// The learner's files, by path, that lack given lines because of a merge by the first release.
   private Map<String, SourceMerge> repairs() {
     var repairs = new TreeMap<String, SourceMerge>();
-    List<String> history = must("log", "--first-parent", "--format=%H %s").lines().toList();
+    List<String> history = clone.must("log", "--first-parent", "--format=%H %s").lines().toList();
     List<String> lossy =
         history.stream()
             .takeWhile(line -> !line.endsWith(MERGE_SUBJECT) && !line.endsWith(REPAIR_SUBJECT))
@@ -434,8 +324,8 @@ public final class Update {
         continue;
       }
       String base = common.text().strip();
-      List<String> byCourse = modified(base, merge + "^2");
-      for (String path : modified(base, merge + "^1")) {
+      List<String> byCourse = clone.modified(base, merge + "^2");
+      for (String path : clone.modified(base, merge + "^1")) {
         String mine = repairs.containsKey(path) ? repairs.get(path).text() : read(path);
         if (path.matches(OWN_SOURCES) && byCourse.contains(path) && mine != null) {
           SourceMerge repair =
@@ -449,22 +339,16 @@ public final class Update {
     return repairs;
   }
 
-  private List<String> modified(String from, String to) {
-    return must("diff", "--name-only", "--no-renames", "--diff-filter=M", from, to)
-        .lines()
-        .toList();
-  }
-
   private void repair(Map<String, SourceMerge> repairs, String course) {
     repairs.forEach((path, repair) -> {
       requireSyntax(path, read(path));
       lines.add("  " + path + " lacked given lines after an earlier update.");
       report(repair, path, course);
-      write(root.resolve(path), repair.text());
-      must("add", "--", path);
+      clone.write(path, repair.text());
+      clone.must("add", "--", path);
     });
     if (!repairs.isEmpty()) {
-      commit(REPAIR_SUBJECT);
+      clone.commit(REPAIR_SUBJECT);
     }
   }
 
@@ -486,7 +370,7 @@ public final class Update {
   /// Names the members that do not compile, usually because they call code that has changed.
   private void reportCompileErrors() {
     var sources = new TreeMap<String, String>();
-    for (String path : must("ls-files", "--", "week*.java", "exercises/*.java").lines().toList()) {
+    for (String path : clone.must("ls-files", "--", "week*.java", "exercises/*.java").lines().toList()) {
       boolean isSource = path.matches(OWN_SOURCES) || path.matches(GIVEN_SOURCES);
       String text = isSource && !isReplaced(path) ? read(path) : null;
       if (text != null) {
@@ -500,7 +384,7 @@ public final class Update {
 
   private static void requireSyntax(String path, String text) {
     if (!SourceMembers.isWhole(text)) {
-      throw new DeskError(
+      throw new UpdateError(
           path + " has a syntax error, so it cannot be merged. Fix it and update again.");
     }
   }
@@ -517,12 +401,12 @@ public final class Update {
       "--diff-filter=MD",
       newest
     };
-    for (String path : must(changed).lines().filter(path -> path.matches(TESTS)).toList()) {
+    for (String path : clone.must(changed).lines().filter(path -> path.matches(TESTS)).toList()) {
       Git.Answer mine = git.run("show", "HEAD:" + path);
       if (mine.isGood()) {
         keep(path, mine.text());
       }
-      must("checkout", newest, "--", path);
+      clone.must("checkout", newest, "--", path);
       lines.add("  " + path + " was restored to the course's version.");
     }
   }
@@ -539,20 +423,20 @@ public final class Update {
       }
       if (theirs != null) {
         // Where both renamed a file, git has left its marks of a conflict in it.
-        must("checkout", "--theirs", "--", path);
+        clone.must("checkout", "--theirs", "--", path);
       }
-      must(theirs == null ? "rm" : "add", "--", path);
+      clone.must(theirs == null ? "rm" : "add", "--", path);
       return;
     }
     if (path.matches(NOTES)) {
-      write(root.resolve(path), withOwnLines(base == null ? "" : base, mine, theirs));
+      clone.write(path, withOwnLines(base == null ? "" : base, mine, theirs));
     } else if (path.matches(GIVEN_SOURCES) && base != null) {
       keep(path, mine);
       mergeGiven(path, base, mine, theirs);
     } else if (path.matches(OWN_SOURCES) && base != null) {
       requireSyntax(path, mine);
       SourceMerge merge = SourceMerge.of(base, mine, theirs);
-      write(root.resolve(path), merge.text());
+      clone.write(path, merge.text());
       lines.add("  " + path + " was updated and keeps your code.");
       report(merge, path, course);
       keep(path, mine);
@@ -560,9 +444,9 @@ public final class Update {
       lines.add("  " + path + " was restored to the course's version.");
       keep(path, mine);
       // Git writes the file, because it may be binary.
-      must("checkout", "--theirs", "--", path);
+      clone.must("checkout", "--theirs", "--", path);
     }
-    must("add", "--", path);
+    clone.must("add", "--", path);
   }
 
   private void keep(String path, String text) {
@@ -596,41 +480,5 @@ public final class Update {
     String own = String.join("\n", mine.lines().filter(line -> !known.contains(line)).toList());
     String all = theirs.endsWith("\n") ? theirs : theirs + "\n";
     return own.isEmpty() ? all : all + own + "\n";
-  }
-
-  private static void write(Path file, String text) {
-    try {
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /// Commits these files, or everything that is staged if there are none.
-  private void commit(String subject, String... paths) {
-    var command = new ArrayList<>(List.of("commit", "--quiet", "--no-verify", "--allow-empty"));
-    command.addAll(List.of("--message", subject, "--"));
-    command.addAll(List.of(paths));
-    must(identified(command.toArray(String[]::new)));
-  }
-
-  /// A commit needs a name, and a new git has none.
-  private String[] identified(String... command) {
-    var all = new ArrayList<String>();
-    if (!git.run("config", "user.email").isGood()) {
-      all.addAll(List.of("-c", "user.name=Learner", "-c", "user.email=learner@localhost"));
-    }
-    all.addAll(List.of(command));
-    return all.toArray(String[]::new);
-  }
-
-  private String must(String... arguments) {
-    Git.Answer answer = git.run(arguments);
-    if (!answer.isGood()) {
-      throw new DeskError(
-          "git " + String.join(" ", arguments) + " failed:\n" + answer.text().strip());
-    }
-    return answer.text().strip();
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.lessons.update.UpdateError;
+import dev.rediscover.lessons.update.Upstream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +167,7 @@ class UpdateTest {
     goOn(course);
 
     assertThatThrownBy(() -> update(mine))
-        .isInstanceOf(DeskError.class)
+        .isInstanceOf(UpdateError.class)
         .hasMessageContaining("git switch -c my-work");
     assertThat(new Git(mine).run("status", "--porcelain").text()).isEqualTo("?? notes.txt\n");
   }
@@ -224,9 +226,9 @@ class UpdateTest {
     var update = new Update(mine, new Kept(mine, NOW));
 
     assertThat(update.run()).last().asString().contains("fork", "./course update URL");
-    assertThatThrownBy(() -> update.setUpstream(folder.resolve("typo").toString()))
+    assertThatThrownBy(() -> new Upstream(mine).set(folder.resolve("typo").toString()))
         .hasMessageContaining("no git repository");
-    update.setUpstream(course.toString());
+    new Upstream(mine).set(course.toString());
     update(mine);
 
     assertThat(mine.resolve("README.md")).hasContent("# Newer\n");
@@ -371,7 +373,7 @@ class UpdateTest {
   @Test
   void update_ofAFolderThatIsNoClone_saysWhatToDo() {
     assertThatThrownBy(() -> update(folder))
-        .isInstanceOf(DeskError.class)
+        .isInstanceOf(UpdateError.class)
         .hasMessageContaining("Clone the course again");
   }
 

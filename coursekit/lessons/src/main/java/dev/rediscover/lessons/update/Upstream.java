@@ -1,0 +1,114 @@
+package dev.rediscover.lessons.update;
+
+import dev.rediscover.lessons.build.Git;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+
+/// Finds the repository that publishes the course, and fetches its latest version.
+public final class Upstream {
+  /// The remote that holds the course when `origin` is the learner's fork.
+  private static final String UPSTREAM = "upstream";
+
+  /// `HandoutLayout.PROPERTIES`. That class needs JSpecify, so this file cannot refer to it.
+  private static final String HANDOUT = "coursekit/handout.properties";
+
+  private final Path root;
+  private final Git git;
+  private final WorkingCopy clone;
+
+  public Upstream(Path root) {
+    this.root = root;
+    git = new Git(root);
+    clone = new WorkingCopy(root);
+  }
+
+  /// Records where this and later updates come from.
+  public void set(String url) {
+    clone.requireClone();
+    Git.Answer reachable = git.run("ls-remote", "--exit-code", "--", url, "HEAD");
+    if (!reachable.isGood()) {
+      throw new UpdateError(
+          "There is no git repository at " + url + ":\n" + reachable.text().strip());
+    }
+    String resolved = clone.must("ls-remote", "--get-url", "--", url);
+    clone.must("remote", isSet() ? "set-url" : "add", "--", UPSTREAM, resolved);
+  }
+
+  public boolean isSet() {
+    return git.run("remote", "get-url", UPSTREAM).isGood();
+  }
+
+  /// Fetches the course, and returns the ref of its latest version.
+  public String fetch() {
+    followHandout();
+    Git.Answer upstream =
+        git.run("rev-parse", "--abbrev-ref", "--symbolic-full-name", "@{upstream}");
+    String tracked = upstream.isGood() ? upstream.text().strip() : "origin/HEAD";
+    String branch =
+        isSet() && !tracked.startsWith(UPSTREAM + "/") ? UPSTREAM + "/HEAD" : tracked;
+    String remote = branch.substring(0, Math.max(0, branch.indexOf('/')));
+    // A shallow clone does not know what both versions have in common.
+    boolean isShallow = clone.must("rev-parse", "--is-shallow-repository").equals("true");
+    Git.Answer fetched =
+        isShallow
+            ? git.run("fetch", "--quiet", "--unshallow", remote)
+            : git.run("fetch", "--quiet", remote);
+    if (!fetched.isGood()) {
+      throw new UpdateError("git could not fetch the latest version:\n" + fetched.text().strip());
+    }
+    // Only a clone's first remote has a HEAD without this.
+    git.run("remote", "set-head", remote, "--auto");
+    // A branch that the learner has pushed contains nothing new.
+    String head = remote + "/HEAD";
+    boolean isOwn = clone.isKnown(branch) && git.run("rev-parse", "--verify", "--quiet", head).isGood();
+    return isOwn ? head : branch;
+  }
+
+  /// A handout may name the repository in which the instructor releases the later weeks.
+  private void followHandout() {
+    Path file = root.resolve(HANDOUT);
+    if (!Files.isRegularFile(file) || isSet()) {
+      return;
+    }
+    var handout = new Properties();
+    try {
+      handout.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!handout.getProperty("url", "").isEmpty()) {
+      set(handout.getProperty("url"));
+    }
+  }
+
+  /// A repository that was created from a template shares no commit with the course. This records
+  /// the version that it was copied from as an ancestor, without changing a file.
+  public void connectHistory(String newest) {
+    if (git.run("merge-base", "HEAD", newest).isGood()) {
+      return;
+    }
+    String original =
+        git.copiedFrom(newest)
+            .orElseThrow(() ->
+                new UpdateError(
+                    "This repository was not copied from "
+                        + newest
+                        + ", so nothing was changed.\n"
+                        + "Give the URL of your course: ./course update URL"));
+    clone.must(
+        clone.identified(
+            "merge",
+            "--quiet",
+            "--no-commit",
+            "--no-ff",
+            "--strategy=ours",
+            "--allow-unrelated-histories",
+            original));
+    clone.commit("Connect this repository to the course's history");
+  }
+}
