@@ -201,7 +201,8 @@ public final class Board {
       List<String> steps = lesson.stepsOf(exercise.id());
       long done = steps.stream().filter(around.progress()::isDone).count();
       if (!state.isFailure() && done > 0) {
-        state = done == steps.size() ? ExerciseResult.State.DONE : ExerciseResult.State.BEGUN;
+        boolean isDone = around.progress().hasPassed(exercise.id());
+        state = isDone ? ExerciseResult.State.DONE : ExerciseResult.State.BEGUN;
       }
       word = done + " of " + steps.size() + " steps";
       checks = "";
