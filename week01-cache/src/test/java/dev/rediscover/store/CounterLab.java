@@ -16,14 +16,10 @@ public final class CounterLab {
   private CounterLab() {}
 
   public static void main(String[] args) throws InterruptedException {
-    try {
-      count("LockedStore, get then set", new LockedStore(Keyspace.standalone()), CounterLab::racy);
-      count("LockedStore, incrBy", new LockedStore(Keyspace.standalone()), CounterLab::atomic);
-      count(
-          "ReadWriteStore, incrBy", new ReadWriteStore(Keyspace.standalone()), CounterLab::atomic);
-    } catch (UnsupportedOperationException e) {
-      System.out.println("The rest needs " + e.getMessage());
-    }
+    count("LockedStore, get then set", new LockedStore(Keyspace.standalone()), CounterLab::racy);
+    count("LockedStore, incrBy", new LockedStore(Keyspace.standalone()), CounterLab::atomic);
+    count(
+        "ReadWriteStore, incrBy", new ReadWriteStore(Keyspace.standalone()), CounterLab::atomic);
   }
 
   private static void racy(Store store) {

@@ -16,11 +16,7 @@ public final class KeyspaceLab {
   }
 
   public static void main(String[] args) {
-    try {
-      new KeyspaceLab().run();
-    } catch (UnsupportedOperationException e) {
-      System.out.println("The rest needs " + e.getMessage());
-    }
+    new KeyspaceLab().run();
   }
 
   private void run() {

@@ -14,14 +14,10 @@ public final class VictimLab {
   private VictimLab() {}
 
   public static void main(String[] args) {
-    try {
-      pool();
-      policy("allkeys-lru", EvictionPolicy.ALLKEYS_LRU);
-      policy("volatile-ttl", EvictionPolicy.VOLATILE_TTL);
-      policy("allkeys-lfu", EvictionPolicy.ALLKEYS_LFU);
-    } catch (UnsupportedOperationException e) {
-      System.out.println("The rest needs " + e.getMessage());
-    }
+    pool();
+    policy("allkeys-lru", EvictionPolicy.ALLKEYS_LRU);
+    policy("volatile-ttl", EvictionPolicy.VOLATILE_TTL);
+    policy("allkeys-lfu", EvictionPolicy.ALLKEYS_LFU);
   }
 
   private static void pool() {
