@@ -53,7 +53,8 @@ record DesignScreens(DesignRound round) {
 
   /// The points of each part. The model answers contain tables and figures, so they are linked.
   List<String> review(long seconds) {
-    var lines = new ArrayList<>(List.of(round.title(), "", MockText.took(seconds, round.minutes())));
+    var lines =
+        new ArrayList<>(List.of(round.title(), "", MockText.took(seconds, round.minutes())));
     lines.add("Count the points that you made in each part. The links lead to the model answers.");
     for (int i = 0; i < round.phases().size(); i++) {
       Phase phase = round.phases().get(i);

@@ -30,7 +30,7 @@ final class MockText {
   static List<String> wrapped(String lead, String text) {
     var lines = new ArrayList<String>();
     var line = new StringBuilder(lead);
-    for (String word : text.stripTrailing().split(" ", -1)) {
+    for (String word : text.split(" ")) {
       if (line.length() + word.length() > WIDTH) {
         lines.add(line.toString().stripTrailing());
         line = new StringBuilder(" ".repeat(lead.length()));

@@ -74,7 +74,8 @@ final class SourceSet {
       Path file = source.getValue();
       Optional<byte[]> bytes = read(file);
       if (bytes.isPresent()) {
-        Optional<String> problem = SourceEncoding.problem(SourcePaths.pathIn(root, file), bytes.get());
+        Optional<String> problem =
+            SourceEncoding.problem(SourcePaths.pathIn(root, file), bytes.get());
         if (problem.isPresent()) {
           return List.of(problem.get());
         }

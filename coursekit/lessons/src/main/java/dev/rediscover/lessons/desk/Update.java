@@ -144,7 +144,8 @@ public final class Update {
   /// The learner's files whose JDK imports differ between two arguments of `git diff`.
   private List<String> withChangedImports(String from, String to) {
     String imports = "-G^" + JDK_IMPORT;
-    return clone.must("diff", "--name-only", "--no-renames", "--diff-filter=M", imports, from, to)
+    return clone
+        .must("diff", "--name-only", "--no-renames", "--diff-filter=M", imports, from, to)
         .lines()
         .filter(path -> path.matches(OWN_SOURCES))
         .toList();
@@ -273,7 +274,8 @@ public final class Update {
     String stay = "merge.directoryRenames=false";
     Git.Answer merged =
         git.run(clone.identified("-c", stay, "merge", "--quiet", "--no-commit", "--no-ff", newest));
-    String open = clone.must("-c", "core.quotePath=false", "diff", "--name-only", "--diff-filter=U");
+    String open =
+        clone.must("-c", "core.quotePath=false", "diff", "--name-only", "--diff-filter=U");
     if (!merged.isGood() && open.isEmpty()) {
       throw new UpdateError("git could not merge the latest version:\n" + merged.text().strip());
     }
@@ -370,7 +372,8 @@ public final class Update {
   /// Names the members that do not compile, usually because they call code that has changed.
   private void reportCompileErrors() {
     var sources = new TreeMap<String, String>();
-    for (String path : clone.must("ls-files", "--", "week*.java", "exercises/*.java").lines().toList()) {
+    for (String path :
+        clone.must("ls-files", "--", "week*.java", "exercises/*.java").lines().toList()) {
       boolean isSource = path.matches(OWN_SOURCES) || path.matches(GIVEN_SOURCES);
       String text = isSource && !isReplaced(path) ? read(path) : null;
       if (text != null) {

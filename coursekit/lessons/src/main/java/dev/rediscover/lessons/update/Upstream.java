@@ -49,8 +49,7 @@ public final class Upstream {
     Git.Answer upstream =
         git.run("rev-parse", "--abbrev-ref", "--symbolic-full-name", "@{upstream}");
     String tracked = upstream.isGood() ? upstream.text().strip() : "origin/HEAD";
-    String branch =
-        isSet() && !tracked.startsWith(UPSTREAM + "/") ? UPSTREAM + "/HEAD" : tracked;
+    String branch = isSet() && !tracked.startsWith(UPSTREAM + "/") ? UPSTREAM + "/HEAD" : tracked;
     String remote = branch.substring(0, Math.max(0, branch.indexOf('/')));
     // A shallow clone does not know what both versions have in common.
     boolean isShallow = clone.must("rev-parse", "--is-shallow-repository").equals("true");
@@ -65,7 +64,8 @@ public final class Upstream {
     git.run("remote", "set-head", remote, "--auto");
     // A branch that the learner has pushed contains nothing new.
     String head = remote + "/HEAD";
-    boolean isOwn = clone.isKnown(branch) && git.run("rev-parse", "--verify", "--quiet", head).isGood();
+    boolean isOwn =
+        clone.isKnown(branch) && git.run("rev-parse", "--verify", "--quiet", head).isGood();
     return isOwn ? head : branch;
   }
 

@@ -106,8 +106,7 @@ class BoardTest {
             Layers.REFERENCE,
             List.of(),
             List.of(),
-            new WholeModule(
-                Map.of("1.1", new Extent(1, 2), "1.2", new Extent(3, 3))),
+            new WholeModule(Map.of("1.1", new Extent(1, 2), "1.2", new Extent(3, 3))),
             new Progress(Map.of("1.1", new Progress.Result(true, 2, "old"))),
             List.of("1.1"),
             "1.1");

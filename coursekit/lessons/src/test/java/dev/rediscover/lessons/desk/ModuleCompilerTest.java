@@ -220,7 +220,8 @@ class ModuleCompilerTest {
         assertThat(compile(week))
             .singleElement()
             .asString()
-            .startsWith(SourcePaths.pathIn(folder, copy) + " is a copy of " + original.getFileName())
+            .startsWith(
+                SourcePaths.pathIn(folder, copy) + " is a copy of " + original.getFileName())
             .contains("move it out of src");
         Files.delete(copy);
       }
