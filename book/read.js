@@ -1,4 +1,4 @@
-// `node book/read.js` makes the book and shows it at http://localhost:8090/.
+// `./course book` makes the book and shows it at http://localhost:8090/.
 // Node 20 is all it needs; what the book is made with is fetched the first time.
 
 import {execFileSync} from 'node:child_process';
@@ -10,7 +10,7 @@ const folder = dirname(fileURLToPath(import.meta.url));
 const port = Number(process.argv[2] ?? 8090);
 
 if (!(port > 0 && port < 65536)) {
-  console.error(`${process.argv[2]} is not a port. Try: node book/read.js 8091`);
+  console.error(`${process.argv[2]} is not a port. Try: ./course book 8091`);
   process.exit(1);
 }
 const {devDependencies, overrides} = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
@@ -28,6 +28,6 @@ try {
   await serve(port);
   console.log(`The book is at http://localhost:${port}/. Press Ctrl-C to stop the server.`);
 } catch (error) {
-  console.error(error.code === 'EADDRINUSE' ? `Port ${port} is already in use. Try: node book/read.js ${port + 1}` : error);
+  console.error(error.code === 'EADDRINUSE' ? `Port ${port} is already in use. Try: ./course book ${port + 1}` : error);
   process.exit(1);
 }

@@ -71,7 +71,7 @@ onUnmounted(() => clearTimeout(timer));
       of these files to see your progress. They are read in your browser and are not uploaded.
     </p>
     <p><input type="file" multiple accept=".txt,.json" aria-label="Your progress.txt files" @change="choose"></p>
-    <p>For a board that updates automatically, run <code>node book/read.js</code> in your clone.</p>
+    <p>For a board that updates automatically, run <code>./course book</code> in your clone.</p>
   </div>
   <p v-if="problem" class="problem" role="alert">{{ problem }}</p>
   <p v-if="next" class="next">Next: <a :href="withBase(next.link)">{{ next.title }}</a></p>
