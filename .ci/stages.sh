@@ -108,5 +108,6 @@ stage_publishing() {
 
 # In a clone, because the book in the working tree must stay at the root of its site.
 dry_run_book() {
-  git clone --quiet . "$scratch/book" && "$scratch/book/distribution/release/build-book" /rediscover
+  git clone --quiet . "$scratch/book" &&
+    PROOF_CHECKOUT=$PWD "$scratch/book/distribution/release/build-book" /rediscover
 }

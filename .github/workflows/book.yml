@@ -13,7 +13,7 @@ jobs:
     # Forks and copies do not inherit this variable.
     if: vars.REDISCOVER_UPSTREAM == 'true'
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 60
     permissions:
       contents: read
       pages: read
@@ -22,6 +22,14 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v3
+      - name: Run the mutants, whose failure messages and traces the book shows
+        run: .ci/run mutants
       - id: pages
         uses: actions/configure-pages@v6
       - run: distribution/release/build-book "$BASE_PATH"

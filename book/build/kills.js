@@ -1,13 +1,14 @@
 // The kill matrix: every wrong solution of the lists, the test that finds it out, and what the test says.
 
-import {exists, files, read} from './repository.js';
-import {runs, runsPage} from './runs.js';
+import {join} from 'node:path';
+import {readFolder} from './report.js';
+import {ROOT} from './repository.js';
+import {runsPage} from './runs.js';
 import {testsOf} from './tests.js';
 
-const LISTS = 'coursekit/workshop/src/main/resources/mutants';
-/** What the tests said: the proof's own report, if it has run here, and the one that came with the book. */
-export const REPORT = 'coursekit/workshop/target/course/kills';
-export const KEPT = 'book/kills';
+const LISTS = join(ROOT, 'coursekit/workshop/src/main/resources/mutants');
+export const SEEDS = join(ROOT, 'book/seeds');
+export const PROVE = 'mvn -q verify -Pcourse -pl coursekit/workshop -DskipTests -Dproof=mutants';
 
 const DEATHS = {wrong: 'an assertion fails', crash: 'the code under test throws an exception', timeout: 'the test times out'};
 
@@ -38,35 +39,55 @@ export function entries(text) {
   return found;
 }
 
-/** The pages: `{file, title, text}`, the summary first and the drawn runs last. A handout has none. */
-export function killPages(modules) {
-  const all = modules.map(module => ({module, ...matrix(module)})).filter(({wrong}) => wrong.length > 0);
+/** The pages: `{file, title, text}`, the summary first and the traces, if any, last. A handout has none. */
+export function killPages(modules, report) {
+  const all = modules.map(module => ({module, ...matrix(module, report)})).filter(({wrong}) => wrong.length > 0);
   const mistakes = new Map(all.flatMap(({wrong}) => wrong).map(entry => [drawing(entry), escape(entry.mistake)]));
-  return all.length > 0 ? [summary(all), ...all.map(page), runsPage(mistakes)] : [];
+  const traces = report.traces.length > 0 ? [runsPage(report.traces, mistakes)] : [];
+  return all.length > 0 ? [summary(all), ...all.map(page), ...traces] : [];
 }
 
-function matrix({key}) {
-  const of = folder => (exists(folder) ? files(folder) : [])
-    .filter(path => new RegExp(`/${key}(-[\\w-]+)?\\.txt$`).test(path))
-    .flatMap(path => entries(read(path)));
+/** Describes what a report lacks, in one line for each module. */
+export function missingFrom(report, modules) {
+  const lines = modules.flatMap(module => {
+    const missing = matrix(module, report).wrong.filter(({isReported}) => !isReported);
+    return missing.length > 0 ? `${missing.length} of the mutants of ${module.key}, such as "${missing[0].mistake}"` : [];
+  });
+  return report.traces.length > 0 ? lines : [...lines, 'the simulation traces'];
+}
+
+function matrix({key}, report) {
+  const of = files => files
+    .filter(({name}) => new RegExp(`^${key}(-[\\w-]+)?\\.txt$`).test(name))
+    .flatMap(({text}) => entries(text));
+  const reported = new Set(of(report.messages).filter(({rates}) => !rates).map(({mistake}) => mistake));
   const messages = new Map();
   const simulated = new Map();
-  for (const {mistake, killers, rates} of [...of(KEPT), ...of(REPORT)]) {
+  for (const {mistake, killers, rates} of of([...readFolder(SEEDS), ...report.messages])) {
     killers.forEach(({test, says}) => messages.set(`${mistake} ${test}`, says));
     rates && simulated.set(mistake, rates);
   }
-  return {wrong: of(LISTS).map(entry => ({
+  return {wrong: of(readFolder(LISTS)).map(entry => ({
     ...entry,
     rates: simulated.get(entry.mistake),
-    killers: entry.killers.map(({test}) => ({test, says: messages.get(`${entry.mistake} ${test}`) ?? []})),
+    isReported: reported.has(entry.mistake),
+    killers: entry.killers.map(({test}) => {
+      const says = messages.get(`${entry.mistake} ${test}`) ?? [];
+      const drawn = drawing({killers: [{says}]});
+      return {test, says, trace: report.traces.find(({name}) => name === drawn)};
+    }),
   }))};
 }
+
+const isComplete = wrong => wrong.every(({isReported}) => isReported);
+
+const INCOMPLETE = `Failure messages and simulation traces are missing, because the proof has not run these mutants in this checkout. To add them, run \`${PROVE}\` and build the book again.`;
 
 function summary(all) {
   const rows = all.map(({module, wrong}) => {
     const by = death => wrong.filter(entry => entry.death === death).length;
     const simulated = wrong.filter(entry => seed(entry) || /\d/.test(entry.rates)).length;
-    return `| [${module.title}](${module.key}.md) | ${wrong.length} | ${by('wrong')} | ${by('crash')} | ${by('timeout')} | ${simulated} |`;
+    return `| [${module.title}](${module.key}.md) | ${wrong.length} | ${by('wrong')} | ${by('crash')} | ${by('timeout')} | ${isComplete(wrong) ? simulated : 'not run'} |`;
   });
   const sum = all.reduce((total, {wrong}) => total + wrong.length, 0);
   return {file: 'kill-matrix/index.md', title: 'The kill matrix', text: `# The kill matrix
@@ -99,6 +120,8 @@ function page({module, wrong}) {
 
 Each entry is a model-written mistake. Expand it to see how it differs from the reference solution, which test kills it, and the failure message.
 
+${isComplete(wrong) ? '' : INCOMPLETE}
+
 ${text.join('\n\n')}
 `};
 }
@@ -112,8 +135,8 @@ function heading({id, title, link}) {
 function details({mistake, edits, killers, death, rates}) {
   const changes = edits.map(({file, find, put}) => `<p><code>${escape(file)}</code></p><pre class="change">`
     + `${rows('del', find)}${rows('ins', put)}</pre>`).join('');
-  const deaths = killers.map(({test, says}) => `<p>Killed by <code>${escape(test)}</code>: ${DEATHS[death] ?? death}.`
-    + `${seeds({killers: [{says}]})}</p>`
+  const deaths = killers.map(({test, says, trace}) => `<p>Killed by <code>${escape(test)}</code>: ${DEATHS[death] ?? death}.`
+    + `${seeds(says, trace)}</p>`
     + (says.length ? `<pre class="says">${escape(trimmed(says).join('\n'))}</pre>` : '')).join('');
   const cluster = rates ? `<p>Seeds to kill: ${escape(rates)}.</p>` : '';
   return `<details class="kill"><summary>${escape(mistake)}</summary>${changes}${deaths}${cluster}</details>`
@@ -131,15 +154,10 @@ function trimmed(lines) {
 }
 
 /** The seed of the shortest simulated run that fails. */
-function seeds(entry) {
-  const many = seed(entry);
-  return many ? ` The simulation fails at seed ${many}.${drawn(entry)}` : '';
-}
-
-/** A link to the run that the simulator drew, where it was kept. */
-function drawn(entry) {
-  const name = drawing(entry);
-  return runs.some(run => run.name === name) ? ` <a href="runs/${name}" target="_self">View the trace</a>.` : '';
+function seeds(says, trace) {
+  const many = seed({killers: [{says}]});
+  const link = trace ? ` <a href="runs/${trace.name}" target="_self">View the trace</a>.` : '';
+  return many ? ` The simulation fails at seed ${many}.${link}` : '';
 }
 
 /** The file into which the simulator drew the run that found a wrong solution out, if one did. */

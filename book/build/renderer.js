@@ -73,7 +73,7 @@ function walk(token, source, base) {
       const end = all.findIndex((each, at) => at > index && each.type === 'link_close');
       const words = all.slice(index + 1, end).map(each => each.content).join('');
       const href = address(source, child.attrGet('href'), words);
-      const isAlone = /^\/(code|kill-matrix\/runs)\//.test(href);
+      const isAlone = href.startsWith('/code/');
       child.attrSet('href', isAlone ? base + href.slice(1) : href);
       if (isAlone) {
         // A page of its own, not one that the book's script can show.

@@ -83,7 +83,7 @@ export const exercisesOn = new Map();
 for (const page of pages) {
   for (const {to} of targets(page.text)) {
     const path = resolve(page.path, to);
-    if (!path || !exists(path) || pageOf.has(path) || pageOf.has(`${path}/README.md`) || runFile(path)) {
+    if (!path || !exists(path) || pageOf.has(path) || pageOf.has(`${path}/README.md`)) {
       continue;
     }
     if (page.exercise || drills.includes(page) || designs.includes(page)) {
@@ -115,12 +115,6 @@ export function solutionOf(path) {
   return /^(week|exercises|system-design)[^/]*\/src\/main/.test(inModule) && exists(solution) && read(solution) !== read(path) ? solution : null;
 }
 
-/** Where the book has a run that the simulator drew; null for any other path. */
-export function runFile(path) {
-  const name = path.match(/^book\/kills\/([\w-]+\.html)$/)?.[1];
-  return name ? `kill-matrix/runs/${name}` : null;
-}
-
 /** The path of a relative link's target; nothing for links that leave the repository or stay on the page. */
 export function resolve(from, target) {
   if (/^([a-z][a-z+.-]*:|\/\/|#)/i.test(target)) {
@@ -138,9 +132,6 @@ export function address(from, target, text = '') {
   const path = resolve(from, target);
   if (path === null) {
     return target;
-  }
-  if (runFile(path)) {
-    return `/${runFile(path)}`;
   }
   const anchor = target.match(/#.*$/)?.[0] ?? '';
   const page = pageOf.get(path) ?? pageOf.get(posix.join(path, 'README.md'));

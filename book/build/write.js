@@ -6,12 +6,14 @@ import {codePages} from './code.js';
 import {modules, sections} from './course.js';
 import {killPages} from './kills.js';
 import {splitNavigation} from './navigation.js';
+import {readReport} from './report.js';
 import {ROOT, linked, pages} from './repository.js';
-import {runs} from './runs.js';
+import {runPage} from './runs.js';
 
 const TARGET = join(ROOT, 'book/target/pages');
 
-export const kills = killPages(modules());
+const report = readReport();
+export const kills = killPages(modules(), report);
 
 export function write() {
   rmSync(TARGET, {recursive: true, force: true});
@@ -29,7 +31,7 @@ export function write() {
   for (const path of linked.pictures) {
     copy(join(ROOT, path), path);
   }
-  for (const {file, html} of runs) {
+  for (const {file, html} of report.traces.map(runPage)) {
     put(`public/${file}`, html);
   }
   copy(join(ROOT, 'book/build/code.css'), 'code.css');

@@ -9,8 +9,8 @@ import {after, test} from 'node:test';
 import {chromium} from 'playwright-core';
 import {sections} from '../build/course.js';
 import {isFigure, link, linked, pages, read} from '../build/repository.js';
-import {runs} from '../build/runs.js';
 import {serve} from '../build/serve.js';
+import {TRACE} from './fixture.js';
 import {labelTroubles, troubles} from './legible.js';
 
 const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], {encoding: 'utf8'}).trim();
@@ -33,7 +33,7 @@ const exercise = id => all.flatMap(({exercises}) => exercises).find(each => each
 const PHONE = {width: 360, height: 740};
 const DESK = {width: 1440, height: 900};
 /** One page for each set of colors. These are checked in both themes. */
-const STYLED = ['/', exercise('6.4').link, '/kill-matrix/exercises.html', `/${runs[0].file}`, '/board.html', '/code/LICENSE.html'];
+const STYLED = ['/', exercise('6.4').link, '/kill-matrix/exercises.html', `/kill-matrix/runs/${TRACE}`, '/board.html', '/code/LICENSE.html'];
 /** Pages with wide tables, code or images, which only a phone is too narrow for. */
 const WIDE = ['/GLOSSARY.html', week.link, exercise('1.1').link, all.at(-1).exercises[0].link, '/docs/memory.html'];
 

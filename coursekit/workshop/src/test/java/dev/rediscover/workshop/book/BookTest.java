@@ -13,7 +13,8 @@ final class BookTest {
   @Test
   void book_ofTheWholeCourse_isMadeAndCanBeRead() {
     NodeTests book = NodeTests.in(Path.of("../../book"));
-    book.prepare("build/book.js");
-    book.run(Map.of(), "tests/links.js", "tests/reader.js", "tests/trace-colors.js");
+    book.prepare("tests/build.js");
+    book.run(
+        Map.of(), "tests/kills.js", "tests/links.js", "tests/reader.js", "tests/trace-colors.js");
   }
 }
