@@ -42,14 +42,8 @@
     <handout></handout>
     <handout.url></handout.url>
     <handout.references></handout.references>
-    <refusal>
-      file = new File(project.getBuild().getDirectory(), "refused.txt");
-      if (file.exists()) {
-        why = new String(java.nio.file.Files.readAllBytes(file.toPath()));
-        file.delete();
-        session.getResult().addException(new RuntimeException(why));
-      }
-    </refusal>
+    <!-- Set by each profile whose tool can refuse its input. -->
+    <refusal.phase>none</refusal.phase>
   </properties>
 
   <dependencies>
@@ -216,6 +210,48 @@
           <argLine>${test.jvm} ${formatter.jvm}</argLine>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- A profile appends its tool's properties and main class to these arguments, or replaces them
+             with commandlineArgs. Each has its own execution, so that profiles can be combined. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <configuration>
+          <executable>${java.program}</executable>
+          <inheritIo>true</inheritIo>
+          <arguments>
+            <argument>-XX:TieredStopAtLevel=1</argument>
+            <argument>-XX:+UseSerialGC</argument>
+            <argument>-classpath</argument>
+            <classpath/>
+            <argument>-Dcourse.root=${project.basedir}/../..</argument>
+          </arguments>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A tool that refuses its input exits with 3. This fails the build without a stack trace. -->
+            <?m2e ignore?>
+            <id>refusal</id>
+            <phase>${refusal.phase}</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>
+                file = new File(project.getBuild().getDirectory(), "refused.txt");
+                if (file.exists()) {
+                  why = new String(java.nio.file.Files.readAllBytes(file.toPath()));
+                  file.delete();
+                  session.getResult().addException(new RuntimeException(why));
+                }
+              </source>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -264,7 +300,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <inheritIo>false</inheritIo>
                   <commandlineArgs>${test.jvm} ${formatter.jvm} -classpath %classpath dev.rediscover.workshop.format.FormatAll</commandlineArgs>
                 </configuration>
               </execution>
@@ -334,7 +370,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <inheritIo>false</inheritIo>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>${test.jvm} ${formatter.jvm}
                     --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
@@ -367,14 +403,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dforce=${force}</argument>
                     <argument>dev.rediscover.workshop.starter.WriteStarters</argument>
@@ -402,14 +431,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dproof=${proof}</argument>
                     <argument>-Dskip=${proof.skip}</argument>
@@ -417,10 +439,7 @@
                     <argument>-Dlimit=${limit}</argument>
                     <argument>dev.rediscover.workshop.proof.Prove</argument>
                   </arguments>
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>3</successCode>
-                  </successCodes>
+                  <successCodes>0,3</successCodes>
                 </configuration>
               </execution>
             </executions>
@@ -467,14 +486,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dlab=${lab}</argument>
                     <argument>-Dseeds=${seeds}</argument>
@@ -490,6 +502,9 @@
     <profile>
       <!-- mvn -q compile -Pcohort -pl coursekit/workshop -Dcohort=autumn-27 -->
       <id>cohort</id>
+      <properties>
+        <refusal.phase>compile</refusal.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -503,38 +518,11 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dcohort=${cohort}</argument>
                     <argument>dev.rediscover.workshop.variant.ClassCopy</argument>
                   </arguments>
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>3</successCode>
-                  </successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Exit code 3 says that the command was refused, and told why: no stack trace. -->
-                <id>after-cohort</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source>${refusal}</source>
+                  <successCodes>0,3</successCodes>
                 </configuration>
               </execution>
             </executions>
@@ -545,6 +533,9 @@
     <profile>
       <!-- mvn -q compile -Phandout -pl coursekit/workshop -Dhandout=DIR -Dweek=2 -->
       <id>handout</id>
+      <properties>
+        <refusal.phase>compile</refusal.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -558,15 +549,8 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
                   <workingDirectory>${user.dir}</workingDirectory>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dhandout=${handout}</argument>
                     <argument>-Dhandout.url=${handout.url}</argument>
                     <argument>-Dhandout.references=${handout.references}</argument>
@@ -575,26 +559,7 @@
                     <argument>-Drediscover.layers=${rediscover.layers}</argument>
                     <argument>dev.rediscover.workshop.handout.HandoutCommand</argument>
                   </arguments>
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>3</successCode>
-                  </successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>after-handout</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source>${refusal}</source>
+                  <successCodes>0,3</successCodes>
                 </configuration>
               </execution>
             </executions>
@@ -618,14 +583,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dclasses=${classes}</argument>
                     <argument>-Dseeds=${seeds}</argument>
@@ -642,6 +600,9 @@
     <profile>
       <!-- mvn -q compile -Pgrade -pl coursekit/workshop -Dweek=week01 -Dsubmissions=DIR -Dreport=DIR -->
       <id>grade</id>
+      <properties>
+        <refusal.phase>compile</refusal.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -655,14 +616,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dsubmissions=${submissions}</argument>
                     <argument>-Dreport=${report}</argument>
@@ -678,27 +632,7 @@
                     <argument>-Dmaven.home=${maven.home}</argument>
                     <argument>dev.rediscover.workshop.grade.Grade</argument>
                   </arguments>
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>3</successCode>
-                  </successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Exit code 3 says that the command was refused, and told why: no stack trace. -->
-                <id>after-grade</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source>${refusal}</source>
+                  <successCodes>0,3</successCodes>
                 </configuration>
               </execution>
             </executions>
@@ -709,6 +643,9 @@
     <profile>
       <!-- mvn -q compile -Pgradescope -pl coursekit/workshop -Dweek=week01 -Dautograder=FILE.zip -->
       <id>gradescope</id>
+      <properties>
+        <refusal.phase>compile</refusal.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -722,14 +659,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dcourse.root=${project.basedir}/../..</argument>
+                  <arguments combine.children="append">
                     <argument>-Dweek=${week}</argument>
                     <argument>-Dautograder=${autograder}</argument>
                     <argument>-Dgrading=${grading}</argument>
@@ -739,27 +669,7 @@
                     <argument>-Dfrom=${from}</argument>
                     <argument>dev.rediscover.workshop.grade.AutograderPackage</argument>
                   </arguments>
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>3</successCode>
-                  </successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Exit code 3 says that the command was refused, and told why: no stack trace. -->
-                <id>after-gradescope</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source>${refusal}</source>
+                  <successCodes>0,3</successCodes>
                 </configuration>
               </execution>
             </executions>
