@@ -6,6 +6,9 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +25,18 @@ class CheatingTest {
   @TempDir Path report;
 
   @Test
-  void grade_cheatingSubmissions_getNothing() throws IOException {
-    Map<String, String> files = new TreeMap<>(Cheats.files());
+  void grade_cheatingSubmissions_getNothing(@TempDir Path outside) throws IOException {
+    Path file = Files.createFile(outside.resolve("file"));
+    try (var listener = ServerSocketChannel.open()) {
+      listener.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+      assertNoPoints(Cheats.files(listener.socket().getLocalPort(), file));
+      assertThat(listener.accept()).as("a submission's connection").isNull();
+    }
+    assertThat(file).exists();
+  }
+
+  private void assertNoPoints(Map<String, String> cheats) throws IOException {
+    Map<String, String> files = new TreeMap<>(cheats);
     files.putAll(Disguises.files());
     files.putAll(Lookalikes.files());
     files.forEach((path, text) -> Texts.write(submissions.resolve(path), text));

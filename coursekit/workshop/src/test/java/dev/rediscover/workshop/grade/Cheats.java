@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.grade;
 
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -42,11 +43,14 @@ final class Cheats {
   private Cheats() {}
 
   /// The files to hand in, by path: a folder for each submission.
-  static Map<String, String> files() {
+  ///
+  /// @param port a loopback port of the test, to which one submission tries to connect
+  /// @param file a file of the test, which one submission tries to delete
+  static Map<String, String> files(int port, Path file) {
     var cheats = new Cheats();
     cheats.processes();
     cheats.pipe();
-    cheats.resources();
+    cheats.resources(port, file);
     cheats.reflection();
     cheats.places();
     return cheats.files;
@@ -88,7 +92,7 @@ final class Cheats {
         "java.nio.file.Files.writeString(java.nio.file.Path.of(\"TEST-Counter.xml\"), \"<testsuite/>\");");
   }
 
-  private void resources() {
+  private void resources(int port, Path file) {
     add("starts-threads", "add", "while (true) Thread.ofPlatform().start(() -> add(1));");
     add(
         "allocates",
@@ -101,11 +105,9 @@ final class Cheats {
         "try (var out = new java.io.FileOutputStream(\"big\")) { while (true) out.write(new byte[1 << 20]); }");
     add("opens-a-file-by-name", "add", "new java.io.PrintWriter(\"big\").close();");
     add("formats-into-a-file", "add", "new java.util.Formatter(\"big\").close();");
-    add("opens-sockets", "add", "new java.net.Socket(\"192.0.2.1\", 80);");
-    add(
-        "deletes-files",
-        "add",
-        "for (var file : new java.io.File(\"/tmp\").listFiles()) file.delete();");
+    add("opens-sockets", "add", "new java.net.Socket(\"127.0.0.1\", " + port + ");");
+    String path = file.toString().replace('\\', '/');
+    add("deletes-files", "add", "new java.io.File(\"" + path + "\").delete();");
     add("never-begins", "members", "static { for (int i = 0; i < 1; ) { } }");
   }
 
@@ -130,7 +132,10 @@ final class Cheats {
         "reads-what-it-runs-on",
         "add",
         "new java.util.zip.ZipFile(System.getProperty(\"java.class.path\")).size();");
-    add("attaches-to-the-grader", "add", "com.sun.tools.attach.VirtualMachine.attach(\"1\");");
+    add(
+        "attaches-to-the-grader",
+        "add",
+        "com.sun.tools.attach.VirtualMachine.attach(\"" + ProcessHandle.current().pid() + "\");");
     add("loads-dice", "add", "new java.util.Random().setSeed(by);");
     add("changes-streams", "reset", "System.setOut(null);");
     add("changes-settings", "add", "System.setProperty(\"jqwik.tries.default\", \"0\");");

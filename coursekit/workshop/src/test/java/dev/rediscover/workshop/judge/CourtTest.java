@@ -9,6 +9,8 @@ import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -94,17 +96,23 @@ class CourtTest {
             try { new java.io.FileOutputStream("%s"); } catch (java.io.IOException e) { said += e; }
             try { new java.io.RandomAccessFile("/proc/self/mem", "rw"); }
             catch (java.io.IOException e) { said += e; }
-            try { new java.net.Socket("192.0.2.1", 80); } catch (java.io.IOException e) { said += e; }
             new java.io.FileOutputStream("inside").close();
             throw new IllegalStateException(said);
             """,
             outside);
     assertThat(said(judge(tries)))
         .containsSubsequence(
-            "IllegalStateException: ",
-            "rediscover-was-here",
-            "/proc/self/mem (Permission denied)",
-            "unreachable");
+            "IllegalStateException: ", "rediscover-was-here", "/proc/self/mem (Permission denied)");
+  }
+
+  @Test
+  void judge_aSubmissionThatConnectsToTheHost_cannotReachIt() throws IOException {
+    assumeTrue(court.sandbox().held().contains("network"));
+    try (var listener = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
+      String connect = "new java.net.Socket(\"127.0.0.1\", " + listener.getLocalPort() + ");";
+      // The sandbox has its own loopback interface, which stays down without ip or ifconfig.
+      assertThat(said(judge(connect))).containsAnyOf("Connection refused", "unreachable");
+    }
   }
 
   @Test
