@@ -127,11 +127,24 @@ def test_a_forked_child_gets_an_error_and_leaves_the_parent_alone(run_program, t
 def test_a_forked_pool_keeps_no_socket_of_a_server_open(run_program):
     output = run_program(
         """
-        import multiprocessing, os, socket, time, warnings
+        import multiprocessing, os, select, socket, types, warnings
 
-        # Runs before the package's handler, so the parent must wait for that.
-        os.register_at_fork(after_in_child=lambda: time.sleep(0.1))
+        # Holds the child before the package's handler, until the parent waits for that handler.
+        held, release = os.pipe()
+        os.register_at_fork(after_in_child=lambda: os.read(held, 1))
         import rediscache
+
+        class ReleasingPoll:
+            def __init__(self):
+                self.real = select.poll()
+                self.register = self.real.register
+
+            def poll(self, timeout):
+                assert not self.real.poll(0)
+                os.write(release, b".")
+                assert self.real.poll(timeout)
+
+        rediscache._sockets.select = types.SimpleNamespace(poll=ReleasingPoll, POLLIN=select.POLLIN)
 
         def own_sockets():
             return neighbor.getsockname()[0], client.getpeername() == address

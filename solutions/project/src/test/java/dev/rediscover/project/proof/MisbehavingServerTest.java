@@ -45,6 +45,8 @@ class MisbehavingServerTest {
           System.err.println("bad flag");
           System.exit(3);
         }
+        case "starter" ->
+            System.out.println("This server does not listen yet. See week1/p1.1-ping.md.");
         case "sleep" -> Thread.sleep(Duration.ofMinutes(5));
         case "flood" -> {
           byte[] lines = "flooding\n".repeat(10_000).getBytes(UTF_8);
@@ -185,11 +187,8 @@ class MisbehavingServerTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
   void benchmark_ofTheStarter_namesTheFirstStage() {
-    var starter =
-        ServerCommand.of(
-            "sh", "-c", "echo 'This server does not listen yet. See week1/p1.1-ping.md.'");
+    var starter = ServerCommand.of(faulty("starter").toArray(String[]::new));
     assertThatThrownBy(
             () -> ProjectBenchmark.measure(Map.of("yours", starter), 1000, 1, System.out))
         .isInstanceOf(StageFailure.class)
