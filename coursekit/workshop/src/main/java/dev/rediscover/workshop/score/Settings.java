@@ -188,30 +188,22 @@ public record Settings(
 
   /// These settings with another deadline.
   public Settings withDue(Instant deadline) {
-    return new Settings(
-        points,
-        weights,
-        partialPercent,
-        Optional.of(deadline),
-        lateDays,
-        freeDays,
-        percentPerDay,
-        classroom,
-        assignment,
-        limits,
-        zone,
-        dateOrder);
+    return with(weights, Optional.of(deadline));
   }
 
   /// These settings with another weight for one module.
   public Settings withWeight(String module, double weight) {
     var changed = new TreeMap<>(weights);
     changed.put(module, weight);
+    return with(changed, due);
+  }
+
+  private Settings with(Map<String, Double> newWeights, Optional<Instant> newDue) {
     return new Settings(
         points,
-        changed,
+        newWeights,
         partialPercent,
-        due,
+        newDue,
         lateDays,
         freeDays,
         percentPerDay,

@@ -46,10 +46,10 @@ class ProjectGradingTest {
   private void submitReleasedRaft(String learner) {
     SharedRaft.givenSources(COURSE.root())
         .forEach((path, file) -> submit(learner, path.replace(PACKAGE, ""), Texts.read(file)));
-    Path released = PROJECT.solutionHome().resolve("proof/raft/1.2.0");
-    for (String file : List.of("Raft.java", "PersistentLog.java")) {
-      submit(learner, "raft/" + file, Texts.read(released.resolve(file + ".txt")));
-    }
+    Path retired = COURSE.root().resolve("retired/project/src/solution/java/" + PACKAGE);
+    Path log = PROJECT.solutionHome().resolve("proof/raft/1.2.0/PersistentLog.java.txt");
+    submit(learner, "raft/Raft.java", Texts.read(retired.resolve("raft/Raft.java.txt")));
+    submit(learner, "raft/PersistentLog.java", Texts.read(log));
   }
 
   private Settings settings(String yaml) {
