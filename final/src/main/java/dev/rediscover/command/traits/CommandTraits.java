@@ -4,8 +4,10 @@ import dev.rediscover.command.Argument;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Command;
 import dev.rediscover.command.CommandFlag;
+import dev.rediscover.command.KeySpec;
+import dev.rediscover.command.KeyVisitor;
 import dev.rediscover.command.ManualPage;
-import java.util.AbstractList;
+import dev.rediscover.resp.Words;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,13 +20,17 @@ import org.jspecify.annotations.Nullable;
 /// the manual page. Code that treats a command specially asks for a trait and never compares names.
 ///
 /// [Command] is an exercise of week 2 and the server must also run on a learner's version, so it
-/// has no field for them. They are attached to its list of tips, which [Command#with] preserves.
+/// has no field for them, and it is all that a gate receives. So this object is the command's
+/// [KeySpec.Finder], the only part of a command that the server implements. Every copy of a command
+/// shares its immutable [KeySpec], and reaching the columns takes no lookup.
 ///
 /// Thread: any; [RowBuilder] sets them before the command is used.
 @NullMarked
-public final class CommandTraits {
-  private static final CommandTraits DEFAULTS = new CommandTraits();
+public final class CommandTraits implements KeySpec.Finder {
+  private static final CommandTraits DEFAULTS = new CommandTraits("", KeySpec.NONE);
 
+  private final String name;
+  private final KeySpec declaredKeys;
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   @Nullable String event;
   String deleteEvent = "del";
@@ -35,32 +41,31 @@ public final class CommandTraits {
   final List<ManualPage.Change> history = new ArrayList<>();
   ManualPage.@Nullable Deprecation deprecation;
 
-  private CommandTraits() {}
+  private CommandTraits(String name, KeySpec declaredKeys) {
+    this.name = name;
+    this.declaredKeys = declaredKeys;
+  }
 
-  /// A command's tips, with the server's columns attached.
-  static final class Tips extends AbstractList<String> {
-    final CommandTraits columns;
-    private final List<String> tips;
+  /// Returns the command's columns, or new ones if it has none or reuses another command's keys.
+  static CommandTraits forEditing(Command command) {
+    CommandTraits found = of(command);
+    return found.name.equals(command.name())
+        ? found
+        : new CommandTraits(command.name(), command.keys());
+  }
 
-    /// Attaches the command's columns to these tips, or new columns if it has none.
-    Tips(Command command, List<String> tips) {
-      this.columns = command.tips() instanceof Tips old ? old.columns : new CommandTraits();
-      this.tips = List.copyOf(tips);
-    }
+  /// The declared keys, with this object as their finder.
+  KeySpec keys() {
+    return new KeySpec(declaredKeys.parts(), this, declaredKeys.onlyKey());
+  }
 
-    @Override
-    public String get(int index) {
-      return tips.get(index);
-    }
-
-    @Override
-    public int size() {
-      return tips.size();
-    }
+  @Override
+  public void find(Words words, KeyVisitor visitor) {
+    declaredKeys.forEach(words, visitor);
   }
 
   private static CommandTraits of(Command command) {
-    return command.tips() instanceof Tips tips ? tips.columns : DEFAULTS;
+    return command.keys().finder() instanceof CommandTraits columns ? columns : DEFAULTS;
   }
 
   /// Whether the command has this trait.

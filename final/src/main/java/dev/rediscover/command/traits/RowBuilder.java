@@ -21,15 +21,15 @@ public final class RowBuilder {
   private final CommandTable table;
   private final CommandTraits columns;
   private final Set<AclCategory> categories = EnumSet.noneOf(AclCategory.class);
-  private CommandTraits.Tips tips;
+  private List<String> tips;
   private CommandTable.Row row;
 
   /// Extends a row that is in the table already; a subcommand's name has the form `config|get`.
   public RowBuilder(CommandTable table, String name) {
     this.table = table;
     row = table.find(name);
-    tips = new CommandTraits.Tips(row.command(), row.command().tips());
-    columns = tips.columns;
+    tips = row.command().tips();
+    columns = CommandTraits.forEditing(row.command());
     categories.addAll(row.command().categories());
     arity(row.command().arity());
   }
@@ -59,7 +59,7 @@ public final class RowBuilder {
 
   /// Sets the hints for cluster clients.
   public RowBuilder tips(String... hints) {
-    tips = new CommandTraits.Tips(row.command(), List.of(hints));
+    tips = List.of(hints);
     return arity(row.command().arity());
   }
 
@@ -126,7 +126,7 @@ public final class RowBuilder {
     Command old = row.command();
     // formatter:off
     return store(
-        new Command(old.name(), arity, old.keys(), old.flags(), old.group(), since, complexity,
+        new Command(old.name(), arity, columns.keys(), old.flags(), old.group(), since, complexity,
                     summary, tips, Collections.unmodifiableSet(categories)),
         row.handler());
     // formatter:on

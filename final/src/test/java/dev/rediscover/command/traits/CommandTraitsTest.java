@@ -46,6 +46,39 @@ class CommandTraitsTest {
   }
 
   @Test
+  void columns_surviveCopiesOfTheCommandsCollections() {
+    Command old = command("setex");
+    var copy =
+        new Command(
+            old.name(),
+            old.arity(),
+            old.keys(),
+            Set.copyOf(old.flags()),
+            old.group(),
+            old.since(),
+            old.complexity(),
+            old.summary(),
+            List.copyOf(old.tips()),
+            Set.copyOf(old.categories()));
+
+    assertThat(CommandTraits.event(copy)).isEqualTo("set");
+  }
+
+  @Test
+  void commandWithAnotherCommandsKeys_hasItsOwnColumns() {
+    var table = new CommandTable();
+    var rows = new CommandRows(table, CommandGroup.STRING);
+    rows.add("FIRST", 2, KeySpec.ONE, (_, _) -> {}).emits("x");
+    Command first = table.find("first").command();
+    rows.add("SECOND", 2, first.keys(), (_, _) -> {}).traits(Trait.PUBLISHES);
+    Command second = table.find("second").command();
+
+    assertThat(CommandTraits.event(second)).isEqualTo("second");
+    assertThat(CommandTraits.has(first, Trait.PUBLISHES)).isFalse();
+    assertThat(second.keys().onlyKey()).isEqualTo(1);
+  }
+
+  @Test
   void subcommands_haveTheTraitsGivenToTheirContainer() {
     assertThat(SERVER.node().table.find("client").subcommands().all())
         .allMatch(row -> CommandTraits.has(row.command(), Trait.KEEPS_CLIENT_CACHING));
