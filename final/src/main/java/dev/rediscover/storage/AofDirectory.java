@@ -49,12 +49,16 @@ final class AofDirectory implements AutoCloseable {
     Path real = files.path().toRealPath();
     Path beside = real.resolveSibling(real.getFileName() + "." + name + ".lock");
     Path inside = real.resolve(name + ".lock");
+    boolean isInside = isDataDirectory;
     try {
-      lock = LockFile.tryAcquire(isDataDirectory ? inside : beside);
+      lock = LockFile.tryAcquire(isInside ? inside : beside);
     } catch (FileSystemException parentIsReadOnly) {
+      isInside = true;
       lock = LockFile.tryAcquire(inside);
     }
-    if (lock == null) {
+    // Another server may use the other file. Both lock before they check, so at most one proceeds.
+    if (lock == null || LockFile.isHeld(isInside ? beside : inside)) {
+      close();
       throw new IOException(
           String.format(
                   Locale.ROOT,

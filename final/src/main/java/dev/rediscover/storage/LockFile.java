@@ -44,10 +44,9 @@ public final class LockFile implements AutoCloseable {
   /// @return the lock, or null if another server holds it
   /// @throws IOException if the file cannot be created
   public static @Nullable LockFile tryAcquire(Path file) throws IOException {
-    Path path = file.toAbsolutePath().resolveSibling(".").toRealPath().resolve(file.getFileName());
+    Path path = canonical(file);
     synchronized (HELD) {
-      LockFile holder = HELD.get(path);
-      if (holder != null && holder.isValid()) {
+      if (isHeldHere(path)) {
         return null;
       }
       // The previous holder deletes the file, so the one that was opened may have no name by now.
@@ -74,6 +73,32 @@ public final class LockFile implements AutoCloseable {
       }
       return null;
     }
+  }
+
+  /// Whether a server holds the lock. The file is neither created nor deleted.
+  static boolean isHeld(Path file) throws IOException {
+    Path path = canonical(file);
+    synchronized (HELD) {
+      if (isHeldHere(path)) {
+        return true;
+      }
+      try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+      } catch (OverlappingFileLockException heldInThisJvm) {
+        return true;
+      } catch (IOException missingOrUnsupported) {
+        return false;
+      }
+    }
+  }
+
+  private static boolean isHeldHere(Path path) {
+    LockFile holder = HELD.get(path);
+    return holder != null && holder.isValid();
+  }
+
+  private static Path canonical(Path file) throws IOException {
+    return file.toAbsolutePath().resolveSibling(".").toRealPath().resolve(file.getFileName());
   }
 
   private static boolean tryLock(FileChannel channel, Path path) {

@@ -89,6 +89,26 @@ final class DirectoryLockTest {
   }
 
   @Test
+  void aofInTheDataDirectory_andTheSameOneNamedFromItsParent_excludeEachOther() throws IOException {
+    Path inner = dir.resolve("appendonlydir");
+    String[] inPlace = {"appendonly", "yes", "appenddirname", "."};
+    try (RunningServer first = startWithAof(dir)) {
+      ask(first, "SET", "a", "1");
+      assertThatThrownBy(() -> start(inner, inPlace).close()).hasMessageContaining(IN_USE);
+    }
+    Path leftByACrash = Files.createFile(dir.resolve("appendonlydir.appendonly.aof.lock"));
+    try (RunningServer second = start(inner, inPlace)) {
+      assertThat(ask(second, "DBSIZE")).isEqualTo(":1\r\n");
+      assertThat(leftByACrash).exists();
+      assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
+      try (ServerProcess other =
+          ServerProcess.start("--port", "0", "--dir", dir.toString(), "--appendonly", "yes")) {
+        assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
+      }
+    }
+  }
+
+  @Test
   void serversWithDifferentFileNames_shareADirectory() {
     try (RunningServer first = startWithAof(dir);
         RunningServer second = start(dir, "appendonly", "yes", "appendfilename", "other.aof")) {
