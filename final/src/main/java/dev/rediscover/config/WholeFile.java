@@ -32,10 +32,15 @@ public final class WholeFile {
       }
       throw failed;
     }
-    if (isPosix(file)) {
-      // Elsewhere a folder can't be opened.
-      Path folder = file.toAbsolutePath().getParent();
-      try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    sync(file.toAbsolutePath().getParent());
+  }
+
+  /// Flushes a file or a directory to disk. POSIX systems can do that without write access, and the
+  /// others can't do it for a directory.
+  public static void sync(Path path) throws IOException {
+    if (isPosix(path) || !Files.isDirectory(path)) {
+      var access = isPosix(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
+      try (FileChannel channel = FileChannel.open(path, access)) {
         channel.force(true);
       }
     }

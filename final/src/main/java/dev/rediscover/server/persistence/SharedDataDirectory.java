@@ -2,9 +2,9 @@ package dev.rediscover.server.persistence;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.Setting;
+import dev.rediscover.config.WholeFile;
 import dev.rediscover.persistence.FileDirectory;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,9 +155,7 @@ public final class SharedDataDirectory {
   private static void copyFile(Path source, Path target) throws IOException {
     if (Files.isRegularFile(source)) {
       Files.copy(source, target, StandardCopyOption.REPLACE_EXISTING);
-      try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE)) {
-        channel.force(true);
-      }
+      WholeFile.sync(target);
     }
   }
 }

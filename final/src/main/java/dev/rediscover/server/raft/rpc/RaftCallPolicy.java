@@ -1,6 +1,6 @@
 package dev.rediscover.server.raft.rpc;
 
-import dev.rediscover.server.raft.storage.RaftFolder;
+import dev.rediscover.config.WholeFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -141,7 +141,7 @@ record RaftCallPolicy(
 
   /// Makes the last vote durable. Ratis syncs the file, but not its directory.
   static void syncVote(Division division) throws IOException {
-    RaftFolder.sync(division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
+    WholeFile.sync(division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
   }
 
   private void checkProgress(Division division) {

@@ -1,7 +1,6 @@
 package dev.rediscover.server.raft.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.rediscover.config.WholeFile;
@@ -106,18 +105,7 @@ public final class RaftFolder implements AutoCloseable {
   private static void syncAll(Path group) throws IOException {
     try (Stream<Path> all = Files.walk(group)) {
       for (Path path : all.toList()) {
-        sync(path);
-      }
-    }
-  }
-
-  /// Flushes a file or a directory to disk. POSIX systems can do that without write access, and the
-  /// others can't do it for a directory.
-  public static void sync(Path path) throws IOException {
-    boolean isPosix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-    if (isPosix || !Files.isDirectory(path)) {
-      try (FileChannel channel = FileChannel.open(path, isPosix ? READ : WRITE)) {
-        channel.force(true);
+        WholeFile.sync(path);
       }
     }
   }
