@@ -21,12 +21,13 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("restricted") // The server runs with native access enabled.
 final class NativeLocale {
   private static final Linker LINKER = Linker.nativeLinker();
+  private static final boolean IS_SUPPORTED = LINKER.defaultLookup().find("uselocale").isPresent();
 
   private NativeLocale() {}
 
   /// Does nothing on Windows, which lacks these functions and starts a process in the `C` locale.
   static void selectForThisThread() {
-    if (LINKER.defaultLookup().find("uselocale").isEmpty()) {
+    if (!IS_SUPPORTED) {
       return;
     }
     try {
