@@ -4,6 +4,7 @@ import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.ops.NetworkStats;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.process.GarbageLimit;
 import dev.rediscover.server.process.IdleCollector;
@@ -28,17 +29,12 @@ final class Cron {
   private @Nullable List<Subsystem> subsystems;
   private boolean isPaused;
 
-  Cron(
-      NodeContext context,
-      EventLoop loop,
-      Pause pause,
-      BlockedClients blocked,
-      NetworkStats traffic) {
-    this.context = context;
-    this.loop = loop;
-    this.pause = pause;
-    this.blocked = blocked;
-    this.traffic = traffic;
+  Cron(ServerCore core) {
+    this.context = core.context();
+    this.loop = core.loop().netty();
+    this.pause = core.gates().pause();
+    this.blocked = core.waits().keys();
+    this.traffic = core.stats().traffic();
     // A server that shares its heap would mistake the others' data for garbage.
     this.collector =
         context.isEmbedded() || context.config().hasSeveralEngines()

@@ -142,8 +142,8 @@ public final class EmbeddedServer {
       apply(simulation, server);
       if (simulation.clock() != null) {
         engine.beginBatch();
-        server.gates.pause().tick(engine.timeoutMillis());
-        server.waits.keys().answerLate();
+        server.core.gates().pause().tick(engine.timeoutMillis());
+        server.core.waits().keys().answerLate();
         engine.housekeeping().expireAllDue();
         expiry.watchClock(server.loop.netty(), this::isRunning);
       }
@@ -170,13 +170,13 @@ public final class EmbeddedServer {
     if (clock != null) {
       server.context.engine().useTestClock(clock, simulation.advancedMillis());
     }
-    server.faults.simulate(simulation.ignoredPorts(), simulation.isPartitioned());
+    server.core.faults().simulate(simulation.ignoredPorts(), simulation.isPartitioned());
   }
 
   /// Closes the clients' connections, but not those between nodes.
   public void dropConnections() {
     run(() ->
-        List.copyOf(server.io.clients().all()).stream()
+        List.copyOf(server.core.io().clients().all()).stream()
             .filter(client -> client.peer() == Client.Peer.USER)
             .forEach(Client::close));
   }

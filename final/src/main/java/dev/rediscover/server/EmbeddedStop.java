@@ -33,7 +33,7 @@ final class EmbeddedStop {
   /// Called before the server starts.
   void attachTo(Server created) {
     server = created;
-    created.scripting.runner().abortWhen(this::haltIfBegun);
+    created.core.scriptRunner().abortWhen(this::haltIfBegun);
   }
 
   /// Halts the server if it has begun to stop, and returns whether it is halted.
@@ -104,7 +104,7 @@ final class EmbeddedStop {
   private void close() {
     server().context.loop().execute(this::halt);
     server().close();
-    server().persistence.diskThread().close();
+    server().core.persistence().diskThread().close();
   }
 
   /// Thread: engine.
@@ -117,7 +117,7 @@ final class EmbeddedStop {
     // An aborted script's or command's writes must not be logged as if it had finished.
     halted.context.engine().logTo(WriteLog.NONE);
     halted.lifecycle.halt(failure().orElse("the server was stopped"));
-    List.copyOf(halted.io.clients().all()).forEach(Client::close);
+    List.copyOf(halted.core.io().clients().all()).forEach(Client::close);
   }
 
   private Server server() {

@@ -23,7 +23,7 @@ public record NodeStatus(
     ClusterBus bus = server.cluster.bus();
     ReportedRole role = server.role.reported();
     return new NodeStatus(
-        !server.persistence.isLoading()
+        !server.core.persistence().isLoading()
             && role.isOnline()
             && (!bus.isOn() || ClusterText.info(bus).contains("cluster_state:ok")),
         !role.isReplica(),

@@ -1,29 +1,16 @@
 package dev.rediscover.server;
 
-import dev.rediscover.acl.DenialLog;
-import dev.rediscover.collection.CompactLimits;
 import dev.rediscover.config.Config;
-import dev.rediscover.connection.Clients;
-import dev.rediscover.connection.gate.Pause;
+import dev.rediscover.engine.Engine;
 import dev.rediscover.persistence.RdbInfo;
-import dev.rediscover.pubsub.Channels;
 import dev.rediscover.server.clients.AclSubsystem;
 import dev.rediscover.server.clients.ClientSubsystem;
 import dev.rediscover.server.clients.PubSubSubsystem;
 import dev.rediscover.server.cluster.ClusterSubsystem;
-import dev.rediscover.server.cluster.DebugBus;
-import dev.rediscover.server.cluster.SlotRouting;
-import dev.rediscover.server.core.AccessControl;
-import dev.rediscover.server.core.ClientIo;
-import dev.rediscover.server.core.CommandGates;
-import dev.rediscover.server.core.FaultInjection;
+import dev.rediscover.server.core.AdminReport;
 import dev.rediscover.server.core.NodeContext;
-import dev.rediscover.server.core.Persistence;
-import dev.rediscover.server.core.ServerStats;
-import dev.rediscover.server.core.Subscribers;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
-import dev.rediscover.server.core.WaitQueues;
-import dev.rediscover.server.info.Info;
 import dev.rediscover.server.keyspace.KeyspaceSubsystem;
 import dev.rediscover.server.management.AdminFailStop;
 import dev.rediscover.server.management.AdminWiring;
@@ -43,7 +30,6 @@ import dev.rediscover.server.raft.shards.RaftShards;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.server.replication.ReplicationSubsystem;
 import dev.rediscover.server.scripting.ScriptingSubsystem;
-import dev.rediscover.server.tls.Encryption;
 import dev.rediscover.server.transport.EngineEventLoop;
 import java.io.IOException;
 import java.util.List;
@@ -53,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A running server. This class is the composition root: it creates the shared collaborators, gives
-/// each [Subsystem] those that it needs, and lists the subsystems in the order of their hooks.
+/// A running server. This class is the composition root: it creates the [ServerCore], builds each
+/// [Subsystem] on it, and lists the subsystems in the order of their hooks.
 ///
 /// Thread: any.
 @NullMarked
@@ -63,17 +49,12 @@ public final class Server implements AutoCloseable {
 
   // Package-private for EmbeddedServer and for the tests, which inspect a running server.
   final EngineEventLoop loop;
-  final Subscribers subscribers = Subscribers.create();
-  final CommandGates gates;
+  final ServerCore core;
   final NodeContext context;
-  final Persistence persistence;
-  final ClientIo io;
-  final WaitQueues waits;
   final ScriptingSubsystem scripting;
   final ClientSubsystem clients;
   final Replication role;
   final PersistenceSubsystem files;
-  final FaultInjection faults;
   final ClusterSubsystem cluster;
   final RaftSubsystem raft;
   final Shutdown shutdown;
@@ -84,145 +65,66 @@ public final class Server implements AutoCloseable {
   private Server(
       Config config, Environment environment, EngineEventLoop loop, RaftShards shards, int shard) {
     this.loop = loop;
-    var connected = new Clients();
-    var denials = new DenialLog();
-    var limits = new CompactLimits();
-    var tls = new Encryption(config);
-    var info = new Info();
-    var routing = SlotRouting.create();
-    var stats = ServerStats.create(config, environment.clock(), subscribers.monitors());
     var keyLocks = new KeyLocks();
-    gates = CommandGates.create(connected, subscribers, denials, keyLocks);
-    context =
-        NodeContext.create(config, environment, loop.tasks(), gates, subscribers, stats.calls());
-    scripting = new ScriptingSubsystem(context, gates, stats.calls());
     var rdbLock = new RdbFileLock(config, this::port);
-    persistence =
-        Persistence.create(
-            context,
+    core =
+        ServerCore.create(
+            config,
             environment,
-            limits,
-            this::isLoadingFromPrimary,
-            rdbLock,
-            this::replicationPoint);
-    io = ClientIo.create(context, connected, persistence.aof().output(), scripting.runner(), stats);
-    waits = WaitQueues.create(context, io, keyLocks, stats.calls());
-    faults = new FaultInjection(context.loop(), connected);
-    var access = AccessControl.create(context, io, denials);
-    Pause pause = gates.pause();
-    Channels channels = subscribers.channels();
-    var cron = new Cron(context, loop.netty(), pause, waits.keys(), stats.traffic());
-
-    var keyspace = new KeyspaceSubsystem(context, loop, limits, connected, gates.permissions());
-    clients =
-        new ClientSubsystem(
-            context, loop, io, subscribers, waits, pause, access, tls, persistence.loading());
-    var replication = new ReplicationSubsystem(context, persistence, gates, io, waits, tls, faults);
-    role = replication.role();
-    files = new PersistenceSubsystem(context, persistence, gates, stats.latency(), role, rdbLock);
-    cluster =
-        new ClusterSubsystem(
-            context, routing, gates, connected, waits.keys(), channels, tls, faults, role);
-    var migration =
-        new MigrationSubsystem(
-            context,
-            persistence,
-            routing,
-            pause,
+            loop,
             keyLocks,
-            io,
-            waits.reruns(),
-            tls,
-            role,
-            cluster.bus());
-    raft =
-        new RaftSubsystem(
-            context,
-            persistence,
-            routing,
-            gates,
-            io,
-            waits,
-            subscribers,
-            tls,
-            role,
-            faults,
-            shards,
-            shard);
-    shutdown =
-        new Shutdown(
-            context,
-            files.finalSave(),
-            pause,
-            waits.shutdown(),
-            scripting.runner(),
-            role,
-            environment.exit());
-    var adminPort = new AdminWiring(context, access.users(), tls, stats.slowLog(), info);
+            rdbLock,
+            this::isLoadingFromPrimary,
+            this::replicationPoint);
+    context = core.context();
+    scripting = new ScriptingSubsystem(core);
+    var cron = new Cron(core);
+    var keyspace = new KeyspaceSubsystem(core);
+    clients = new ClientSubsystem(core);
+    var replication = new ReplicationSubsystem(core);
+    role = replication.role();
+    files = new PersistenceSubsystem(core, role, rdbLock);
+    cluster = new ClusterSubsystem(core, role);
+    var migration = new MigrationSubsystem(core, cluster.routing(), keyLocks, role, cluster.bus());
+    raft = new RaftSubsystem(core, cluster.routing(), role, shards, shard);
+    shutdown = new Shutdown(core, files.finalSave(), role);
+    var adminPort = new AdminWiring(core);
+    var messages = raft.isOn() ? raft.messages() : cluster.messages();
 
     subsystems =
         List.of(
-            new PluginSubsystem(
-                context,
-                files.payload(),
-                access.users(),
-                stats.commands(),
-                keyspace::commandsChanged),
+            new PluginSubsystem(core, files.payload(), keyspace::commandsChanged),
             keyspace,
             scripting,
             files,
             clients,
-            new AclSubsystem(config, access, gates.permissions(), clients::reset, role::isReplica),
+            new AclSubsystem(core, clients::reset, role::isReplica),
             replication,
             cluster,
             migration,
             raft,
             shutdown,
-            new PubSubSubsystem(channels, raft.isOn() ? raft.messages() : cluster.messages()),
-            new MonitoringSubsystem(
-                context,
-                stats,
-                loop.stats(),
-                denials,
-                io,
-                channels,
-                scripting,
-                role.replicas(),
-                migration::cachedSockets),
-            new ServerCommands(context, info, subscribers.monitors(), shutdown),
-            new ConfigCommands(
-                config,
-                access,
-                persistence::isLoading,
-                this::resetStatistics,
-                context.engine().failStop()),
-            new DebugCommands(
-                context.engine(),
-                config,
-                files.debugCommands(environment.disk()),
-                role,
-                cron::setPaused,
-                files.payload(),
-                new DebugBus(cluster.bus()),
-                scripting.calls()),
+            new PubSubSubsystem(core.subscribers().channels(), messages),
+            new MonitoringSubsystem(core, scripting, role.replicas(), migration::cachedSockets),
+            new ServerCommands(core, shutdown),
+            new ConfigCommands(core, this::resetStatistics),
+            new DebugCommands(core, files, role, cluster.bus(), scripting.calls(), cron::setPaused),
             adminPort);
-    subsystems.forEach(subsystem -> subsystem.addCommands(context.engine().table()));
-    AdminFailStop.applyTo(context.engine().table(), context.engine().failStop());
-    subsystems.forEach(subsystem -> subsystem.addInfo(info));
-    subsystems.forEach(subsystem -> subsystem.addReport(adminPort));
+    registerSubsystems(core, subsystems, adminPort);
 
-    new BusyScriptPoller(loop, io, clients, shutdown).attachTo(scripting.runner());
-    shutdownRequests =
-        new ShutdownRequests(
-            context,
-            loop,
-            shutdown,
-            persistence.snapshots(),
-            files.finalSave(),
-            cluster,
-            subsystems);
+    new BusyScriptPoller(loop, core.io(), clients, shutdown).attachTo(core.scriptRunner());
+    shutdownRequests = new ShutdownRequests(core, shutdown, files.finalSave(), cluster, subsystems);
     ServerLifecycle.DataSource data = raft.isOn() ? raft::load : files::load;
     lifecycle = new ServerLifecycle(loop, context.faults(), subsystems, clients, cron, data);
+  }
+
+  private static void registerSubsystems(
+      ServerCore core, List<Subsystem> subsystems, AdminReport report) {
+    Engine engine = core.context().engine();
+    subsystems.forEach(subsystem -> subsystem.addCommands(engine.table()));
+    AdminFailStop.applyTo(engine.table(), engine.failStop());
+    subsystems.forEach(subsystem -> subsystem.addInfo(core.info()));
+    subsystems.forEach(subsystem -> subsystem.addReport(report));
   }
 
   private RdbInfo.@Nullable Point replicationPoint() {
@@ -306,7 +208,7 @@ public final class Server implements AutoCloseable {
   }
 
   PlaygroundControl playgroundControl() {
-    return new PlaygroundControl(faults, shutdownRequests);
+    return new PlaygroundControl(core.faults(), shutdownRequests);
   }
 
   /// Stops listening, closes all connections and stops the event loop.

@@ -3,6 +3,7 @@ package dev.rediscover.server;
 import dev.rediscover.config.ShutdownMode;
 import dev.rediscover.server.cluster.ClusterSubsystem;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.management.Shutdown;
 import dev.rediscover.server.transport.EngineEventLoop;
@@ -34,17 +35,15 @@ final class ShutdownRequests {
   private final List<Subsystem> subsystems;
 
   ShutdownRequests(
-      NodeContext context,
-      EngineEventLoop loop,
+      ServerCore core,
       Shutdown shutdown,
-      RdbSaver snapshots,
       FinalSave finalSave,
       ClusterSubsystem cluster,
       List<Subsystem> subsystems) {
-    this.context = context;
-    this.loop = loop;
+    this.context = core.context();
+    this.loop = core.loop();
     this.shutdown = shutdown;
-    this.snapshots = snapshots;
+    this.snapshots = core.persistence().snapshots();
     this.finalSave = finalSave;
     this.cluster = cluster;
     this.subsystems = subsystems;

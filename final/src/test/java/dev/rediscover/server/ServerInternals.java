@@ -73,26 +73,26 @@ public final class ServerInternals {
     engine = context.engine();
     table = engine.table();
     writeLogs = context.writeLogs();
-    clients = server.io.clients();
-    runner = server.io.runner();
-    clientMemory = server.io.limits().memory();
+    clients = server.core.io().clients();
+    runner = server.core.io().runner();
+    clientMemory = server.core.io().limits().memory();
     clientPeaks = server.clients.peaks();
-    outputGuard = server.io.limits().output();
-    outputPage = server.io.factory().page();
-    traffic = server.io.traffic();
+    outputGuard = server.core.io().limits().output();
+    outputPage = server.core.io().factory().page();
+    traffic = server.core.io().traffic();
     closing = server.clients.closing();
-    blockedClients = server.waits.keys();
-    channels = server.subscribers.channels();
-    tracking = server.subscribers.tracking();
-    pause = server.gates.pause();
-    featureGate = server.gates.feature();
+    blockedClients = server.core.waits().keys();
+    channels = server.core.subscribers().channels();
+    tracking = server.core.subscribers().tracking();
+    pause = server.core.gates().pause();
+    featureGate = server.core.gates().feature();
     functions = server.scripting.functions();
-    formats = server.persistence.formats();
-    loading = server.persistence.loading();
-    snapshots = server.persistence.snapshots();
-    log = server.persistence.aof();
+    formats = server.core.persistence().formats();
+    loading = server.core.persistence().loading();
+    snapshots = server.core.persistence().snapshots();
+    log = server.core.persistence().aof();
     finalSave = server.files.finalSave();
-    diskThread = server.persistence.diskThread();
+    diskThread = server.core.persistence().diskThread();
     replication = server.role;
   }
 
@@ -106,7 +106,7 @@ public final class ServerInternals {
   }
 
   public boolean isLoading() {
-    return server.persistence.isLoading();
+    return server.core.persistence().isLoading();
   }
 
   /// Drops the Raft messages of these members.

@@ -5,6 +5,7 @@ import dev.rediscover.config.Config;
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.gate.PermissionGate;
 import dev.rediscover.server.core.AccessControl;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,10 @@ public record AclSubsystem(
     Consumer<Client> reset,
     BooleanSupplier isReplica)
     implements Subsystem {
+  public AclSubsystem(ServerCore core, Consumer<Client> reset, BooleanSupplier isReplica) {
+    this(core.context().config(), core.access(), core.gates().permissions(), reset, isReplica);
+  }
+
   @Override
   public void addCommands(CommandTable table) {
     boolean isCluster = config.cluster.clusterEnabled.get();

@@ -9,15 +9,12 @@ import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.connection.handler.Closing;
 import dev.rediscover.ops.ClientPeaks;
-import dev.rediscover.server.core.AccessControl;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subscribers;
 import dev.rediscover.server.core.Subsystem;
-import dev.rediscover.server.core.WaitQueues;
 import dev.rediscover.server.info.Info;
-import dev.rediscover.server.tls.Encryption;
-import dev.rediscover.server.transport.EngineEventLoop;
 import dev.rediscover.server.transport.SocketFile;
 import dev.rediscover.storage.Loading;
 import io.netty.channel.socket.DuplexChannel;
@@ -43,26 +40,17 @@ public final class ClientSubsystem implements Subsystem {
   private final ClientPorts ports;
 
   /// Prepares the ports, and the cleanup after a client has disconnected.
-  public ClientSubsystem(
-      NodeContext context,
-      EngineEventLoop loop,
-      ClientIo io,
-      Subscribers subscribers,
-      WaitQueues waits,
-      Pause pause,
-      AccessControl access,
-      Encryption encryption,
-      Loading loading) {
-    this.context = context;
-    this.io = io;
-    this.subscribers = subscribers;
-    this.blocked = waits.keys();
-    this.pause = pause;
-    this.users = access.users();
-    this.loading = loading;
+  public ClientSubsystem(ServerCore core) {
+    this.context = core.context();
+    this.io = core.io();
+    this.subscribers = core.subscribers();
+    this.blocked = core.waits().keys();
+    this.pause = core.gates().pause();
+    this.users = core.access().users();
+    this.loading = core.persistence().loading();
     closing = new Closing(context.clock());
-    acceptor = new ConnectionAcceptor(context, io, blocked, access, closing);
-    ports = new ClientPorts(loop, context.config(), encryption, acceptor);
+    acceptor = new ConnectionAcceptor(context, io, blocked, core.access(), closing);
+    ports = new ClientPorts(core.loop(), context.config(), core.encryption(), acceptor);
     Clients clients = io.clients();
     subscribers
         .tracking()
@@ -70,7 +58,7 @@ public final class ClientSubsystem implements Subsystem {
     clients.whenGone(io.limits().memory()::forget);
     clients.whenEnding(subscribers.monitors()::remove);
     clients.whenEnding(blocked::forget);
-    clients.whenEnding(waits.shutdown()::forget);
+    clients.whenEnding(core.waits().shutdown()::forget);
     clients.whenEnding(context.engine()::forget);
     clients.whenEnding(subscribers.channels()::forget);
     clients.whenEnding(subscribers.tracking()::end);

@@ -1,14 +1,10 @@
 package dev.rediscover.server.cluster;
 
 import dev.rediscover.command.CommandTable;
-import dev.rediscover.connection.Clients;
-import dev.rediscover.connection.blocked.BlockedClients;
-import dev.rediscover.pubsub.Channels;
 import dev.rediscover.pubsub.PublishListener;
 import dev.rediscover.server.core.AdminReport;
-import dev.rediscover.server.core.CommandGates;
-import dev.rediscover.server.core.FaultInjection;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.replication.Replication;
@@ -25,32 +21,24 @@ import org.jspecify.annotations.NullMarked;
 public final class ClusterSubsystem implements Subsystem {
   private final NodeContext context;
   private final Encryption encryption;
+  private final SlotRouting routing = SlotRouting.create();
   private final ClusterBus bus;
 
   /// Creates the node, which joins its cluster in [#start].
-  public ClusterSubsystem(
-      NodeContext context,
-      SlotRouting routing,
-      CommandGates gates,
-      Clients clients,
-      BlockedClients blocked,
-      Channels channels,
-      Encryption encryption,
-      FaultInjection faultInjection,
-      Replication replication) {
-    this.context = context;
-    this.encryption = encryption;
-    gates.cluster().install(routing.gate());
+  public ClusterSubsystem(ServerCore core, Replication replication) {
+    this.context = core.context();
+    this.encryption = core.encryption();
+    core.gates().cluster().install(routing.gate());
     bus =
         new ClusterBus(
             context,
             routing,
-            gates.pause(),
-            clients,
-            blocked,
-            channels,
+            core.gates().pause(),
+            core.io().clients(),
+            core.waits().keys(),
+            core.subscribers().channels(),
             encryption,
-            faultInjection,
+            core.faults(),
             replication);
   }
 
@@ -106,5 +94,10 @@ public final class ClusterSubsystem implements Subsystem {
   @Override
   public void close() throws IOException {
     bus.close();
+  }
+
+  /// The slot table and its gate, which migration and sharded Raft mode use too.
+  public SlotRouting routing() {
+    return routing;
   }
 }

@@ -7,6 +7,7 @@ import dev.rediscover.engine.CallObserver;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.WriteLogs;
 import dev.rediscover.notification.Notifications;
+import dev.rediscover.scripting.Propagation;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.storage.EngineLoop;
 import java.util.List;
@@ -71,6 +72,12 @@ public record NodeContext(
         new FaultLog(),
         environment.death(),
         environment.isEmbedded());
+  }
+
+  /// Implements `redis.set_repl`, which selects the logs that receive the script's next writes.
+  void setPropagation(int targets) {
+    engine.settleEffects();
+    writeLogs.tell((targets & Propagation.FILE) != 0, (targets & Propagation.REPLICAS) != 0);
   }
 
   /// The current Unix time in milliseconds.

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// The entry class of a part of the server, such as replication. Its constructor takes the
-/// collaborators that it needs, and it overrides the hooks that it uses.
+/// [ServerCore] and the features that it needs, and it overrides the hooks that it uses.
 ///
 /// Each hook is called on all subsystems, in the order in which `Server` lists them, before the
 /// next hook is called on any:

@@ -1,4 +1,4 @@
 /// What the subsystems share. [Subsystem] is the interface that each of them implements.
-/// [NodeContext] and the other records are the immutable groups of collaborators that their
-/// constructors take.
+/// Their constructors take the [ServerCore], which holds [NodeContext] and the other immutable
+/// groups of collaborators.
 package dev.rediscover.server.core;

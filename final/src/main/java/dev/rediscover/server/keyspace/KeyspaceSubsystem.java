@@ -3,13 +3,12 @@ package dev.rediscover.server.keyspace;
 import dev.rediscover.collection.CompactLimits;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
-import dev.rediscover.connection.Clients;
 import dev.rediscover.connection.gate.PermissionGate;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
-import dev.rediscover.server.transport.EngineEventLoop;
 import dev.rediscover.types.bitmap.BitmapCommands;
 import dev.rediscover.types.geo.GeoCommands;
 import dev.rediscover.types.hyperloglog.HyperLogLogCommands;
@@ -30,19 +29,15 @@ public final class KeyspaceSubsystem implements Subsystem {
   private final PermissionGate permissions;
 
   /// Connects the engine to the settings and to the memory ceiling.
-  public KeyspaceSubsystem(
-      NodeContext context,
-      EngineEventLoop loop,
-      CompactLimits limits,
-      Clients clients,
-      PermissionGate permissions) {
+  public KeyspaceSubsystem(ServerCore core) {
+    NodeContext context = core.context();
     this.config = context.config();
     this.engine = context.engine();
-    this.limits = limits;
-    this.permissions = permissions;
+    this.limits = core.compactLimits();
+    this.permissions = core.gates().permissions();
     EngineSettings.connect(config, engine);
     CompactSettings.connect(config, limits);
-    MemoryWiring.connect(context, clients, loop);
+    MemoryWiring.connect(context, core.io().clients(), core.loop());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.rediscover.ops.SlowLog;
 import dev.rediscover.server.core.AdminReport;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.NodeCredentials;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.tls.Encryption;
@@ -53,13 +54,12 @@ public final class AdminWiring implements Subsystem, AdminReport {
   private AdminPort port;
   private Metrics metrics;
 
-  public AdminWiring(
-      NodeContext context, Users users, Encryption encryption, SlowLog slowLog, Info info) {
-    this.context = context;
-    this.users = users;
-    this.encryption = encryption;
-    this.slowLog = slowLog;
-    this.info = info;
+  public AdminWiring(ServerCore core) {
+    this.context = core.context();
+    this.users = core.access().users();
+    this.encryption = core.encryption();
+    this.slowLog = core.stats().slowLog();
+    this.info = core.info();
   }
 
   /// Listens, if it is to.

@@ -23,6 +23,7 @@ import dev.rediscover.engine.FailStop;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.core.AccessControl;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.persistence.StorageGate;
 import java.io.IOException;
@@ -50,6 +51,15 @@ public record ConfigCommands(
     FailStop failStop)
     implements Subsystem {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigCommands.class);
+
+  public ConfigCommands(ServerCore core, Runnable resetAllStatistics) {
+    this(
+        core.context().config(),
+        core.access(),
+        core.persistence()::isLoading,
+        resetAllStatistics,
+        core.context().engine().failStop());
+  }
 
   @Override
   public void addCommands(CommandTable table) {

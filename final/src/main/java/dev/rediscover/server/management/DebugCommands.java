@@ -22,11 +22,14 @@ import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.scripting.ScriptCalls;
+import dev.rediscover.server.cluster.ClusterBus;
 import dev.rediscover.server.cluster.DebugBus;
 import dev.rediscover.server.core.LeadingNumber;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.keyspace.KeyspaceDigest;
 import dev.rediscover.server.persistence.DebugStorage;
+import dev.rediscover.server.persistence.PersistenceSubsystem;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.TableStatistics;
@@ -58,6 +61,24 @@ public record DebugCommands(
 
   private static final long PACKED_THRESHOLD_MAX = (4L << 30) - (1 << 20);
   private static final long VALUE_BYTES_MAX = 512 << 20;
+
+  public DebugCommands(
+      ServerCore core,
+      PersistenceSubsystem files,
+      Replication node,
+      ClusterBus bus,
+      ScriptCalls scriptCalls,
+      Consumer<Boolean> pauseCron) {
+    this(
+        core.context().engine(),
+        core.context().config(),
+        files.debugCommands(core.environment().disk()),
+        node,
+        pauseCron,
+        files.payload(),
+        new DebugBus(bus),
+        scriptCalls);
+  }
 
   @Override
   public void addCommands(CommandTable table) {

@@ -7,9 +7,8 @@ import dev.rediscover.engine.Engine;
 import dev.rediscover.ops.CommandStats;
 import dev.rediscover.ops.EventLoopStats;
 import dev.rediscover.ops.LatencyEvents;
-import dev.rediscover.pubsub.Channels;
-import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.ServerStats;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
@@ -36,20 +35,15 @@ public final class MonitoringSubsystem implements Subsystem {
   ///
   /// @param migrateSockets the number of cached MIGRATE connections
   public MonitoringSubsystem(
-      NodeContext context,
-      ServerStats stats,
-      EventLoopStats loopStats,
-      DenialLog denials,
-      ClientIo io,
-      Channels channels,
+      ServerCore core,
       ScriptingSubsystem scripting,
       Replicas replicas,
       IntSupplier migrateSockets) {
-    this.context = context;
-    this.stats = stats;
-    this.loopStats = loopStats;
-    this.denials = denials;
-    this.clientMemory = io.limits().memory();
+    this.context = core.context();
+    this.stats = core.stats();
+    this.loopStats = core.loop().stats();
+    this.denials = core.access().denials();
+    this.clientMemory = core.io().limits().memory();
     Engine engine = context.engine();
     memorySection =
         new MemorySection(
@@ -57,12 +51,12 @@ public final class MonitoringSubsystem implements Subsystem {
     statsSection =
         new StatsSection(
             engine,
-            io.clients(),
+            core.io().clients(),
             clientMemory,
             stats.traffic(),
             loopStats,
             denials,
-            channels,
+            core.subscribers().channels(),
             stats.commands(),
             replicas,
             migrateSockets,

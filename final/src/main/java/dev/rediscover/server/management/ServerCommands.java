@@ -26,6 +26,7 @@ import dev.rediscover.resp.RespWriter;
 import dev.rediscover.scripting.ScriptSession;
 import dev.rediscover.server.core.Ids;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.info.Version;
@@ -43,6 +44,10 @@ public record ServerCommands(NodeContext context, Info info, Monitors monitors, 
     implements Subsystem {
   /// Of SHUTDOWN, in the order of [ShutdownMode].
   private static final List<String> OPTIONS = List.of("SAVE", "NOSAVE", "NOW", "FORCE");
+
+  public ServerCommands(ServerCore core, Shutdown end) {
+    this(core.context(), core.info(), core.subscribers().monitors(), end);
+  }
 
   @Override
   public void addCommands(CommandTable table) {

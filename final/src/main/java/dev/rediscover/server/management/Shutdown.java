@@ -10,6 +10,7 @@ import dev.rediscover.resp.Words;
 import dev.rediscover.scripting.ScriptRunner;
 import dev.rediscover.server.cluster.LastHandover;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.storage.FinalSave;
@@ -63,22 +64,14 @@ public final class Shutdown implements Subsystem {
 
   private final AtomicBoolean isStuck = new AtomicBoolean();
 
-  /// @param exit ends the process, from another thread
-  public Shutdown(
-      NodeContext context,
-      FinalSave finalSave,
-      Pause pause,
-      EndWaiters endWaiters,
-      ScriptRunner scriptRunner,
-      Replication replication,
-      Runnable exit) {
-    this.context = context;
+  public Shutdown(ServerCore core, FinalSave finalSave, Replication replication) {
+    this.context = core.context();
     this.finalSave = finalSave;
-    this.pause = pause;
-    this.endWaiters = endWaiters;
-    this.scriptRunner = scriptRunner;
+    this.pause = core.gates().pause();
+    this.endWaiters = core.waits().shutdown();
+    this.scriptRunner = core.scriptRunner();
     this.replication = replication;
-    this.exit = exit;
+    this.exit = core.environment().exit();
   }
 
   /// Ends the process, perhaps after a while.

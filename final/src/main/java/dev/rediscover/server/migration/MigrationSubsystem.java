@@ -4,20 +4,17 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Handler;
 import dev.rediscover.command.traits.CommandRows;
-import dev.rediscover.connection.blocked.RerunWaiters;
-import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.server.cluster.ClusterBus;
 import dev.rediscover.server.cluster.ClusterCommands;
 import dev.rediscover.server.cluster.SlotRouting;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
-import dev.rediscover.server.core.Persistence;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.migration.keys.KeyLocks;
 import dev.rediscover.server.migration.keys.MigrateCommand;
 import dev.rediscover.server.migration.keys.Migrations;
 import dev.rediscover.server.replication.Replication;
-import dev.rediscover.server.tls.Encryption;
 import io.netty.channel.EventLoop;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -34,30 +31,39 @@ public final class MigrationSubsystem implements Subsystem {
 
   /// Attaches slot migration to the cluster node.
   public MigrationSubsystem(
-      NodeContext context,
-      Persistence persistence,
+      ServerCore core,
       SlotRouting routing,
-      Pause pause,
       KeyLocks keyLocks,
-      ClientIo io,
-      RerunWaiters reruns,
-      Encryption encryption,
       Replication replication,
       ClusterBus cluster) {
+    NodeContext context = core.context();
+    ClientIo io = core.io();
     this.cluster = cluster;
     SlotLink.Factory links =
         (loop, listener) ->
             new SlotLink(
-                loop, context.loop(), context.config(), encryption, io.busyDoor(), listener);
+                loop, context.loop(), context.config(), core.encryption(), io.busyDoor(), listener);
     keys =
         new Migrations(
-            context, pause, keyLocks, reruns, persistence.formats(), io.busyDoor(), encryption);
+            context,
+            core.gates().pause(),
+            keyLocks,
+            core.waits().reruns(),
+            core.persistence().formats(),
+            io.busyDoor(),
+            core.encryption());
     var ownership = new SlotOwnership(cluster, routing.slots(), io.clients());
     var journal = new ImportJournal(context.engine(), ownership, replication);
     slots =
         new SlotMigrations(
-            context, persistence, ownership, journal, io.limits().input(), pause, links);
-    rebalancing = new Rebalancing(reruns, links, cluster, slots);
+            context,
+            core.persistence(),
+            ownership,
+            journal,
+            io.limits().input(),
+            core.gates().pause(),
+            links);
+    rebalancing = new Rebalancing(core.waits().reruns(), links, cluster, slots);
     replication.onFollow(keys::giveUp);
     replication.onFollow(journal::demoted);
     replication.onFullResync(slots::fullResyncCompleted);

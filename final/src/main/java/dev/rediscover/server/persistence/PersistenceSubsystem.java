@@ -2,12 +2,11 @@ package dev.rediscover.server.persistence;
 
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
-import dev.rediscover.ops.LatencyEvents;
 import dev.rediscover.rdb.DumpCommands;
 import dev.rediscover.rdb.DumpPayload;
-import dev.rediscover.server.core.CommandGates;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.Persistence;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.replication.Replication;
@@ -46,16 +45,10 @@ public final class PersistenceSubsystem implements Subsystem {
   /// Connects the files to the settings and the gates.
   ///
   /// @param replication reports the progress of a full resync, which INFO shows as loading
-  public PersistenceSubsystem(
-      NodeContext context,
-      Persistence persistence,
-      CommandGates gates,
-      LatencyEvents latency,
-      Replication replication,
-      RdbFileLock fileLock) {
-    this.context = context;
+  public PersistenceSubsystem(ServerCore core, Replication replication, RdbFileLock fileLock) {
+    this.context = core.context();
     this.config = context.config();
-    this.persistence = persistence;
+    this.persistence = core.persistence();
     this.snapshots = persistence.snapshots();
     this.aof = persistence.aof();
     this.replication = replication;
@@ -64,15 +57,15 @@ public final class PersistenceSubsystem implements Subsystem {
     finalSave = new FinalSave(persistence::isLoading, snapshots, aof);
     aof.slowDown(config.snapshots.rdbKeySaveDelay::get);
     context.engine().databases().whenFlushed(() -> context.loop().nextTurn(this::afterFlushAll));
-    gates
+    core.gates()
         .storage()
         .install(new StorageGate(persistence.loading(), snapshots, aof.output(), config));
     LogWiring.connect(
         config,
         aof,
         new DiskNews(
-            gates.pause(),
-            latency,
+            core.gates().pause(),
+            core.stats().latency(),
             context.clock(),
             persistence.snapshotLock()::isHeld,
             context.fatal()));

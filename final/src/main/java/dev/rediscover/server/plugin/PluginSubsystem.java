@@ -1,12 +1,11 @@
 package dev.rediscover.server.plugin;
 
-import dev.rediscover.acl.Users;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ModuleDirective;
-import dev.rediscover.ops.CommandStats;
 import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
 import java.io.IOException;
@@ -24,15 +23,13 @@ public final class PluginSubsystem implements Subsystem {
   private final PluginRegistry registry;
 
   /// @param commandsChanged runs after MODULE LOAD or MODULE UNLOAD has changed the command table
-  public PluginSubsystem(
-      NodeContext context,
-      DumpPayload payloads,
-      Users users,
-      CommandStats statistics,
-      Runnable commandsChanged) {
+  public PluginSubsystem(ServerCore core, DumpPayload payloads, Runnable commandsChanged) {
+    NodeContext context = core.context();
     config = context.config();
     var writes = new PluginWrites(payloads, context.engine().budget());
-    registry = new PluginRegistry(context, users, statistics, writes, commandsChanged);
+    registry =
+        new PluginRegistry(
+            context, core.access().users(), core.stats().commands(), writes, commandsChanged);
   }
 
   @Override

@@ -10,13 +10,11 @@ import dev.rediscover.server.cluster.RedirectCommands;
 import dev.rediscover.server.cluster.SlotRouting;
 import dev.rediscover.server.core.AdminReport;
 import dev.rediscover.server.core.ClientIo;
-import dev.rediscover.server.core.CommandGates;
 import dev.rediscover.server.core.FaultInjection;
 import dev.rediscover.server.core.NodeContext;
-import dev.rediscover.server.core.Persistence;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subscribers;
 import dev.rediscover.server.core.Subsystem;
-import dev.rediscover.server.core.WaitQueues;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.raft.forwarding.LeaderProxy;
@@ -69,28 +67,19 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
   /// @param shards all groups of this process
   /// @param shard the number of this server's group
   public RaftSubsystem(
-      NodeContext context,
-      Persistence persistence,
-      SlotRouting routing,
-      CommandGates gates,
-      ClientIo io,
-      WaitQueues waits,
-      Subscribers subscribers,
-      Encryption encryption,
-      Replication replication,
-      FaultInjection faults,
-      RaftShards shards,
-      int shard) {
-    this.context = context;
-    this.io = io;
+      ServerCore core, SlotRouting routing, Replication replication, RaftShards shards, int shard) {
+    Subscribers subscribers = core.subscribers();
+    Encryption encryption = core.encryption();
+    this.context = core.context();
+    this.io = core.io();
     var routes = new ShardRoutes(context.loop(), routing, shards, shard);
     member =
         new RaftMode(
             context,
-            persistence,
-            gates.pause(),
+            core.persistence(),
+            core.gates().pause(),
             io,
-            waits.keys(),
+            core.waits().keys(),
             encryption,
             routes,
             shards,
@@ -115,7 +104,7 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
     config.replication.replicaIgnoreMaxmemory.whenSet(
         _ -> context.engine().housekeeping().evictsAsReplica(false));
     encryption.requireOfServers(RaftSettings::checkTls);
-    faults.filterWith(this);
+    core.faults().filterWith(this);
     io.commits().beforeGivingUp(subscribers.tracking()::endTurn);
     subscribers.monitors().holdWith(io.commits()::sendAfter);
     var proxy = new LeaderProxy(context, subscribers, encryption, member::leader);
@@ -130,10 +119,10 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
             barrier,
             proxy,
             subscribers.tracking(),
-            persistence.loading()::isOn,
+            core.persistence().loading()::isOn,
             member::isWithinStaleBound,
             () -> closeBackups(io.clients()));
-    gates.feature().install(gate);
+    core.gates().feature().install(gate);
     replicationCommands =
         new RaftReplicationCommands(
             context, io.clients(), replication.ackWaiters(), replication, member);

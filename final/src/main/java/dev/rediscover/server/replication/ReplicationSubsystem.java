@@ -2,14 +2,10 @@ package dev.rediscover.server.replication;
 
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.server.core.ClientIo;
-import dev.rediscover.server.core.CommandGates;
-import dev.rediscover.server.core.FaultInjection;
 import dev.rediscover.server.core.NodeContext;
-import dev.rediscover.server.core.Persistence;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
-import dev.rediscover.server.core.WaitQueues;
 import dev.rediscover.server.info.Info;
-import dev.rediscover.server.tls.Encryption;
 import io.netty.channel.EventLoop;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,21 +19,16 @@ public final class ReplicationSubsystem implements Subsystem {
   private final WaitAofCommand waitAof;
 
   /// Attaches the replication stream to the engine. The node starts as a primary.
-  public ReplicationSubsystem(
-      NodeContext context,
-      Persistence persistence,
-      CommandGates gates,
-      ClientIo io,
-      WaitQueues waits,
-      Encryption encryption,
-      FaultInjection faultInjection) {
-    this.context = context;
-    var connector = new PrimaryConnector(context, io, encryption, faultInjection);
+  public ReplicationSubsystem(ServerCore core) {
+    ClientIo io = core.io();
+    this.context = core.context();
+    var connector = new PrimaryConnector(context, io, core.encryption(), core.faults());
     replication =
-        new Replication(context, persistence, gates, io, waits, connector, faultInjection);
+        new Replication(
+            context, core.persistence(), core.gates(), io, core.waits(), connector, core.faults());
     waitAof =
         new WaitAofCommand(
-            replication, persistence.aof(), replication.ackWaiters(), context.loop());
+            replication, core.persistence().aof(), replication.ackWaiters(), context.loop());
     io.clients().whenEnding(waitAof::forget);
   }
 

@@ -1,17 +1,16 @@
 package dev.rediscover.server.scripting;
 
 import dev.rediscover.command.CommandTable;
-import dev.rediscover.connection.CallStatistics;
 import dev.rediscover.connection.gate.ScriptLimits;
 import dev.rediscover.scripting.FunctionCommands;
 import dev.rediscover.scripting.Functions;
-import dev.rediscover.scripting.Propagation;
 import dev.rediscover.scripting.ScriptCalls;
 import dev.rediscover.scripting.ScriptCommands;
 import dev.rediscover.scripting.ScriptRunner;
 import dev.rediscover.scripting.Scripts;
 import dev.rediscover.server.core.CommandGates;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Version;
 import org.jspecify.annotations.NullMarked;
@@ -29,15 +28,15 @@ public final class ScriptingSubsystem implements Subsystem {
   private final Functions functions;
 
   /// Creates the script cache and the function registry. Lua itself is loaded on first use.
-  public ScriptingSubsystem(NodeContext context, CommandGates gates, CallStatistics statistics) {
-    this.context = context;
+  public ScriptingSubsystem(ServerCore core) {
+    CommandGates gates = core.gates();
+    this.context = core.context();
     limits =
         new ScriptLimits(
             gates.cluster(), gates.storage(), gates.feature(), gates.role(), gates.permissions());
-    runner =
-        new ScriptRunner(context.config().general.busyReplyThreshold::get, this::setPropagation);
-    runner.whenPassingOn(statistics::passesOn);
-    runner.whenBeginning(statistics::beginsScript);
+    runner = core.scriptRunner();
+    runner.whenPassingOn(core.stats().calls()::passesOn);
+    runner.whenBeginning(core.stats().calls()::beginsScript);
     context.config().memory.luaMemoryLimit.whenSet(runner.memory()::setLimit);
     runner.memory().onChange(context.engine().memory()::scriptBytes);
     calls = new ScriptCalls(context.engine(), limits);
@@ -46,14 +45,6 @@ public final class ScriptingSubsystem implements Subsystem {
     context.config().general.strictCompatibility.whenSet(calls::setUsesShortestDoubles);
     context.config().general.strictCompatibility.whenSet(scripts::setEvictsEvalScripts);
     gates.scripts().plugIn(scripts, functions, runner);
-  }
-
-  /// Implements `redis.set_repl`, which selects the logs that receive the script's next writes.
-  private void setPropagation(int targets) {
-    context.engine().settleEffects();
-    context
-        .writeLogs()
-        .tell((targets & Propagation.FILE) != 0, (targets & Propagation.REPLICAS) != 0);
   }
 
   @Override
@@ -72,10 +63,6 @@ public final class ScriptingSubsystem implements Subsystem {
   @Override
   public void resetStatistics() {
     scripts.resetStatistics();
-  }
-
-  public ScriptRunner runner() {
-    return runner;
   }
 
   public ScriptCalls calls() {

@@ -60,7 +60,7 @@ public enum Transport {
   }
 
   /// An event loop of one thread for this transport's sockets.
-  @SuppressWarnings("deprecation") // Netty 4.1, which an embedded server may run on, has no other.
+  @SuppressWarnings("deprecation") // Netty 4.1, which a dependent project may have, has no other.
   public EventLoopGroup newLoop(ThreadFactory thread) {
     if (this == NIO) {
       return new io.netty.channel.nio.NioEventLoopGroup(1, thread);
