@@ -21,6 +21,7 @@ class LabLauncherTest {
 
   static final class Broken {
     void main() {
+      System.out.println("started");
       throw new UnsupportedOperationException("read-only list");
     }
   }
