@@ -2,11 +2,14 @@ package dev.rediscover.lessons;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -36,13 +39,15 @@ public record EditTarget(String name, String file, int line) {
   public static List<EditTarget> of(Path module, Lesson lesson, String id) {
     Lesson.Section section = lesson.of(id);
     Path page = module.resolve(section.place().replaceFirst("#.*", ""));
-    String markdown = read(page).replace("`", "");
+    var files = new HashMap<String, String>();
+    for (Markdown.Link link : LessonPage.readOrEmpty(page).editLinks()) {
+      files.putIfAbsent(Markdown.plain(link.text()), link.file());
+    }
     var targets = new ArrayList<EditTarget>();
     for (String name : section.edit().split(", ", -1)) {
-      Matcher link =
-          Pattern.compile(Pattern.quote("[" + name + "](") + "([^)#:]+\\.java)").matcher(markdown);
-      if (link.find()) {
-        Path source = page.resolveSibling(link.group(1)).normalize();
+      String linked = files.getOrDefault(name, "");
+      if (linked.matches("[^:]+\\.java")) {
+        Path source = page.resolveSibling(linked).normalize();
         String file = module.normalize().relativize(source).toString().replace('\\', '/');
         targets.addAll(locate(name, file, read(source), ExerciseId.exercise(id)));
       } else if (!name.isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +24,6 @@ public final class ExercisePages {
   static final String DESIGN_MODULE = "exercises/system-design";
 
   private static final Pattern NAME = Pattern.compile("(p?\\d{1,4}\\.\\d{1,4})-.*\\.md");
-  private static final Pattern SOURCE_LINK = Pattern.compile("]\\((src/main/[^)#]+\\.java)");
   private static final String WEEK_FOLDER = "week\\d{1,4}";
 
   private ExercisePages() {}
@@ -74,16 +75,12 @@ public final class ExercisePages {
 
   /// The source files that the `Edit:` line of a drill or design links to.
   public static List<Path> filesToEdit(Path page) {
-    try {
-      return Files.readAllLines(page).stream()
-          .filter(line -> line.startsWith("Edit:"))
-          .flatMap(line -> SOURCE_LINK.matcher(line).results())
-          .map(link -> page.resolveSibling(link.group(1)))
-          .distinct()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return LessonPage.read(page).editLinks().stream()
+        .map(Markdown.Link::file)
+        .filter(file -> file.startsWith("src/main/") && file.endsWith(".java"))
+        .map(page::resolveSibling)
+        .distinct()
+        .toList();
   }
 
   private static List<Path> list(Path folder, String regex) {

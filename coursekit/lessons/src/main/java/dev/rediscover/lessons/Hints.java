@@ -1,20 +1,14 @@
 package dev.rediscover.lessons;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The folded hints of an exercise, one after another.
 public final class Hints {
-  private static final Pattern SUMMARY =
-      Pattern.compile("<details><summary>(Hint.*)</summary>\\s*");
-
   private static final Pattern STEP = Pattern.compile("\\b[Ss]tep (\\d+)");
 
   private Hints() {}
@@ -25,11 +19,11 @@ public final class Hints {
   /// @param section what the lesson says of the exercise
   public static List<String> of(Path module, Lesson.Section section) {
     String[] place = section.place().split("#", 2);
-    List<String> page = lines(module.resolve(place[0]));
+    LessonPage page = LessonPage.read(module.resolve(place[0]));
     if (place.length == 1) {
-      return in(page, false);
+      return in(page);
     }
-    return in(page.subList(begin(page, place[1]), page.size()), true);
+    return in(page.from(place[1]));
   }
 
   /// The hints of an exercise, or for a step all but those of other steps. A hint belongs to the
@@ -39,9 +33,9 @@ public final class Hints {
     var hints = new ArrayList<>(of(module, exercise));
     if (ExerciseId.isStep(id)) {
       int number = ExerciseId.step(id);
-      for (StepSection step : StepSection.in(lines(module.resolve(exercise.place())))) {
+      for (LessonPage.Step step : LessonPage.read(module.resolve(exercise.place())).steps()) {
         if (step.number() != number) {
-          hints.removeAll(in(step.lines(), false));
+          hints.removeAll(in(step.content()));
         }
       }
       hints.removeIf(hint -> namesOnlyOtherSteps(hint.lines().findFirst().orElse(""), number));
@@ -61,41 +55,10 @@ public final class Hints {
     return !named.isEmpty() && !named.contains(String.valueOf(step));
   }
 
-  private static List<String> lines(Path page) {
-    try {
-      return Files.readAllLines(page);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static int begin(List<String> page, String anchor) {
-    for (int line = 0; line < page.size(); line++) {
-      String text = page.get(line);
-      if (text.startsWith("#") && Lesson.anchor(text.replaceFirst("^#+ ", "")).equals(anchor)) {
-        return line + 1;
-      }
-    }
-    return page.size();
-  }
-
-  /// Those before the next exercise, if the page is shared with other exercises.
-  private static List<String> in(List<String> lines, boolean isShared) {
-    var hints = new ArrayList<String>();
-    StringBuilder open = null;
-    for (String line : lines) {
-      Matcher summary = SUMMARY.matcher(line);
-      if (summary.matches()) {
-        open = new StringBuilder(summary.group(1).replaceAll("`|</?code>", "")).append('\n');
-      } else if (open != null && line.startsWith("</details>")) {
-        hints.add(open.toString().strip());
-        open = null;
-      } else if (open != null) {
-        open.append(line.replace("**", "").replace("`", "")).append('\n');
-      } else if (isShared && line.matches("#{1,3} \\d+\\.\\d+ .*")) {
-        break;
-      }
-    }
-    return hints;
+  private static List<String> in(LessonPage page) {
+    return page.hints().stream()
+        .map(hint -> hint.summary().replaceAll("</?code>", "") + hint.body().replace("**", ""))
+        .map(text -> text.replace("`", "").strip())
+        .toList();
   }
 }

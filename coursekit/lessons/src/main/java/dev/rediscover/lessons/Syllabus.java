@@ -1,23 +1,18 @@
 package dev.rediscover.lessons;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// The plan of a module: its week titles, its optional exercises, and the order to suggest them in.
 @NullMarked
 public final class Syllabus {
-  private static final Pattern OPTIONAL = Pattern.compile("Time:.*\\(optional\\)\\s*");
-
   private final Path module;
   private final Set<String> optional = new HashSet<>();
 
@@ -26,7 +21,7 @@ public final class Syllabus {
     this.module = module;
     ExercisePages.byId(module)
         .forEach((id, page) -> {
-          if (lines(page).stream().anyMatch(OPTIONAL.asMatchPredicate())) {
+          if (LessonPage.readOrEmpty(page).time().filter(time -> !time.isCore()).isPresent()) {
             optional.add(id);
           }
         });
@@ -39,11 +34,8 @@ public final class Syllabus {
 
   /// The title of a week's introduction, such as `Week 7: Raft consensus`.
   public String title(int week) {
-    return lines(module.resolve("week" + week).resolve("README.md")).stream()
-        .filter(line -> line.startsWith("# "))
-        .map(line -> line.substring(2).strip())
-        .findFirst()
-        .orElse("Week " + week);
+    String title = LessonPage.readOrEmpty(module.resolve("week" + week + "/README.md")).title();
+    return title.isEmpty() ? "Week " + week : title;
   }
 
   /// The path of a week's wrap-up page within the module, if it has one.
@@ -80,13 +72,5 @@ public final class Syllabus {
       return isOptional(position) && ExerciseId.IN_ORDER.compare(id, position) > 0 ? 2 : 4;
     }
     return 6;
-  }
-
-  private static List<String> lines(Path page) {
-    try {
-      return Files.isRegularFile(page) ? Files.readAllLines(page) : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -5,11 +5,9 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.board.ExerciseResult.State;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +57,7 @@ final class ProjectBoard {
     Map<Integer, List<String>> weeks =
         stages.stream()
             .collect(Collectors.groupingBy(ProjectTrack::week, TreeMap::new, Collectors.toList()));
-    List<String> overview = overview();
+    LessonPage overview = LessonPage.read(run.folder().resolve("README.md"));
     boolean wasExpanded = true;
     for (Map.Entry<Integer, List<String>> week : weeks.entrySet()) {
       boolean isExpanded = !hasFailure || week.getValue().stream().anyMatch(this::isFailing);
@@ -83,21 +81,13 @@ final class ProjectBoard {
     return some.stream().filter(this::isDone).count() + " of " + some.size() + " stages";
   }
 
-  private List<String> overview() {
-    try {
-      return Files.readAllLines(run.folder().resolve("README.md"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String title(List<String> overview, int week) {
+  private static String title(LessonPage overview, int week) {
     if (week == OptionalStages.NUMBER) {
       return "Optional stages";
     }
-    return overview.stream()
-        .filter(line -> line.startsWith("### Week " + week + ": "))
-        .map(line -> line.substring("### ".length()).strip())
+    return overview.sections(3).stream()
+        .map(LessonPage::title)
+        .filter(title -> title.startsWith("Week " + week + ": "))
         .findFirst()
         .orElse("Week " + week);
   }

@@ -2,12 +2,12 @@ package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
 /// @param phases the timed sections, in order
 @NullMarked
 record DesignRound(String id, String title, String task, List<String> facts, List<Phase> phases) {
-  private static final Pattern TIME = Pattern.compile("(?m)^Time: (\\d{1,3}) minutes?$");
   private static final String INTERVIEWER = "**Interviewer:**";
 
   /// A section of the page, planned from minute `from` to minute `to`.
@@ -27,47 +26,42 @@ record DesignRound(String id, String title, String task, List<String> facts, Lis
   /// The rounds of all designs. A handout has none.
   static List<DesignRound> read(Path root) {
     return DesignTrack.pages(root).stream()
-        .map(page -> parse(DesignTrack.idOf(page), Place.read(page)))
+        .map(page -> parse(DesignTrack.idOf(page), LessonPage.read(page)))
         .filter(round -> round.prompts() > 0)
         .toList();
   }
 
-  private static DesignRound parse(String id, String page) {
-    String[] parts = page.split("\n## ");
+  private static DesignRound parse(String id, LessonPage page) {
     var phases = new ArrayList<Phase>();
     int minute = 0;
-    for (String part : parts) {
-      Matcher time = TIME.matcher(part);
-      if (time.find()) {
+    for (LessonPage part : page.sections(2)) {
+      int end = minute + part.allottedMinutes();
+      if (end > minute) {
         List<String> prompts =
-            Stream.of(part.split("\n\\s*\n|\n(?=<details>)"))
+            Stream.of(part.text().split("\n\\s*\n|\n(?=<details>)"))
                 .filter(paragraph -> paragraph.startsWith(INTERVIEWER))
-                .map(paragraph -> QuestionPages.plain(paragraph.replace(INTERVIEWER, "")).strip())
+                .map(paragraph -> Markdown.plain(paragraph.replace(INTERVIEWER, "")))
                 .toList();
-        int end = minute + Integer.parseInt(time.group(1));
         List<String> points = bullets(part, "Check your answer");
-        phases.add(new Phase(firstLine(part), minute, end, prompts, points));
+        phases.add(new Phase(part.title(), minute, end, prompts, points));
         minute = end;
       }
     }
-    String quotation = parts[0].replaceFirst("(?ms)\\n.*?^(?=> )", "\n\n");
-    String task = QuestionPages.plain(QuestionPages.asked(quotation)).strip();
+    String introduction = page.text().split("\n## ", 2)[0];
+    String quotation = introduction.replaceFirst("(?ms)\\n.*?^(?=> )", "\n\n");
+    String task = Markdown.plain(QuestionPages.asked(quotation));
     List<String> facts = bullets(page, "The interviewer's facts");
-    return new DesignRound(id, firstLine(page).replaceFirst("^# *", ""), task, facts, phases);
+    return new DesignRound(id, page.title(), task, facts, phases);
   }
 
   /// The list in the folded block with this summary.
-  private static List<String> bullets(String text, String summary) {
-    return text.lines()
-        .dropWhile(line -> !line.equals("<details><summary>" + summary + "</summary>"))
-        .takeWhile(line -> !line.equals("</details>"))
+  private static List<String> bullets(LessonPage page, String summary) {
+    return page.folds().stream()
+        .filter(fold -> fold.summary().equals(summary))
+        .flatMap(fold -> fold.body().lines())
         .filter(line -> line.startsWith("- "))
-        .map(line -> QuestionPages.plain(line.substring(2)))
+        .map(line -> Markdown.plain(line.substring(2)))
         .toList();
-  }
-
-  private static String firstLine(String text) {
-    return text.lines().findFirst().orElse("");
   }
 
   /// Whether each word occurs in the ID or the title.

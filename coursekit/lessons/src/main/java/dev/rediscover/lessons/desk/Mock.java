@@ -4,6 +4,7 @@ import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.desk.Question.Level;
+import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -351,6 +352,6 @@ public final class Mock {
   }
 
   private int minutesOfDrill(Question question) {
-    return QuestionPages.minutesOfDrill(root.resolve(question.source().place()));
+    return LessonPage.read(root.resolve(question.source().place())).minutesToBeat();
   }
 }

@@ -7,13 +7,15 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.desk.Question.Level;
 import dev.rediscover.lessons.desk.Question.Source;
+import dev.rediscover.lessons.page.Fold;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,16 +28,11 @@ final class QuestionPages {
       List.of("Model answer", "What they listen for");
   private static final String CHECKLIST = "Checklist:";
 
-  private static final Pattern FOLDED =
-      Pattern.compile("<details><summary>(.*?)</summary>\\s*(.*?)\\s*</details>", Pattern.DOTALL);
-
   /// `**[Dict](../week01-cache/src/main/java/…/Dict.java)**: Why two arrays?`, and the line of code below it.
   private static final Pattern LINE =
       Pattern.compile(
           "\\*\\*\\[[^]]+]\\(\\.\\./([^)]+)\\)\\*\\*: ([^\\n]+)\\s+```java\\n(.*?)\\n```\\s+",
           Pattern.DOTALL);
-
-  private static final Pattern DRILL_TIME = Pattern.compile("## Time to beat\\s+(\\d+) minutes");
 
   private QuestionPages() {}
 
@@ -49,10 +46,9 @@ final class QuestionPages {
       }
       Set<Integer> weeks = weeks(module);
       for (Path page : ExercisePages.markdownIn(module)) {
-        String text = Place.read(page);
-        String topic = text.lines().findFirst().orElse("").replaceFirst("^# *", "");
+        LessonPage content = LessonPage.read(page);
         String place = root.relativize(page).toString().replace('\\', '/');
-        all.addAll(of(new Source(topic, place, weeks, place), text));
+        all.addAll(of(new Source(content.title(), place, weeks, place), content));
       }
       var syllabus = new Syllabus(module);
       for (Path folder : ExercisePages.weekFolders(module)) {
@@ -60,21 +56,15 @@ final class QuestionPages {
         for (Path page : ExercisePages.markdownIn(folder)) {
           String place = root.relativize(page).toString().replace('\\', '/');
           var source = new Source(syllabus.title(week), place, Set.of(week), place);
-          all.addAll(of(source, Place.read(page)));
+          all.addAll(of(source, LessonPage.read(page)));
         }
       }
     }
     Path lines = root.resolve(LINES);
     if (Files.exists(lines)) {
-      all.addAll(linesToExplain(Place.read(lines)));
+      all.addAll(linesToExplain(LessonPage.read(lines)));
     }
     return all;
-  }
-
-  /// How long it takes to write a drill, as its page says; 0 if it doesn't.
-  static int minutesOfDrill(Path page) {
-    Matcher time = DRILL_TIME.matcher(Place.read(page));
-    return time.find() ? Integer.parseInt(time.group(1)) : 0;
   }
 
   /// The weeks that a module teaches: that of its name, and those of its exercises.
@@ -89,24 +79,24 @@ final class QuestionPages {
   }
 
   /// The questions of one page of a module.
-  private static List<Question> of(Source source, String page) {
+  private static List<Question> of(Source source, LessonPage page) {
     var questions = new ArrayList<Question>();
-    for (String part : page.split("\n(?=## )")) {
-      String heading = part.lines().findFirst().orElse("").replaceFirst("^## *", "");
+    for (LessonPage part : page.sections(2)) {
+      String heading = part.title();
       String link = source.place() + "#" + Lesson.anchor(heading);
-      List<MatchResult> folded = FOLDED.matcher(part).results().toList();
-      if (heading.matches("(?i).*interview questions|follow-ups")) {
+      List<Fold> folded = part.folds();
+      if (part.isInterview()) {
         var section = new Source(source.topic(), source.place(), source.weeks(), link);
-        for (MatchResult each : folded) {
-          questions.add(question(Level.MEDIUM, section, each.group(1), "", each.group(2)));
+        for (Fold each : folded) {
+          questions.add(question(Level.MEDIUM, section, each.summary(), "", each.body()));
         }
       } else {
         var system = new Source(heading, source.place(), source.weeks(), link);
         DESIGN_ANSWERS.stream()
-            .flatMap(summary -> folded.stream().filter(each -> each.group(1).equals(summary)))
+            .flatMap(summary -> folded.stream().filter(each -> each.summary().equals(summary)))
             .limit(1)
             .forEach(each ->
-                questions.add(question(Level.HARD, system, asked(part), "", each.group(2))));
+                questions.add(question(Level.HARD, system, asked(part.text()), "", each.body())));
       }
     }
     return questions;
@@ -129,24 +119,26 @@ final class QuestionPages {
   private static Question question(
       Level level, Source source, String text, String code, String answer) {
     int checklist = answer.indexOf(CHECKLIST);
-    String spoken = checklist < 0 ? "" : plain(answer.substring(0, checklist).strip());
-    String list = checklist < 0 ? answer : answer.substring(checklist + CHECKLIST.length()).strip();
-    return new Question(level, source, plain(text), code, spoken, points(list));
+    String spoken = checklist < 0 ? "" : Markdown.plain(answer.substring(0, checklist));
+    String list = checklist < 0 ? answer : answer.substring(checklist + CHECKLIST.length());
+    return new Question(level, source, Markdown.plain(text), code, spoken, points(list.strip()));
   }
 
   /// The questions of the page with lines of code, which has a heading for each week.
-  private static List<Question> linesToExplain(String page) {
+  private static List<Question> linesToExplain(LessonPage page) {
     var questions = new ArrayList<Question>();
-    for (String part : page.split("\n(?=## )")) {
-      Matcher week =
-          Pattern.compile("## (Week (\\d).*)").matcher(part.lines().findFirst().orElse(""));
-      Matcher line = LINE.matcher(part);
-      Matcher folded = FOLDED.matcher(part);
-      while (week.matches() && line.find() && folded.find(line.end())) {
+    for (LessonPage part : page.sections(2)) {
+      Matcher week = Pattern.compile("(Week (\\d).*)").matcher(part.title());
+      String text = part.text();
+      Matcher line = LINE.matcher(text);
+      while (week.matches() && line.find()) {
         String link = LINES + "#" + Lesson.anchor(week.group(1));
         var source =
             new Source(week.group(1), line.group(1), Set.of(Integer.valueOf(week.group(2))), link);
-        questions.add(question(Level.EASY, source, line.group(2), line.group(3), folded.group(2)));
+        Fold.in(text.substring(line.end())).stream()
+            .findFirst()
+            .map(fold -> question(Level.EASY, source, line.group(2), line.group(3), fold.body()))
+            .ifPresent(questions::add);
       }
     }
     return questions;
@@ -156,14 +148,8 @@ final class QuestionPages {
   private static List<String> points(String answer) {
     Stream<String> points =
         answer.startsWith("- ")
-            ? Stream.of(answer.substring(2).split("\n- ")).map(QuestionPages::plain)
-            : Stream.of(plain(answer).replaceFirst("\\.$", "").split(" · "));
+            ? Stream.of(answer.substring(2).split("\n- ")).map(Markdown::plain)
+            : Stream.of(Markdown.plain(answer).replaceFirst("\\.$", "").split(" · "));
     return points.map(String::strip).toList();
-  }
-
-  static String plain(String text) {
-    return text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1")
-        .replaceAll("`([^`]*)`|\\*|</?code>", "$1")
-        .replaceAll("\\s*\n\\s*", " ");
   }
 }

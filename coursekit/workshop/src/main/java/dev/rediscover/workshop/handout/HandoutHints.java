@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.page.Fold;
 import dev.rediscover.workshop.lesson.HintCheck;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +26,7 @@ final class HandoutHints {
   private HandoutHints() {}
 
   static String withoutCode(String page) {
-    return HintCheck.HINT
-        .matcher(page)
-        .replaceAll(hint -> Matcher.quoteReplacement(edit(hint.group())));
+    return Fold.HINT.matcher(page).replaceAll(hint -> Matcher.quoteReplacement(edit(hint.group())));
   }
 
   private static String edit(String hint) {

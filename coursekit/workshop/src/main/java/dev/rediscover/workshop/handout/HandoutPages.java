@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.workshop.lesson.Markdown;
+import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.Labs;
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;

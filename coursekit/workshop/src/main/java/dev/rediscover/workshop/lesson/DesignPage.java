@@ -2,6 +2,8 @@ package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,7 +35,6 @@ public final class DesignPage {
   private static final int MINUTES = 45;
   private static final int WORDS_LIMIT = 3200;
   private static final String INTERVIEWER = "**Interviewer:**";
-  private static final Pattern TIME = Pattern.compile("Time: (\\d{1,3}) minutes?\n");
   private static final Pattern ANSWERED =
       Pattern.compile(
           "(?m)^\\*\\*Interviewer:\\*\\* (?:.+\n)+?\n?<details><summary>Model answer</summary>");
@@ -49,13 +49,13 @@ public final class DesignPage {
 
   private final String name;
   private final String id;
-  private final String text;
+  private final LessonPage content;
   private final List<Problem> problems = new ArrayList<>();
 
   private DesignPage(String name, String id, String text) {
     this.name = name;
     this.id = id;
-    this.text = text;
+    content = LessonPage.parse(text);
   }
 
   /// Checks all pages, and that each lab has a page that the README lists.
@@ -86,9 +86,9 @@ public final class DesignPage {
 
   static List<Problem> check(String name, String id, String text, int tests) {
     var page = new DesignPage(name, id, text);
-    Markdown markdown = Markdown.read(text);
-    page.problems.addAll(RequiredHeadings.check(name, markdown, HEADINGS));
-    page.require(text.startsWith("# Design "), "the title must start with `# Design `");
+    Markdown markdown = page.content.markdown();
+    page.problems.addAll(RequiredHeadings.check(name, page.content, HEADINGS));
+    page.require(markdown.title().startsWith("Design "), "the title must start with `# Design `");
     page.require(
         markdown.words() < WORDS_LIMIT,
         "has " + markdown.words() + " words, but must have fewer than " + WORDS_LIMIT);
@@ -109,10 +109,10 @@ public final class DesignPage {
         continue;
       }
       String section = section(heading);
-      Matcher time = TIME.matcher(section);
-      boolean isTimed = time.lookingAt();
+      int minutes = content.section(heading).allottedMinutes();
+      boolean isTimed = minutes > 0 && section.startsWith("Time:");
       require(isTimed, "`" + heading + "` must start with a line such as `Time: 5 minutes`");
-      total += isTimed ? Integer.parseInt(time.group(1)) : 0;
+      total += minutes;
       long prompts = section.lines().filter(line -> line.contains(INTERVIEWER)).count();
       require(
           prompts > 0 && ANSWERED.matcher(section).results().count() == prompts,
@@ -142,19 +142,19 @@ public final class DesignPage {
 
   private void checkLab(int tests) {
     String lab = section("Lab");
+    int minutes = content.section("Lab").estimatedMinutes();
     require(
-        lab.matches("(?s)Time: about ([23]\\d|40) minutes\n.*"),
+        lab.startsWith("Time:") && minutes >= 20 && minutes <= 40,
         "`Lab` must start with `Time: about N minutes`, from 20 to 40");
     require(lab.contains("./course lab " + id), "`Lab` must show `./course lab " + id + "`");
     String test = "Test: `./course test " + id + "` (" + Texts.count(tests, "test") + ")";
     require(lab.lines().anyMatch(test::equals), "expected the line: " + test);
-    require(HintCheck.HINT.matcher(lab).results().count() >= 2, "`Lab` needs two folded hints");
+    require(content.section("Lab").hints().size() >= 2, "`Lab` needs two folded hints");
   }
 
   /// The text below a second-level heading, or an empty string.
   private String section(String heading) {
-    Matcher section = Pattern.compile("(?ms)^## " + heading + "\n+(.*?)(?=^## |\\z)").matcher(text);
-    return section.find() ? section.group(1) : "";
+    return content.section(heading).text().replaceFirst(".*\n+", "");
   }
 
   private void require(boolean holds, String message) {

@@ -1,6 +1,9 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
+import dev.rediscover.lessons.page.ToDoList;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import java.util.ArrayList;
@@ -22,12 +25,14 @@ final class ExercisePageCheck {
   private static final List<String> SECTIONS = List.of(EXAMPLE, PITFALLS, TASK, "See it run", NOTE);
 
   private final ExercisePage page;
+  private final LessonPage content;
   private final Markdown markdown;
   private final List<Problem> problems = new ArrayList<>();
 
   private ExercisePageCheck(ExercisePage page) {
     this.page = page;
-    markdown = page.markdown();
+    content = page.content();
+    markdown = content.markdown();
   }
 
   /// Checks one page.
@@ -40,10 +45,10 @@ final class ExercisePageCheck {
     check.checkNeeds(all);
     check.checkSections();
     check.checkDesignNote();
-    if (page.steps().isEmpty()) {
-      page.edit().ifPresent(check::checkTask);
+    if (page.content().steps().isEmpty()) {
+      page.content().edit().ifPresent(check::checkTask);
     }
-    page.steps().forEach(step -> page.edit(step).ifPresent(check::checkTask));
+    page.content().steps().forEach(step -> step.content().edit().ifPresent(check::checkTask));
     return check.problems;
   }
 
@@ -63,8 +68,8 @@ final class ExercisePageCheck {
   }
 
   private void checkTime() {
-    int line = Math.max(1, page.lineOf("Time:"));
-    Optional<ExercisePage.Time> time = page.time();
+    int line = Math.max(1, content.lineOf("Time:"));
+    Optional<LessonPage.Time> time = content.time();
     if (time.isEmpty()) {
       problem(line, "expected a line `Time: about 60 minutes (core)` or `... (optional)`");
     } else if (time.get().isCore() && ExerciseId.isQuestion(page.id())) {
@@ -76,24 +81,24 @@ final class ExercisePageCheck {
 
   /// Direct prerequisites are enough: an indirect one is reported on the page that names it.
   private void checkNeeds(Map<String, ExercisePage> all) {
-    int line = page.lineOf("Needs:");
+    int line = content.lineOf("Needs:");
     if (line == 0) {
       return;
     }
-    if (page.needs().isEmpty()) {
+    if (content.needs().isEmpty()) {
       problem(line, "expected the form `Needs: 1.4, 1.1`");
     }
     if (!markdown.lines().subList(0, line - 1).stream().allMatch(l -> l.matches("# .*|Time:.*|"))) {
       problem(line, "`Needs:` must directly follow the `Time:` line");
     }
-    boolean isCore = page.time().filter(ExercisePage.Time::isCore).isPresent();
-    for (String need : page.needs()) {
+    boolean isCore = content.time().filter(LessonPage.Time::isCore).isPresent();
+    for (String need : content.needs()) {
       ExercisePage needed = all.get(need);
       if (needed == null) {
         problem(line, "this module has no exercise " + need);
       } else if (ExerciseId.IN_ORDER.compare(need, page.id()) >= 0) {
         problem(line, page.id() + " cannot need " + need + ", which does not precede it");
-      } else if (isCore && needed.time().filter(time -> !time.isCore()).isPresent()) {
+      } else if (isCore && needed.content().time().filter(time -> !time.isCore()).isPresent()) {
         problem(line, "core exercise " + page.id() + " needs optional exercise " + need);
       }
     }
@@ -103,11 +108,10 @@ final class ExercisePageCheck {
     List<String> required = page.isShort() ? List.of(TASK, NOTE) : List.of(EXAMPLE, TASK, NOTE);
     List<String> expected =
         SECTIONS.stream()
-            .filter(text ->
-                required.contains(text) || RequiredHeadings.find(markdown, text).isPresent())
+            .filter(text -> required.contains(text) || !content.section(text).isEmpty())
             .toList();
-    problems.addAll(RequiredHeadings.check(page.name(), markdown, expected));
-    int hints = page.linesOf("<details><summary>Hint").size();
+    problems.addAll(RequiredHeadings.check(page.name(), content, expected));
+    int hints = content.hints().size();
     int minimum = page.isShort() ? 1 : 2;
     if (hints < minimum) {
       String wanted = Texts.count(minimum, "folded hint");
@@ -116,15 +120,13 @@ final class ExercisePageCheck {
   }
 
   private void checkDesignNote() {
-    RequiredHeadings.find(markdown, NOTE)
-        .ifPresent(note -> {
-          if (markdown.endOf(note) < markdown.lines().size()) {
-            problem(note.line(), "the design note must be the last section");
-          }
-          if (page.linesOf("<details><summary>").stream().noneMatch(line -> line > note.line())) {
-            problem(note.line(), "the design note must be folded (`<details><summary>`)");
-          }
-        });
+    LessonPage note = content.section(NOTE);
+    if (!note.isEmpty() && note.last() < content.last()) {
+      problem(note.first(), "the design note must be the last section");
+    }
+    if (!note.isEmpty() && note.folds().isEmpty()) {
+      problem(note.first(), "the design note must be folded (`<details><summary>`)");
+    }
   }
 
   private void checkTask(ToDoList edit) {
@@ -132,9 +134,10 @@ final class ExercisePageCheck {
     if (!edit.isList()) {
       problem(edit.line(), "`Edit:` must be alone on its line, followed by a list");
     }
-    RequiredHeadings.find(markdown, TASK)
-        .filter(task -> edit.line() < task.line() || edit.line() > markdown.endOf(task))
-        .ifPresent(_ -> problem(edit.line(), "`Edit:` must be in the section `" + TASK + "`"));
+    LessonPage task = content.section(TASK);
+    if (!task.isEmpty() && (edit.line() < task.first() || edit.line() > task.last())) {
+      problem(edit.line(), "`Edit:` must be in the section `" + TASK + "`");
+    }
     if (!page.isShort() && !hasDiagramBefore(edit.line())) {
       problem(1, "expected a diagram (a fenced block or an image) before `Edit:`");
     }

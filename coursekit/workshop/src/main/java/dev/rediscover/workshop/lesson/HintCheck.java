@@ -1,21 +1,18 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.page.Fold;
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.Problem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks that tests point to hints that exist, and that later weeks keep their pitfalls folded.
 @NullMarked
 public final class HintCheck {
-  /// Matches a folded hint and the blank lines after it.
-  public static final Pattern HINT = Pattern.compile("(?s)<details><summary>Hint.*?</details>\n*");
-
   /// From this week on, the open text gives the contract but not the recipe.
   private static final int FIRST_FOLDED_WEEK = 3;
 
@@ -27,31 +24,29 @@ public final class HintCheck {
   }
 
   /// Checks one page against the tests of its exercise.
-  ///
-  /// @param source the page's text, including its code blocks
-  static List<Problem> check(ExercisePage page, String source, List<Listed> tests) {
+  static List<Problem> check(ExercisePage page, List<Listed> tests) {
     var problems = new ArrayList<Problem>();
     boolean isFolded = ExerciseId.week(page.id()) >= FIRST_FOLDED_WEEK;
     if (isFolded) {
-      for (Markdown.Heading heading : page.markdown().headings()) {
+      for (Markdown.Heading heading : page.content().markdown().headings()) {
         if (heading.text().equals(ExercisePageCheck.PITFALLS)) {
           String text = "from week " + FIRST_FOLDED_WEEK + " on, pitfalls belong in folded hints";
           problems.add(Problem.at(page.name(), heading.line(), text));
         }
       }
     }
-    List<Integer> hints = page.linesOf("<details><summary>Hint");
+    List<Integer> hints = page.content().linesOf("<details><summary>Hint");
     if (tests.stream().anyMatch(test -> test.hint() != 0)) {
       for (int number = 1; number <= hints.size(); number++) {
         int line = hints.get(number - 1);
         String form = "<details><summary>Hint " + number + ": ";
-        if (!page.markdown().lines().get(line - 1).matches(form + ".+</summary>\\s*")) {
+        if (!page.content().markdown().lines().get(line - 1).matches(form + ".+</summary>\\s*")) {
           String text = "expected the line `" + form + "topic</summary>`";
           problems.add(Problem.at(page.name(), line, text));
         }
       }
     }
-    List<String> texts = HINT.matcher(source).results().map(MatchResult::group).toList();
+    List<String> texts = page.content().hints().stream().map(Fold::body).toList();
     for (Listed test : tests) {
       String name = TestResult.shortName(test.test());
       if (test.hint() == 0 && isFolded && !page.isShort()) {

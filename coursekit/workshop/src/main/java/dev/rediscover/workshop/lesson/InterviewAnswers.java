@@ -1,5 +1,7 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.lessons.page.Fold;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Files;
@@ -7,15 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks that each interview answer has a spoken answer followed by a checklist.
 @NullMarked
 public final class InterviewAnswers {
-  private static final Pattern FOLDED =
-      Pattern.compile("<details><summary>(.*?)</summary>(.*?)</details>", Pattern.DOTALL);
   private static final Pattern ANSWER =
       Pattern.compile("\\s*[^-\\s].*\n\nChecklist:\n\n- \\S.*", Pattern.DOTALL);
 
@@ -37,27 +36,23 @@ public final class InterviewAnswers {
   }
 
   /// Checks the answers in a page's interview questions or follow-ups.
-  static List<Problem> checkSections(String name, Markdown page) {
-    var problems = new ArrayList<Problem>();
-    for (Markdown.Heading heading : page.headings()) {
-      if (heading.level() == 2 && heading.text().matches("(?i).*interview questions|follow-ups")) {
-        String text = String.join("\n", page.lines().subList(heading.line(), page.endOf(heading)));
-        problems.addAll(check(name, text, _ -> true));
-      }
-    }
-    return problems;
+  static List<Problem> checkSections(String name, LessonPage page) {
+    return page.sections(2).stream()
+        .filter(LessonPage::isInterview)
+        .flatMap(section -> check(name, section.text(), _ -> true).stream())
+        .toList();
   }
 
   private static List<Problem> check(String name, String text, Predicate<String> isAnswer) {
-    List<MatchResult> answers =
-        FOLDED.matcher(text).results().filter(each -> isAnswer.test(each.group(1))).toList();
+    List<Fold> answers =
+        Fold.in(text).stream().filter(each -> isAnswer.test(each.summary())).toList();
     if (answers.isEmpty()) {
       return List.of(Problem.at(name, "expected folded interview answers (`<details><summary>`)"));
     }
     String form = "expected a spoken answer, then `Checklist:` and a bullet list";
     return answers.stream()
-        .filter(answer -> !ANSWER.matcher(answer.group(2)).matches())
-        .map(answer -> Problem.at(name, "\"" + answer.group(1) + "\": " + form))
+        .filter(answer -> !ANSWER.matcher(answer.body()).matches())
+        .map(answer -> Problem.at(name, "\"" + answer.summary() + "\": " + form))
         .toList();
   }
 }

@@ -1,12 +1,12 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -24,21 +24,22 @@ final class IntroductionCheck {
       Pattern.compile("The core path takes about (\\d+(?:\\.\\d+)?) hours?");
 
   private final String name;
-  private final Markdown page;
+  private final LessonPage page;
   private final List<Problem> problems = new ArrayList<>();
 
-  private IntroductionCheck(String name, Markdown page) {
+  private IntroductionCheck(String name, LessonPage page) {
     this.name = name;
     this.page = page;
   }
 
-  static List<Problem> check(String name, Markdown page, int week, List<ExercisePage> exercises) {
+  static List<Problem> check(String name, LessonPage page, int week, List<ExercisePage> exercises) {
     var check = new IntroductionCheck(name, page);
     check.require(
         page.title().startsWith("Week " + week + ": "), "a title `# Week " + week + ": `");
     check.problems.addAll(RequiredHeadings.check(name, page, RequiredHeadings.INTRODUCTION));
     for (String target : List.of("../../GLOSSARY.md", "../../START-HERE.md#time-estimates")) {
-      boolean isLinked = page.links().stream().anyMatch(link -> link.target().equals(target));
+      boolean isLinked =
+          page.markdown().links().stream().anyMatch(link -> link.target().equals(target));
       check.require(isLinked, "a link to " + target);
     }
     check.checkTable(exercises);
@@ -49,13 +50,13 @@ final class IntroductionCheck {
   private void checkTable(List<ExercisePage> exercises) {
     var unlisted = new LinkedHashMap<String, ExercisePage>();
     exercises.forEach(each -> unlisted.put(each.name().replaceFirst(".*/", ""), each));
-    Optional<Markdown.Heading> section = RequiredHeadings.find(page, "Exercises");
+    LessonPage section = page.section("Exercises");
     if (section.isEmpty()) {
       return;
     }
     String group = "";
-    for (int line = section.get().line() + 1; line <= page.endOf(section.get()); line++) {
-      String text = page.lines().get(line - 1);
+    for (int line = section.first() + 1; line <= section.last(); line++) {
+      String text = page.markdown().lines().get(line - 1);
       group = text.startsWith("### ") ? text.strip() : group;
       Matcher row = ROW.matcher(text);
       if (row.matches()) {
@@ -74,7 +75,7 @@ final class IntroductionCheck {
   private void checkRow(int line, Matcher row, String group, ExercisePage exercise) {
     String expected = rowOf(exercise, row.group(2));
     String actual = row(row.group(1), row.group(2), row.group(3), row.group(4));
-    if (exercise.time().isPresent() && !actual.equals(expected)) {
+    if (exercise.content().time().isPresent() && !actual.equals(expected)) {
       problems.add(Problem.at(name, line, "the row differs from its page; expected " + expected));
     }
     String own = ExerciseId.isHunt(exercise.id()) ? "### Bug hunts" : "### Predictions";
@@ -84,8 +85,8 @@ final class IntroductionCheck {
   }
 
   private static String rowOf(ExercisePage exercise, String file) {
-    ExercisePage.Time time = exercise.time().orElse(new ExercisePage.Time(0, "core"));
-    return row(exercise.markdown().title(), file, time.path(), String.valueOf(time.minutes()));
+    LessonPage.Time time = exercise.content().time().orElse(new LessonPage.Time(0, "core"));
+    return row(exercise.content().title(), file, time.path(), String.valueOf(time.minutes()));
   }
 
   private static String row(String title, String file, String path, String minutes) {
@@ -97,11 +98,11 @@ final class IntroductionCheck {
     int minutes =
         OVERHEAD_MINUTES
             + exercises.stream()
-                .flatMap(exercise -> exercise.time().stream())
-                .filter(ExercisePage.Time::isCore)
-                .mapToInt(ExercisePage.Time::minutes)
+                .flatMap(exercise -> exercise.content().time().stream())
+                .filter(LessonPage.Time::isCore)
+                .mapToInt(LessonPage.Time::minutes)
                 .sum();
-    String prose = String.join(" ", page.lines()).replaceAll("]\\([^)]*\\)|[\\[*]", "");
+    String prose = String.join(" ", page.markdown().lines()).replaceAll("]\\([^)]*\\)|[\\[*]", "");
     Matcher stated = HOURS.matcher(prose);
     // A total that lies exactly between two half hours may be rounded either way.
     boolean matches =

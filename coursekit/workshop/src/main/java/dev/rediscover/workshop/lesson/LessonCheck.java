@@ -1,6 +1,9 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
+import dev.rediscover.lessons.page.ToDoList;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.source.SourceMembers;
@@ -72,11 +75,10 @@ public final class LessonCheck {
       problems.add(Problem.at(page, "the drill has no page"));
       return;
     }
-    String text = Texts.read(module.drill(id));
     ExercisePage drill = ExercisePage.read(module, id, file);
-    problems.addAll(RequiredHeadings.check(page, drill.markdown(), RequiredHeadings.DRILL));
-    problems.addAll(DrillPage.check(page, id, text, list));
-    problems.addAll(InterviewAnswers.checkSections(page, drill.markdown()));
+    problems.addAll(RequiredHeadings.check(page, drill.content(), RequiredHeadings.DRILL));
+    problems.addAll(DrillPage.check(page, id, drill.content(), list));
+    problems.addAll(InterviewAnswers.checkSections(page, drill.content()));
     checkEdit(drill);
     checkTest(drill);
   }
@@ -100,7 +102,7 @@ public final class LessonCheck {
         problems.addAll(check.problems);
         problems.addAll(ExercisePageCheck.check(exercise, pages));
         problems.addAll(StepCheck.check(exercise, testsOf(id)));
-        problems.addAll(HintCheck.check(exercise, Texts.read(check.file), testsOf(id)));
+        problems.addAll(HintCheck.check(exercise, testsOf(id)));
       }
     }
     checkTestIds(ids);
@@ -146,17 +148,17 @@ public final class LessonCheck {
 
   private void checkEdit(ExercisePage section) {
     var covered = new HashSet<Region>();
-    if (section.steps().isEmpty()) {
-      if (section.edit().isEmpty()) {
+    if (section.content().steps().isEmpty()) {
+      if (section.content().edit().isEmpty()) {
         problem(1, "exercise " + section.id() + " has no line `Edit:`");
         return;
       }
-      covered.addAll(regionsOf(section.id(), section.edit().get()));
+      covered.addAll(regionsOf(section.id(), section.content().edit().get()));
     }
-    for (ExercisePage.Step step : section.steps()) {
+    for (LessonPage.Step step : section.content().steps()) {
       Set<Region> own = regionsOf(section, step);
       if (!Collections.disjoint(covered, own)) {
-        problem(step.first(), "`Edit:` names a method that an earlier step has named");
+        problem(step.content().first(), "`Edit:` names a method that an earlier step has named");
       }
       covered.addAll(own);
     }
@@ -184,7 +186,7 @@ public final class LessonCheck {
     }
     ExercisePage page = ExercisePage.read(module, id, file);
     var check = new LessonCheck(module, tree, List.of(), file);
-    return page.steps().stream().map(step -> check.regionsOf(page, step)).toList();
+    return page.content().steps().stream().map(step -> check.regionsOf(page, step)).toList();
   }
 
   private static boolean isOf(Region region, String id) {
@@ -206,11 +208,11 @@ public final class LessonCheck {
         path, unused -> SourceMembers.of(String.join("\n", marked.lines())));
   }
 
-  private Set<Region> regionsOf(ExercisePage section, ExercisePage.Step step) {
-    if (section.edit(step).isEmpty()) {
-      problem(step.first(), "this step has no line `Edit:`");
+  private Set<Region> regionsOf(ExercisePage section, LessonPage.Step step) {
+    if (step.content().edit().isEmpty()) {
+      problem(step.content().first(), "this step has no line `Edit:`");
     }
-    return section.edit(step).map(list -> regionsOf(section.id(), list)).orElse(Set.of());
+    return step.content().edit().map(list -> regionsOf(section.id(), list)).orElse(Set.of());
   }
 
   private Set<Region> regionsOf(String id, ToDoList list) {
@@ -221,7 +223,7 @@ public final class LessonCheck {
 
   /// The regions of an exercise that an entry of its `Edit:` leads to.
   private List<Region> regionsOf(String id, Markdown.Link link) {
-    Path source = file.resolveSibling(link.target().replaceFirst("#.*", "")).normalize();
+    Path source = file.resolveSibling(link.file()).normalize();
     Path main = module.starterMain();
     String path =
         source.startsWith(main) ? main.relativize(source).toString().replace('\\', '/') : "";
@@ -260,10 +262,11 @@ public final class LessonCheck {
 
   private void checkTest(ExercisePage section) {
     List<Listed> own = testsOf(section.id());
-    checkTestLine(section, "Test:", Math.max(1, section.lineOf("Test:")), section.id(), own.size());
-    for (ExercisePage.Step step : section.steps()) {
+    checkTestLine(
+        section, "Test:", Math.max(1, section.content().lineOf("Test:")), section.id(), own.size());
+    for (LessonPage.Step step : section.content().steps()) {
       int count = (int) own.stream().filter(test -> test.step() == step.number()).count();
-      int line = Math.max(step.first(), section.lineOf("Step test:", step));
+      int line = Math.max(step.content().first(), step.content().lineOf("Step test:"));
       if (count == 0) {
         problem(line, "no test has @Step(" + step.number() + ")");
       } else {
@@ -275,6 +278,7 @@ public final class LessonCheck {
   private void checkTestLine(ExercisePage section, String label, int line, String id, int count) {
     String expected = label + " `./course test " + id + "` (" + Texts.count(count, "test") + ")";
     section
+        .content()
         .testAt(line)
         .filter(test -> test.id().equals(id))
         .ifPresentOrElse(
@@ -282,7 +286,7 @@ public final class LessonCheck {
             () -> problem(line, "expected the line: " + expected));
   }
 
-  private void checkCount(int line, ExercisePage.TestCommand test, int actual) {
+  private void checkCount(int line, LessonPage.TestCommand test, int actual) {
     if (test.count() != actual) {
       String stated = Texts.count(test.count(), "test");
       problem(line, String.format(Locale.ROOT, "says %s, but the command runs %d", stated, actual));

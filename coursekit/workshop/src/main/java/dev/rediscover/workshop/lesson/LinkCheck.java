@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;

@@ -1,12 +1,10 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Problem;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks that a page has the required second-level headings, in order. Others may come between.
@@ -41,13 +39,14 @@ final class RequiredHeadings {
 
   private RequiredHeadings() {}
 
-  static List<Problem> check(String name, Markdown page, List<String> required) {
+  static List<Problem> check(String name, LessonPage page, List<String> required) {
     var problems = new ArrayList<Problem>();
     int previousLine = 0;
     String previous = "";
     for (String text : required) {
-      int line = find(page, text).map(Markdown.Heading::line).orElse(0);
-      if (line == 0) {
+      LessonPage section = page.section(text);
+      int line = section.first();
+      if (section.isEmpty()) {
         problems.add(Problem.at(name, "the heading `## " + text + "` is missing"));
       } else if (line < previousLine) {
         problems.add(
@@ -61,13 +60,5 @@ final class RequiredHeadings {
       }
     }
     return problems;
-  }
-
-  /// The second-level heading with this text, or else the first that extends it with a subtitle.
-  static Optional<Markdown.Heading> find(Markdown page, String text) {
-    return page.headings().stream()
-        .filter(heading -> heading.level() == 2)
-        .filter(heading -> heading.text().matches(Pattern.quote(text) + "\\b.*"))
-        .min(Comparator.comparing(heading -> !heading.text().equals(text)));
   }
 }

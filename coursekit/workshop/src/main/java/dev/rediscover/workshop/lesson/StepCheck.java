@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.Problem;
@@ -15,12 +16,12 @@ final class StepCheck {
   private static final int TITLE_MAX = 39;
 
   private final ExercisePage page;
-  private final List<ExercisePage.Step> steps;
+  private final List<LessonPage.Step> steps;
   private final List<Problem> problems = new ArrayList<>();
 
   private StepCheck(ExercisePage page) {
     this.page = page;
-    steps = page.steps();
+    steps = page.content().steps();
   }
 
   /// Checks one page against the tests of its exercise.
@@ -35,28 +36,31 @@ final class StepCheck {
     return check.problems;
   }
 
-  private void checkForm(ExercisePage.Step step, int position) {
+  private void checkForm(LessonPage.Step step, int position) {
     if (step.number() != position) {
-      problem(step.first(), "expected step " + position + " here");
+      problem(step.content().first(), "expected step " + position + " here");
     }
     if (step.title().length() > TITLE_MAX) {
-      problem(step.first(), "the board fits a step title of " + TITLE_MAX + " characters");
+      problem(
+          step.content().first(), "the board fits a step title of " + TITLE_MAX + " characters");
     }
-    int minutes = page.minutesOf(step);
+    int minutes = step.content().estimatedMinutes();
     if (minutes == 0 || minutes % 5 != 0) {
-      problem(step.first(), "expected a line `Time: about 45 minutes`, with a multiple of 5");
+      problem(
+          step.content().first(), "expected a line `Time: about 45 minutes`, with a multiple of 5");
     } else if (minutes > STEP_MINUTES_MAX) {
-      problem(step.first(), "a step may take at most " + STEP_MINUTES_MAX + " minutes");
+      problem(step.content().first(), "a step may take at most " + STEP_MINUTES_MAX + " minutes");
     }
-    if (page.lineOf("See it run:", step) == 0) {
-      problem(step.first(), "this step has no `See it run:` line");
+    if (step.content().lineOf("See it run:") == 0) {
+      problem(step.content().first(), "this step has no `See it run:` line");
     }
   }
 
   private void checkTotal() {
-    int line = page.lineOf("Time:");
-    int sum = steps.stream().mapToInt(page::minutesOf).sum();
-    page.time()
+    int line = page.content().lineOf("Time:");
+    int sum = steps.stream().mapToInt(step -> step.content().estimatedMinutes()).sum();
+    page.content()
+        .time()
         .ifPresent(time -> {
           if (!steps.isEmpty() && sum != time.minutes()) {
             problem(line, "the steps add up to " + sum + " minutes");
@@ -69,14 +73,14 @@ final class StepCheck {
 
   private void checkStrayLines() {
     for (String prefix : steps.isEmpty() ? List.of("Step test:") : List.of("Step test:", "Edit:")) {
-      for (int line : page.linesOf(prefix)) {
-        if (steps.stream().noneMatch(step -> page.lineOf(prefix, step) == line)) {
+      for (int line : page.content().linesOf(prefix)) {
+        if (steps.stream().noneMatch(step -> step.content().lineOf(prefix) == line)) {
           problem(line, "`" + prefix + "` belongs in a `### Step N: ...` section, once in each");
         }
       }
     }
-    if (!steps.isEmpty() && page.lineOf("Test:") < steps.getLast().first()) {
-      problem(steps.getLast().first(), "the `Test:` line must follow the last step");
+    if (!steps.isEmpty() && page.content().lineOf("Test:") < steps.getLast().content().first()) {
+      problem(steps.getLast().content().first(), "the `Test:` line must follow the last step");
     }
   }
 

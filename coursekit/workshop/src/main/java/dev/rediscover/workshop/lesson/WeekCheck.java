@@ -1,6 +1,8 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
@@ -52,7 +54,7 @@ final class WeekCheck {
     for (Path file : ExercisePages.markdownIn(folder)) {
       String name = module.show(file);
       String text = Texts.read(file);
-      Markdown page = Markdown.read(text);
+      LessonPage page = LessonPage.parse(text);
       problems.addAll(InterviewAnswers.checkSections(name, page));
       if (file.endsWith("README.md")) {
         problems.addAll(IntroductionCheck.check(name, page, week, exercises));

@@ -2,11 +2,11 @@ package dev.rediscover.workshop.proof;
 
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.Labs;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.worker.JobResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,8 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /// generates one test per page, so that the labs run in a worker that has the server loaded.
 @NullMarked
 final class LabOutputs {
-  private static final Pattern BLOCK =
-      Pattern.compile("(?s)\n## Lab\n.*?(?:\n## |\n```text(\n.*?\n)```)");
+  private static final Pattern BLOCK = Pattern.compile("(?s)\n```text(\n.*?\n)```");
   private static final Pattern ARROW = Pattern.compile("->\\||\\|<-");
   private static final String TEST =
       """
@@ -57,7 +56,7 @@ final class LabOutputs {
     for (Path page : DesignTrack.pages(module.root())) {
       String name = module.show(page);
       Labs.Lab lab = labs.get(DesignTrack.idOf(page));
-      Matcher block = BLOCK.matcher(Texts.read(page));
+      Matcher block = BLOCK.matcher(LessonPage.read(page).section("Lab").text());
       String shown = block.find() ? block.group(1) : null;
       if (lab == null) {
         incomplete.add(Problem.at(name, "has no `...Lab` class beside its tests"));

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.proof;
 
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.lesson.ExercisePage;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +15,7 @@ record Needs(Map<String, List<String>> direct) {
   /// Reads the lesson of a module. Drills need nothing: each stands alone.
   static Needs of(CourseModule module) {
     var needs = new TreeMap<String, List<String>>();
-    module
-        .pages()
-        .forEach((id, page) -> needs.put(id, ExercisePage.read(module, id, page).needs()));
+    module.pages().forEach((id, page) -> needs.put(id, LessonPage.read(page).needs()));
     return new Needs(needs);
   }
 

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.page.Fold;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
@@ -93,7 +94,7 @@ class HandoutPagesTest {
   }
 
   private static String hints(String page) {
-    return HintCheck.HINT.matcher(page).results().map(MatchResult::group).collect(joining());
+    return Fold.HINT.matcher(page).results().map(MatchResult::group).collect(joining());
   }
 
   @Test
@@ -102,10 +103,10 @@ class HandoutPagesTest {
     pages.forEach((path, page) -> {
       String parts = "(### Step |Step test:|See it run:)";
       assertThat(starts(edited.get(path), parts)).as(path).isEqualTo(starts(page, parts));
-      assertThat(HintCheck.HINT.matcher(edited.get(path)).results().count())
+      assertThat(Fold.HINT.matcher(edited.get(path)).results().count())
           .as(path)
           .isEqualTo(
-              HintCheck.HINT
+              Fold.HINT
                   .matcher(page)
                   .results()
                   .filter(hint -> !HintCheck.showsCode(hint.group()))

@@ -2,6 +2,8 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ class DrillPageTest {
   private static final String LIST = "| [A list](a-list.md) | 20 minutes |\n";
 
   private static List<String> wrong(String page, String list) {
-    return DrillPage.check("exercises/a-list.md", "a-list", page, list).stream()
+    return DrillPage.check("exercises/a-list.md", "a-list", LessonPage.parse(page), list).stream()
         .map(Problem::text)
         .toList();
   }
@@ -28,7 +30,7 @@ class DrillPageTest {
   @Test
   void page_asItShouldBe_hasNoProblem() {
     assertThat(wrong(PAGE, LIST)).isEmpty();
-    assertThat(RequiredHeadings.check("a-list.md", Markdown.read(PAGE), RequiredHeadings.DRILL))
+    assertThat(RequiredHeadings.check("a-list.md", LessonPage.parse(PAGE), RequiredHeadings.DRILL))
         .isEmpty();
   }
 
@@ -56,7 +58,7 @@ class DrillPageTest {
   @Test
   void parts_missingOrInAnotherOrder_areWrong() {
     String page = PAGE.replace("## Target", "## Aims").replace("## In Redis", "## Elsewhere");
-    assertThat(RequiredHeadings.check("a-list.md", Markdown.read(page), RequiredHeadings.DRILL))
+    assertThat(RequiredHeadings.check("a-list.md", LessonPage.parse(page), RequiredHeadings.DRILL))
         .extracting(Problem::text)
         .containsExactly(
             "the heading `## Target` is missing", "the heading `## In Redis` is missing");
@@ -64,12 +66,12 @@ class DrillPageTest {
 
   @Test
   void drill_isOneSection() {
-    var section = new ExercisePage("a-list", "a-list.md", Markdown.read(PAGE));
+    var section = new ExercisePage("a-list", "a-list.md", LessonPage.parse(PAGE));
     assertThat(section.id()).isEqualTo("a-list");
-    assertThat(section.edit().orElseThrow().entries())
+    assertThat(section.content().edit().orElseThrow().entries())
         .extracting(Markdown.Link::text)
         .containsExactly("List");
-    assertThat(section.testAt(section.lineOf("Test:")))
-        .contains(new ExercisePage.TestCommand("list", 2));
+    assertThat(section.content().testAt(section.content().lineOf("Test:")))
+        .contains(new LessonPage.TestCommand("list", 2));
   }
 }

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.workshop.course.Problem;
 import java.util.List;
@@ -24,9 +25,9 @@ class HintCheckTest {
       """;
 
   private static List<String> problems(String id, String text, int hint) {
-    var page = new ExercisePage(id, "page.md", Markdown.read(text));
+    var page = new ExercisePage(id, "page.md", LessonPage.parse(text));
     List<Listed> tests = List.of(new Listed("LogTest#merge", id, 1, 0, hint));
-    return HintCheck.check(page, text, tests).stream().map(Problem::text).toList();
+    return HintCheck.check(page, tests).stream().map(Problem::text).toList();
   }
 
   @Test

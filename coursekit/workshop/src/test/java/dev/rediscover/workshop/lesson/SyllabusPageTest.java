@@ -3,6 +3,7 @@ package dev.rediscover.workshop.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
@@ -40,8 +41,10 @@ class SyllabusPageTest {
     COURSE.taught().stream()
         .flatMap(module -> module.pages().entrySet().stream())
         .forEach(page ->
-            find("^Time: about (\\d+) minutes \\(core\\)", Texts.read(page.getValue()))
-                .forEach(time -> minutes.put(page.getKey(), Integer.valueOf(time.group(1)))));
+            LessonPage.read(page.getValue())
+                .time()
+                .filter(LessonPage.Time::isCore)
+                .ifPresent(time -> minutes.put(page.getKey(), time.minutes())));
     var covered = new ArrayList<String>();
     List<MatchResult> rows =
         find("^\\| \\d+ \\|[^|]+\\| (\\d\\.\\d+)(?: to (\\S+))? \\| ([\\d.]+) \\|", PAGE);
@@ -68,8 +71,7 @@ class SyllabusPageTest {
     for (MatchResult row : rows) {
       int sum = 0;
       for (MatchResult link : find("\\(\\.\\./(.+?)\\)", row.group(1))) {
-        String drill = Texts.read(COURSE.root().resolve(link.group(1)));
-        sum += Integer.parseInt(find("## Time to beat\\s+(\\d+)", drill).getFirst().group(1));
+        sum += LessonPage.read(COURSE.root().resolve(link.group(1))).minutesToBeat();
       }
       assertThat(Integer.parseInt(row.group(2))).as(row.group()).isEqualTo(sum);
       assertThat(sum + rest).as(row.group()).isLessThan(180);

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
@@ -48,7 +49,7 @@ class TrackHoursTest {
     double minutes = 0;
     for (Map.Entry<String, Path> stage : PROJECT.pages().entrySet()) {
       if (ProjectTrack.week(stage.getKey()) == week) {
-        minutes += number(stage.getValue(), "Time: about (\\d+) minutes");
+        minutes += LessonPage.read(stage.getValue()).time().orElseThrow().minutes();
       }
     }
     return Math.round(minutes / 30) / 2.0;

@@ -1,14 +1,14 @@
-package dev.rediscover.workshop.lesson;
+package dev.rediscover.lessons.page;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// What `Edit:` says is to do. In a week's lesson a list, grouped by class, in the order to write it in:
+/// The targets of `Edit:`. An exercise lists them by class, in implementation order:
 ///
 /// ```
 /// Edit:
@@ -25,29 +25,23 @@ import java.util.regex.Pattern;
 /// @param entries the links that name something to write
 /// @param isList true if it is a list
 /// @param faults what is not of that form
-record ToDoList(int line, List<Markdown.Link> entries, boolean isList, List<Fault> faults) {
-  private static final String EDIT = "Edit:";
+@NullMarked
+public record ToDoList(int line, List<Markdown.Link> entries, boolean isList, List<Fault> faults) {
+  static final String EDIT = "Edit:";
   private static final Pattern BULLET = Pattern.compile("(\\s*)(?:[-*]|\\d+\\.)\\s+(.*)");
   private static final Pattern ENTRY = Pattern.compile("\\[[^\\]]+\\]\\([^)]+\\)(?::\\s+\\S.*)?");
 
   /// What is wrong in a line.
   ///
   /// @param line the line, counted from 1
-  record Fault(int line, String text) {}
+  public record Fault(int line, String text) {}
 
-  /// Finds the list between two lines of a page, both counted from 1; nothing if there is no `Edit:`.
-  static Optional<ToDoList> in(List<String> lines, int first, int last) {
-    for (int number = first; number <= last; number++) {
-      String line = lines.get(number - 1);
-      if (line.strip().equals(EDIT)) {
-        return Optional.of(new Reader(lines, number, last).read());
-      }
-      if (line.startsWith(EDIT)) {
-        List<Markdown.Link> links = Markdown.linksIn(number, line);
-        return Optional.of(new ToDoList(number, links, false, List.of()));
-      }
-    }
-    return Optional.empty();
+  /// Reads from the `Edit:` in line `number` to at most line `last`, both counted from 1.
+  static ToDoList at(List<String> lines, int number, int last) {
+    String line = lines.get(number - 1);
+    return line.strip().equals(EDIT)
+        ? new Reader(lines, number, last).read()
+        : new ToDoList(number, Markdown.linksIn(number, line), false, List.of());
   }
 
   private static final class Reader {
@@ -57,7 +51,7 @@ record ToDoList(int line, List<Markdown.Link> entries, boolean isList, List<Faul
     private final List<Markdown.Link> entries = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     private final HashSet<String> files = new HashSet<>();
-    private Markdown.Link group;
+    private Markdown.@Nullable Link group;
     private int inGroup;
 
     Reader(List<String> lines, int begin, int last) {
@@ -117,13 +111,12 @@ record ToDoList(int line, List<Markdown.Link> entries, boolean isList, List<Faul
 
     private void nested(Markdown.Link link, boolean told) {
       if (group == null || !link.target().equals(group.target())) {
-        String text =
-            String.format(Locale.ROOT, "%s stands under no bullet of its own class", link.text());
+        String text = link.text() + " stands under no bullet of its own class";
         faults.add(new Fault(link.line(), text));
       }
       if (!told) {
-        String text = "says nothing of %s: `: `, and a word or half a sentence";
-        faults.add(new Fault(link.line(), String.format(Locale.ROOT, text, link.text())));
+        String text = "says nothing of " + link.text() + ": `: `, and a word or half a sentence";
+        faults.add(new Fault(link.line(), text));
       }
       inGroup++;
       entries.add(link);
@@ -131,8 +124,7 @@ record ToDoList(int line, List<Markdown.Link> entries, boolean isList, List<Faul
 
     private void endGroup() {
       if (group != null && inGroup == 0) {
-        String text =
-            String.format(Locale.ROOT, "%s has neither words nor entries of its own", group.text());
+        String text = group.text() + " has neither words nor entries of its own";
         faults.add(new Fault(group.line(), text));
         entries.add(group);
       }

@@ -1,4 +1,4 @@
-package dev.rediscover.workshop.lesson;
+package dev.rediscover.lessons.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ToDoListTest {
   private static ToDoList read(String text) {
-    List<String> lines = text.lines().toList();
-    return ToDoList.in(lines, 1, lines.size()).orElseThrow();
+    return LessonPage.parse(text).edit().orElseThrow();
   }
 
   private static List<String> faults(String text) {
@@ -49,7 +48,7 @@ class ToDoListTest {
     ToDoList list = read("Edit: [A.b](A.java), [C](C.java)\n- [D](D.java): not in it\n");
     assertThat(list.isList()).isFalse();
     assertThat(list.entries()).extracting(Markdown.Link::text).containsExactly("A.b", "C");
-    assertThat(ToDoList.in(List.of("# A", "Test: b"), 1, 2)).isEmpty();
+    assertThat(LessonPage.parse("# A\nTest: b").edit()).isEmpty();
   }
 
   @Test

@@ -1,0 +1,23 @@
+package dev.rediscover.lessons.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LessonPageTest {
+  @ParameterizedTest
+  @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
+  void read_pageSavedOnWindows_isUnchanged(String charset, boolean hasMark, @TempDir Path folder)
+      throws IOException {
+    String text = "# 1.1 Größe\n\nTime: about 120 minutes (optional)\n";
+    byte[] bytes = ((hasMark ? "\uFEFF" : "") + text.replace("\n", "\r\n")).getBytes(charset);
+    LessonPage page = LessonPage.read(Files.write(folder.resolve("page.md"), bytes));
+    assertThat(page.text()).isEqualTo(text);
+    assertThat(page.time()).contains(new LessonPage.Time(120, "optional"));
+  }
+}
