@@ -10,6 +10,16 @@ final class BackgroundSaveTrial implements Trial {
   private static final int DEPTH = 1;
   private static final int WARM_UP_MILLIS = 2000;
 
+  private static final Quantity MEMORY =
+      new Quantity("memory that it takes beyond the data, %", 1, Goal.atMost(10));
+
+  /// Only the extra memory, which takes half as long as measuring the pauses too.
+  static final Kind MEMORY_ONLY =
+      new Kind(
+          "BGSAVE under load",
+          List.of(MEMORY),
+          (lab, contestant) -> new BackgroundSaveTrial(lab, contestant, true));
+
   static final Kind KIND =
       new Kind(
           "BGSAVE under load",
@@ -19,17 +29,19 @@ final class BackgroundSaveTrial implements Trial {
                   1,
                   Goal.atMost(2)),
               new Quantity("the longest pause in as much time before it, ms", 1),
-              new Quantity("memory that it takes beyond the data, %", 1, Goal.atMost(10)),
+              MEMORY,
               new Quantity("`latest_fork_usec`, as ms", 1),
               new Quantity("how long it takes, ms", 0)),
-          BackgroundSaveTrial::new);
+          (lab, contestant) -> new BackgroundSaveTrial(lab, contestant, false));
 
+  private final boolean isMemoryOnly;
   private final Server server;
   private final Connection connection;
   private final Benchmark.Load load;
 
-  private BackgroundSaveTrial(Lab lab, Contestant contestant)
+  private BackgroundSaveTrial(Lab lab, Contestant contestant, boolean isMemoryOnly)
       throws IOException, InterruptedException {
+    this.isMemoryOnly = isMemoryOnly;
     server = lab.start(contestant, lab.newFolder());
     connection = server.connect();
     connection.load(lab.options().keys(), BATCH);
@@ -41,6 +53,9 @@ final class BackgroundSaveTrial implements Trial {
 
   @Override
   public double[] run() throws IOException, InterruptedException {
+    if (isMemoryOnly) {
+      return new double[] {BackgroundSave.run(server, connection).memoryPercent()};
+    }
     Probe probe = Probe.begin(server, "PING");
     BackgroundSave save = BackgroundSave.run(server, connection);
     double during = probe.end().longestPause();

@@ -37,7 +37,7 @@ import picocli.CommandLine.ParseResult;
       "  snapshot     SAVE, BGSAVE and loading an RDB file",
       "  replication  writes with a replica, full resync and manual failover",
       "  raft         writes in Raft mode, compared with WAIT and etcd",
-      "  report       the figures of docs/performance.md; needs Linux, Valkey",
+      "  report       the figures of docs/performance.md; needs Linux, Git, Valkey",
       "               (on the PATH or in REDISCOVER_VALKEY), etcd and BullMQ",
       ""
     })
@@ -53,7 +53,7 @@ final class CompareArguments {
   @Option(
       names = "--pairs",
       paramLabel = "N",
-      description = "pairs of runs (default: 5; report: 3 or more, depending on the row)")
+      description = "pairs of runs (default: 5; report raises it to 7, except with --quick)")
   private @Nullable String pairs;
 
   @Option(
@@ -158,11 +158,8 @@ final class CompareArguments {
   }
 
   private Options reportOptions() {
-    int least = quick ? 1 : ReportPlan.MIN_PAIRS;
-    int count = pairs != null ? positive("--pairs", pairs) : least;
-    if (count < least) {
-      throw new CannotCompare("report needs at least " + least + " pairs, except with --quick.");
-    }
+    int asked = pairs != null ? positive("--pairs", pairs) : 1;
+    int count = quick ? asked : Math.max(asked, ReportPlan.MIN_PAIRS);
     if (maxLoad != null && !maxLoad.matches("[0-9]+(\\.[0-9]+)?")) {
       throw new CannotCompare(
           "--max-load needs a number of cores, such as 0.5, not " + maxLoad + ".");

@@ -106,12 +106,17 @@ final class Connection implements AutoCloseable {
   ///
   /// @return the round-trip time of each batch, in milliseconds
   double[] load(int keys, int depth) throws IOException {
+    return load(0, keys, depth);
+  }
+
+  /// The same for keys that are numbered from `first`.
+  double[] load(int first, int keys, int depth) throws IOException {
     double[] millis = new double[Math.ceilDiv(keys, depth)];
     String value = "x".repeat(32);
     for (int key = 0; key < keys; key += depth) {
       int batch = Math.min(depth, keys - key);
       for (int i = 0; i < batch; i++) {
-        write("SET", String.format(Locale.ROOT, "key:%012d", key + i), value);
+        write("SET", String.format(Locale.ROOT, "key:%012d", first + key + i), value);
       }
       long sentNanos = System.nanoTime();
       flush();

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Startup time, resident memory for several datasets, and latency while a dataset is loaded.
@@ -20,6 +21,8 @@ final class FootprintSection implements Section {
   private static final Quantity EMPTY =
       new Quantity("resident when empty, MiB", 0, Goal.atMost(60));
   private static final Quantity STRINGS = new Quantity("strings, MiB above empty", 0, SMALLER);
+  private static final Quantity FIRST_FIFTH =
+      new Quantity("the first fifth of the strings, MiB above empty", 0);
   private static final Quantity TAIL =
       new Quantity("p99.99 while loading them, ms", 1, Goal.ratioAtMost(2));
   private static final Quantity LONGEST =
@@ -87,7 +90,7 @@ final class FootprintSection implements Section {
   private static List<Quantity> quantities(Dataset dataset) {
     return switch (dataset) {
       case NONE -> List.of(START, EMPTY);
-      case STRINGS -> List.of(TAIL, LONGEST, STRINGS);
+      case STRINGS -> List.of(TAIL, LONGEST, STRINGS, FIRST_FIFTH);
       case HASHES -> List.of(HASHES);
       case ASCENDING_SCORES -> List.of(SORTED_SET);
       case RANDOM_SCORES -> List.of(SCATTERED);
@@ -126,10 +129,16 @@ final class FootprintSection implements Section {
   }
 
   private static double[] loadStrings(Server server, int keys) throws IOException {
-    List<double[]> batches = new ArrayList<>();
-    double growth = growth(server, to -> batches.add(to.load(keys, BATCH)))[0];
-    double[] millis = batches.getFirst();
-    Arrays.sort(millis);
-    return new double[] {millis[(int) (millis.length * 0.9999)], millis[millis.length - 1], growth};
+    double empty = server.residentBytes();
+    try (Connection connection = server.connect()) {
+      int fifth = keys / 5;
+      double[] first = connection.load(fifth, BATCH);
+      double earlyGrowth = (server.residentBytes() - empty) / MEBIBYTE;
+      double[] rest = connection.load(fifth, keys - fifth, BATCH);
+      double growth = (server.residentBytes() - empty) / MEBIBYTE;
+      double[] millis = Stream.of(first, rest).flatMapToDouble(Arrays::stream).sorted().toArray();
+      double tail = millis[(int) (millis.length * 0.9999)];
+      return new double[] {tail, millis[millis.length - 1], growth, earlyGrowth};
+    }
   }
 }

@@ -16,9 +16,9 @@ record Lab(
   static final String OURS = "ours";
   static final String REDIS = "Redis";
 
-  /// The same lab with another dataset size and number of pairs.
-  Lab sized(int keys, int pairs) {
-    return new Lab(options.sized(keys, pairs), ours, redis, children, benchmark, guard);
+  /// The same lab with another dataset size.
+  Lab sized(int keys) {
+    return new Lab(options.sized(keys), ours, redis, children, benchmark, guard);
   }
 
   Server start(Contestant contestant) throws IOException, InterruptedException {

@@ -34,6 +34,11 @@ record MachineLoad(long busyNanos, long ownNanos, long wallNanos) {
         load.busyNanos, load.ownNanos + running * CpuClock.TICK_NANOS, load.wallNanos);
   }
 
+  /// The CPU time of this program's descendants, both running and ended. Needs Linux.
+  static long descendantNanos() {
+    return withDescendants().ownNanos - new CpuClock(ProcessHandle.current()).now().process();
+  }
+
   private static long ticks(ProcessHandle process) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));

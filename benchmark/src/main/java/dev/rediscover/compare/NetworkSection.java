@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 final class NetworkSection implements Section {
   private static final int WARM_UP_RUNS = 3;
   private static final int LARGE_KEYS = 500;
+  private static final int EARLY_FROM = 8_000;
+  private static final int EARLY_TO = 20_000;
   private static final int HUGE_BYTES = 10_000_000;
 
   /// One run against one server.
@@ -36,8 +38,8 @@ final class NetworkSection implements Section {
     return new NetworkSection(true);
   }
 
-  /// Only the CPU time of GET and SET.
-  static NetworkSection getAndSet() {
+  /// Only the CPU time of GET and SET with values of 100 KB.
+  static NetworkSection largeValues() {
     return new NetworkSection(false);
   }
 
@@ -49,13 +51,16 @@ final class NetworkSection implements Section {
       for (String name : List.of("SET", "GET")) {
         BenchmarkTest small = BenchmarkTest.named(name);
         Run run = server -> micros(lab.benchmark().run(server, small, 16, 100_000L * scale));
-        compare(lab, name + " at -P 16, CPU µs", Goal.ratioAtMost(0.7), ours, peer, run);
+        if (isComplete) {
+          compare(lab, name + " at -P 16, CPU µs", Goal.ratioAtMost(0.7), ours, peer, run);
+        } else {
+          // The large requests alone are too few to warm up the request path.
+          run.measure(ours);
+          run.measure(peer);
+        }
       }
       for (String name : List.of("SET", "GET")) {
-        BenchmarkTest large =
-            new BenchmarkTest(name, List.of("-d", "100000", "-t", name), null, Target.CPU);
-        Run run =
-            server -> micros(lab.benchmark().run(server, large, 1, 1_500L * scale, LARGE_KEYS));
+        Run run = server -> largeMicros(lab, server, name, 1_500L * scale);
         compare(lab, name + " of 100 KB, CPU µs", Goal.ratioAtMost(1), ours, peer, run);
       }
       if (isComplete) {
@@ -63,6 +68,12 @@ final class NetworkSection implements Section {
         compare(lab, "GET next to 10 MB replies, p99.9 ms", Goal.NONE, ours, peer, run);
       }
     }
+    addRow(
+        Finding.alternating(
+            lab,
+            new Quantity("SET of 100 KB in a new server, CPU µs", 2, Goal.ratioAtMost(1.1)),
+            () -> earlySetMicros(lab, lab.ours()),
+            () -> earlySetMicros(lab, lab.redis())));
     if (isComplete) {
       try (Server ours = lab.start(lab.ours().set("io-threads", "4"));
           Server peer = lab.start(lab.redis().set("io-threads", "4"))) {
@@ -78,6 +89,21 @@ final class NetworkSection implements Section {
     return new Report("Network I/O", List.of(note), table, figures, findings);
   }
 
+  /// Measures a new server, whose heap is still growing and whose JIT compiler is still at work.
+  private static double earlySetMicros(Lab lab, Contestant contestant)
+      throws IOException, InterruptedException {
+    try (Server server = lab.start(contestant)) {
+      largeMicros(lab, server, "SET", EARLY_FROM);
+      return largeMicros(lab, server, "SET", EARLY_TO - EARLY_FROM);
+    }
+  }
+
+  private static double largeMicros(Lab lab, Server server, String command, long requests)
+      throws IOException, InterruptedException {
+    var test = new BenchmarkTest(command, List.of("-d", "100000", "-t", command), null, Target.CPU);
+    return micros(lab.benchmark().run(server, test, 1, requests, LARGE_KEYS));
+  }
+
   private static double micros(Measurement measurement) {
     return measurement.cpuNanos() / 1e3;
   }
@@ -89,9 +115,13 @@ final class NetworkSection implements Section {
       run.measure(ours);
     }
     run.measure(peer);
-    Finding finding =
+    addRow(
         Finding.alternating(
-            lab, new Quantity(row, 2, goal), () -> run.measure(ours), () -> run.measure(peer));
+            lab, new Quantity(row, 2, goal), () -> run.measure(ours), () -> run.measure(peer)));
+  }
+
+  private void addRow(Finding finding) {
+    String row = finding.quantity().what();
     findings.add(finding);
     Spread ratio = finding.ratio();
     double our = Spread.of(finding.ours()).median();
@@ -101,7 +131,7 @@ final class NetworkSection implements Section {
         ratio.text(2),
         Figure.fixed(our, 2),
         Figure.fixed(their, 2),
-        goal.judge(our, ratio.median()));
+        finding.quantity().goal().judge(our, ratio.median()));
     figures.put(row, Map.of("ratio", ratio.median(), "ours", our, "redis", their));
   }
 

@@ -51,14 +51,14 @@ record Options(
     return sections.contains(REPORT);
   }
 
-  Options sized(int otherKeys, int otherPairs) {
+  Options sized(int otherKeys) {
     return new Options(
         sections,
         ours,
         redis,
         tests,
         depths,
-        otherPairs,
+        pairs,
         otherKeys,
         seconds,
         quick,

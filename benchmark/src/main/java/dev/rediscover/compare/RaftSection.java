@@ -44,6 +44,12 @@ final class RaftSection implements Section {
       long cpu = copies.cpuNanos() - before;
       return new Round(single, load, cpu / 1e3 / load.writes());
     }
+
+    static Round ofOneClient(Copies copies, double seconds)
+        throws IOException, InterruptedException {
+      var unmeasured = new WriteLoad(0, Double.NaN, Double.NaN, Double.NaN);
+      return new Round(WriteLoad.run(copies.clients(), 1, seconds), unmeasured, Double.NaN);
+    }
   }
 
   private final Setup raft = new Setup("Raft", Copies::agreeing);
@@ -93,7 +99,8 @@ final class RaftSection implements Section {
           Setup setup = all.get((round + i) % all.size());
           lab.say(setup.name + ", round " + (round + 1) + " ...");
           int current = round;
-          lab.guard().run(() -> measureLoad(setup, running.get(setup.name), current, seconds));
+          Copies copies = running.get(setup.name);
+          lab.guard().run(() -> measureLoad(lab, setup, copies, current, seconds));
         }
       }
     } finally {
@@ -101,10 +108,13 @@ final class RaftSection implements Section {
     }
   }
 
-  private void measureLoad(Setup setup, Copies copies, int round, double seconds)
+  private void measureLoad(Lab lab, Setup setup, Copies copies, int round, double seconds)
       throws IOException, InterruptedException {
+    // The report publishes only the latency of WAIT.
+    boolean isOneClient = lab.options().isReport() && setup.equals(wait);
     try {
-      setup.rounds.put(round, Round.of(copies, seconds));
+      setup.rounds.put(
+          round, isOneClient ? Round.ofOneClient(copies, seconds) : Round.of(copies, seconds));
     } catch (CannotCompare cut) {
       setup.rounds.remove(round);
       notes.add(setup.name + ": a round is missing. " + cut.getMessage());

@@ -20,6 +20,7 @@ final class RatioChart {
   private static final int RIGHT = 690;
   private static final int TOP = 86;
   private static final int LINE = 21;
+  private static final int LABEL_CHARACTERS = 48;
 
   /// The axis ends at 1/32 and 32 at the latest. Ratios beyond it are drawn at its end.
   private static final int MAX_EXPONENT = 5;
@@ -36,8 +37,8 @@ final class RatioChart {
     double low = -1;
     double high = 1;
     for (Row.Result result : results) {
-      low = Math.min(low, exponent(result.finding().ratio().min()));
-      high = Math.max(high, exponent(result.finding().ratio().max()));
+      low = Math.min(low, exponent(result.ratio().min()));
+      high = Math.max(high, exponent(result.ratio().max()));
     }
     lowExponent = (int) Math.floor(low);
     highExponent = (int) Math.ceil(high);
@@ -50,7 +51,8 @@ final class RatioChart {
   private String draw() {
     List<Topic> topics =
         results.stream().map(result -> result.row().topic()).distinct().sorted().toList();
-    int bottom = TOP + LINE * (results.size() + topics.size()) + LINE / 2;
+    int lines = results.stream().mapToInt(result -> label(result.row()).size()).sum();
+    int bottom = TOP + LINE * (lines + topics.size()) + LINE / 2;
     add(
         "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %d %d' width='%d' role='img'"
             + " font-family='Helvetica, Arial, sans-serif' font-size='13' fill='%s'>",
@@ -65,8 +67,13 @@ final class RatioChart {
       text(MARGIN, y, "font-weight='bold'", topic.title);
       for (Row.Result result : report.of(topic)) {
         if (result.row().hasPeer()) {
-          y += LINE;
-          row(result, y);
+          row(result, y + LINE);
+          int indent = 0;
+          for (String line : label(result.row())) {
+            y += LINE;
+            indent += 10;
+            text(MARGIN + indent, y, "class='row'", line);
+          }
         }
       }
     }
@@ -85,7 +92,7 @@ final class RatioChart {
         MARGIN,
         48,
         "fill='" + TIE + "'",
-        "Median and range. Lower is better, except in rows marked ↑.");
+        "Ratio of medians, and range. Lower is better, unless marked ↑.");
     legend(LEFT + 110, AHEAD, "better");
     legend(LEFT + 185, BEHIND, "worse");
     legend(LEFT + 260, TIE, "range includes 1");
@@ -107,14 +114,19 @@ final class RatioChart {
     }
   }
 
+  /// A label that would reach the axis continues on a second line, after its comma.
+  private static List<String> label(Row row) {
+    String label = row.label() + (row.isHigherBetter() ? " ↑" : "");
+    return label.length() > LABEL_CHARACTERS ? List.of(label.split("(?<=,) ", 2)) : List.of(label);
+  }
+
   private void row(Row.Result result, int y) {
-    Spread ratio = result.finding().ratio();
+    Spread ratio = result.ratio();
     boolean isHigherBetter = result.row().isHigherBetter();
     String color =
         ratio.min() <= 1 && ratio.max() >= 1
             ? TIE
             : (ratio.median() > 1) == isHigherBetter ? AHEAD : BEHIND;
-    text(MARGIN + 10, y, "class='row'", result.row().label() + (isHigherBetter ? " ↑" : ""));
     add("<path d='M%d %dH%d' stroke='#d8dee4' stroke-dasharray='1 3'/>", LEFT, y - 4, RIGHT);
     add(
         "<path d='M%.1f %dH%.1f' stroke='%s' stroke-width='2'/>",

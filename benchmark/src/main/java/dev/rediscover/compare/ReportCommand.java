@@ -63,14 +63,14 @@ final class ReportCommand {
     Options options = lab.options();
     List<Row.Result> results = new ArrayList<>();
     List<ReportPlan.Step> steps = ReportPlan.steps();
+    lab.say("Pairs of runs for each row: " + options.pairs());
     for (int i = 0; i < steps.size(); i++) {
       ReportPlan.Step step = steps.get(i);
       int keys = options.quick() ? step.keys() / QUICK_KEYS_DIVISOR : step.keys();
-      int pairs = options.quick() ? options.pairs() : Math.max(options.pairs(), step.pairs());
       long begun = System.nanoTime();
-      Report report = step.section().run(lab.sized(keys, pairs));
+      Report report = step.section().run(lab.sized(keys));
       lab.say("\n" + report.markdown());
-      step.rows().forEach(row -> results.add(row.in(report, pairs)));
+      step.rows().forEach(row -> results.add(row.in(report, options.pairs())));
       lab.say(
           String.format(
               Locale.ROOT,

@@ -1,7 +1,6 @@
 package dev.rediscover.compare;
 
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +18,8 @@ record ReportText(String setup, String shortSetup, boolean isQuick, List<Row.Res
   static final String HEADLINE = "headline";
   private static final String SETUP = "setup";
   private static final String CHART = "chart";
-  private static final MathContext THREE_DIGITS = new MathContext(3);
 
-  /// The regions that the performance page must have.
+  /// The regions of the performance page.
   static List<String> pageRegionNames() {
     List<String> names = new ArrayList<>(List.of(CHART, SETUP));
     for (Topic topic : Topic.values()) {
@@ -35,7 +33,8 @@ record ReportText(String setup, String shortSetup, boolean isQuick, List<Row.Res
     regions.put(CHART, "![Chart of the ratios in the tables below](" + ReportFiles.CHART + ")\n");
     regions.put(SETUP, labelled(setup + "\n"));
     for (Topic topic : Topic.values()) {
-      regions.put(topic.region(), labelled(table(topic.peer, of(topic))));
+      String table = topic.peer.isEmpty() ? cpuTable(of(topic)) : table(topic.peer, of(topic));
+      regions.put(topic.region(), labelled(table));
     }
     return regions;
   }
@@ -62,16 +61,23 @@ record ReportText(String setup, String shortSetup, boolean isQuick, List<Row.Res
           row.label(),
           median(finding.ours(), row.unit()),
           row.hasPeer() ? median(finding.redis(), row.unit()) : "",
-          row.hasPeer() ? finding.ratio().text(2) : "");
+          row.hasPeer() ? result.ratio().text(2) : "");
+    }
+    return table.markdown();
+  }
+
+  private static String cpuTable(List<Row.Result> rows) {
+    Table table = new Table("Measurement", "CPU time");
+    for (Row.Result result : rows) {
+      table.row(result.row().label(), median(result.finding().ours(), result.row().unit()));
     }
     return table.markdown();
   }
 
   /// The median to three significant digits, with its unit.
   static String median(double[] values, String unit) {
-    BigDecimal rounded = BigDecimal.valueOf(Spread.of(values).median()).round(THREE_DIGITS);
-    int decimals = Math.clamp(rounded.scale() + 3L - rounded.precision(), 0, 2);
-    String number = String.format(Locale.ROOT, "%,." + decimals + "f", rounded);
+    BigDecimal rounded = Figure.published(Spread.of(values).median());
+    String number = String.format(Locale.ROOT, "%,." + rounded.scale() + "f", rounded);
     return number
         + switch (unit) {
           case "%" -> unit;

@@ -56,12 +56,18 @@ record SpeedResult(BenchmarkTest test, int depth, long requests, List<Pair> pair
     return text.apply(ours) + " / " + text.apply(redis);
   }
 
-  /// The throughput of each pair.
-  Finding finding() {
+  /// The throughput and the CPU time of each pair.
+  List<Finding> findings() {
+    return List.of(
+        finding("requests/s", 0, Measurement::perSecond),
+        finding("CPU µs", 2, run -> run.cpuNanos() / 1e3));
+  }
+
+  private Finding finding(String unit, int decimals, ToDoubleFunction<Measurement> value) {
     return new Finding(
-        new Quantity(test.name() + " at -P " + depth + ", requests/s", 0),
-        pairs.stream().mapToDouble(pair -> pair.ours().perSecond()).toArray(),
-        pairs.stream().mapToDouble(pair -> pair.redis().perSecond()).toArray());
+        new Quantity(test.name() + " at -P " + depth + ", " + unit, decimals),
+        pairs.stream().map(Pair::ours).mapToDouble(value).toArray(),
+        pairs.stream().map(Pair::redis).mapToDouble(value).toArray());
   }
 
   Map<String, Object> figures() {

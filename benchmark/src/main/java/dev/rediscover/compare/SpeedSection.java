@@ -148,6 +148,6 @@ final class SpeedSection implements Section {
         notes,
         SpeedResult.table(results),
         Map.of("rows", results.stream().map(SpeedResult::figures).toList()),
-        results.stream().map(SpeedResult::finding).toList());
+        results.stream().flatMap(result -> result.findings().stream()).toList());
   }
 }

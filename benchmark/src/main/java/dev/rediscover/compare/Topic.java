@@ -11,9 +11,12 @@ enum Topic {
   SCRIPTS("Lua scripts", "Valkey"),
   FOOTPRINT("Startup, memory and pauses", "Valkey"),
   SNAPSHOTS("Snapshots and full resync", "Valkey"),
-  RAFT("Raft mode, against etcd", "etcd");
+  RAFT("Raft mode, against etcd", "etcd"),
+  LEARNER_TOOLS("Learner tools", "");
 
   final String title;
+
+  /// Empty if no row has a peer.
   final String peer;
 
   Topic(String title, String peer) {

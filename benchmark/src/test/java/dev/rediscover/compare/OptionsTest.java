@@ -54,13 +54,15 @@ class OptionsTest {
   }
 
   @Test
-  void parse_report_needsThreePairsAndAQuietMachine_unlessQuick() {
-    assertThat(parse("report").pairs()).isEqualTo(3);
+  void parse_report_needsSevenPairsAndAQuietMachine_unlessQuick() {
+    assertThat(parse("report").pairs()).isEqualTo(7);
+    assertThat(parse("report", "--pairs", "3").pairs()).isEqualTo(7);
+    assertThat(parse("report", "--pairs", "9").pairs()).isEqualTo(9);
     assertThat(parse("report").maxLoad()).isEqualTo(0.25);
     assertThat(parse("report", "--quick").maxLoad()).isInfinite();
     assertThat(parse("report", "--quick", "--max-load", "0.5").maxLoad()).isEqualTo(0.5);
     assertThat(parse("all").maxLoad()).isInfinite();
-    assertThatThrownBy(() -> parse("report", "--pairs", "2")).hasMessageContaining("at least 3");
+    assertThatThrownBy(() -> parse("report", "--pairs", "0")).hasMessageContaining("not 0");
     assertThatThrownBy(() -> parse("report", "--max-load", "NaN")).hasMessageContaining("not NaN");
   }
 

@@ -54,6 +54,12 @@ class RatioChartTest {
     assertThat(medians(exactly(COST, 2), exactly(COST.withoutPeer(), 2))).hasSize(1);
   }
 
+  @Test
+  void longLabel_continuesOnASecondLine() {
+    assertThat(RatioChart.svg(SampleReport.complete(false)))
+        .contains("over 500 keys,<", ">requests 8,000", ">CPU per GET, pipelined<");
+  }
+
   private static Row.Result exactly(Row row, double ratio) {
     return SampleReport.result(row, ratio, ratio, ratio);
   }

@@ -21,12 +21,35 @@ class ReportTextTest {
   }
 
   @Test
-  void plan_publishesEachQuantityOnce_fromAtLeastThreePairs() {
+  void ratio_isTheQuotientOfTheMedians_inEveryTableAndTheChart() {
+    // The median of the pairs' ratios is 0.90, on the other side of 1.
+    ReportText text = text(new double[] {45, 80, 90}, new double[] {50, 64, 120});
+
+    for (String table : List.of(text.headline(), text.pageRegions().get("raft"))) {
+      assertThat(table).containsIgnoringWhitespaces("| 80.0 ms | 64.0 ms | 1.25 (0.75-1.25) |");
+    }
+    assertThat(RatioChart.svg(text)).contains(">1.25<").doesNotContain(">0.90<");
+  }
+
+  @Test
+  void ratio_dividesTheValuesAsPrinted() {
+    assertThat(text(new double[] {86.14}, new double[] {11.66}).headline())
+        .containsIgnoringWhitespaces("| 86.1 ms | 11.7 ms | 7.36 (7.36-7.36) |");
+  }
+
+  @Test
+  void learnerTools_haveNoPeerColumns() {
+    assertThat(SampleReport.complete(false).pageRegions().get("learner-tools"))
+        .containsIgnoringWhitespaces("| A save in watch mode | 2.00 s |")
+        .doesNotContain("Ratio");
+  }
+
+  @Test
+  void plan_publishesEachQuantityOnce() {
     List<Row> rows = ReportPlan.steps().stream().flatMap(step -> step.rows().stream()).toList();
 
     assertThat(rows.stream().map(Row::source)).doesNotHaveDuplicates();
     assertThat(rows.stream().map(Row::topic)).contains(Topic.values());
-    assertThat(ReportPlan.steps()).allMatch(step -> step.pairs() >= 3);
   }
 
   @Test
@@ -34,6 +57,11 @@ class ReportTextTest {
     assertThat(ROW.in(report(2), 3).finding().ratio().median()).isEqualTo(2);
     assertThatThrownBy(() -> ROW.in(report(2), 4)).hasMessageContaining("Latency");
     assertThatThrownBy(() -> ROW.in(report(Double.NaN), 3)).hasMessageContaining("A round failed.");
+  }
+
+  private static ReportText text(double[] ours, double[] peer) {
+    var finding = new Finding(new Quantity(ROW.source(), 0), ours, peer);
+    return new ReportText("", "", false, List.of(new Row.Result(ROW.inReadme(), finding)));
   }
 
   private static Report report(double second) {
