@@ -14,10 +14,6 @@ import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /// The tools on a module with one page per exercise.
 class ExercisePagesTest {
@@ -87,18 +83,7 @@ class ExercisePagesTest {
 
   private String board(String weeks, String exercises) {
     TestSelection selection = TestSelection.parse(weeks, exercises);
-    var listener = new BoardListener();
-    System.setProperty("rediscover.board", "off");
-    var quiet = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build();
-    LauncherFactory.create(quiet)
-        .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(Raft.class))
-                .filters(new SelectionFilter(selection))
-                .build(),
-            listener);
-    System.clearProperty("rediscover.board");
-    RunResult run = listener.result(module, true, !selection.isAll()).selectedBy(selection);
+    RunResult run = ToyLauncher.run(Raft.class, selection, module);
     return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
   }
 

@@ -2,16 +2,15 @@ package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.BoardListener;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.SeeHint;
-import dev.rediscover.lessons.SelectionFilter;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.lessons.ToyLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +21,6 @@ import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /// The board, the progress and the failure screens of an exercise with steps.
 class StepsTest {
@@ -117,18 +112,7 @@ class StepsTest {
 
   private String board(String exercises) {
     TestSelection selection = TestSelection.parse("", exercises);
-    var listener = new BoardListener();
-    System.setProperty("rediscover.board", "off");
-    var quiet = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build();
-    LauncherFactory.create(quiet)
-        .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(Raft.class))
-                .filters(new SelectionFilter(selection))
-                .build(),
-            listener);
-    System.clearProperty("rediscover.board");
-    run = listener.result(module, true, !selection.isAll()).selectedBy(selection);
+    run = ToyLauncher.run(Raft.class, selection, module);
     Surroundings all = Surroundings.of(run);
     // The toy lacks the real week's tests, and the warnings about them would fill the screen.
     var around =

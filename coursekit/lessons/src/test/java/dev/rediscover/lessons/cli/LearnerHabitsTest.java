@@ -2,14 +2,13 @@ package dev.rediscover.lessons.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.BoardListener;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.SelectionFilter;
 import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.ToyLauncher;
 import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.RunResult;
 import dev.rediscover.lessons.board.Surroundings;
@@ -30,10 +29,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /// Progress and position after a revert, a clean and a look ahead, with the course's own sources.
 class LearnerHabitsTest {
@@ -116,18 +111,7 @@ class LearnerHabitsTest {
   private String test(String name, String ids) {
     Path module = root.resolve(name);
     TestSelection selection = TestSelection.parse("", ids);
-    var listener = new BoardListener();
-    var request = LauncherDiscoveryRequestBuilder.request().filters(new SelectionFilter(selection));
-    var config = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false);
-    System.setProperty("rediscover.board", "off");
-    try {
-      LauncherFactory.create(config.build())
-          .execute(
-              request.selectors(DiscoverySelectors.selectClass(Checks.class)).build(), listener);
-    } finally {
-      System.clearProperty("rediscover.board");
-    }
-    RunResult run = listener.result(module, true, true).selectedBy(selection);
+    RunResult run = ToyLauncher.run(Checks.class, selection, module);
     return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
   }
 
