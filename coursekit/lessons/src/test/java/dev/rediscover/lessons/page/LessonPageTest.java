@@ -3,6 +3,7 @@ package dev.rediscover.lessons.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LessonPageTest {
   @ParameterizedTest
   @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
-  void read_pageSavedOnWindows_isUnchanged(String charset, boolean hasMark, @TempDir Path folder)
+  void read_pageSavedOnWindows_isUnchanged(Charset charset, boolean hasMark, @TempDir Path folder)
       throws IOException {
     String text = "# 1.1 Größe\n\nTime: about 120 minutes (optional)\n";
     byte[] bytes = ((hasMark ? "\uFEFF" : "") + text.replace("\n", "\r\n")).getBytes(charset);
