@@ -36,6 +36,7 @@ final class OpenLog {
   private final Config config;
   private final Encryption encryption;
   private final EngineLoop loop;
+  private final int shard;
 
   /// Null outside Raft mode, where Ratis need not be on the class path.
   private final Cuts cuts;
@@ -47,10 +48,11 @@ final class OpenLog {
   private OwnAddressWatch ownAddress;
   private boolean hasWarned;
 
-  OpenLog(Config config, Encryption encryption, EngineLoop loop) {
+  OpenLog(Config config, Encryption encryption, EngineLoop loop, int shard) {
     this.config = config;
     this.encryption = encryption;
     this.loop = loop;
+    this.shard = shard;
     this.cuts = config.raft.raftMembers.get().isEmpty() ? null : new Cuts();
   }
 
@@ -132,6 +134,7 @@ final class OpenLog {
           // The only member has no leader to catch up with.
           locked.caughtUp();
         }
+        transport.electIfNew(joined.division(), shard);
         loop.execute(() -> {
           logs = all;
           log = joined;

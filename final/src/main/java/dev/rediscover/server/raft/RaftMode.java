@@ -106,7 +106,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     this.shards = shards;
     this.shard = shard;
 
-    this.open = new OpenLog(context.config(), encryption, context.loop());
+    this.open = new OpenLog(context.config(), encryption, context.loop(), shard);
     this.disk = new RaftDisk(() -> dir().toFile().getUsableSpace(), Environment::uptimeMillis);
     this.snapshotFiles = new RaftSnapshotFiles(context, persistence, disk);
     this.check = new RaftConsistencyCheck(context, encryption);

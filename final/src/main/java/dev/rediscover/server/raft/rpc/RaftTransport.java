@@ -66,6 +66,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   private final TimeDuration firstElectionTimeout;
   private final CatchUpGuard catchUp;
   private final PeerAddressWatch addresses = new PeerAddressWatch();
+  private final FirstElection firstElection = new FirstElection(FirstElection.RETRY_MILLIS);
   private volatile boolean isAccepting;
   private volatile Runnable beforeFirstGroup = () -> {};
   private volatile Runnable closeExecutors = () -> {};
@@ -116,6 +117,11 @@ public final class RaftTransport implements AgreedLogs.Customizer {
     isAccepting = true;
   }
 
+  /// Starts the first election early if the whole group turns out to be new.
+  public void electIfNew(Division division, int shard) {
+    new FirstCandidate(division, votes).startIfChosen(firstElection, shard);
+  }
+
   /// Sends the followers an entry that was appended directly to the leader's log.
   public void replicate() {
     confirmation.wakeAppenders();
@@ -123,6 +129,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
 
   @Override
   public void closed() {
+    firstElection.awaitEnd();
     addresses.close();
     closeExecutors.run();
     confirmation.settle();

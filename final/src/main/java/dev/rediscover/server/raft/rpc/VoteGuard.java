@@ -57,12 +57,17 @@ final class VoteGuard {
     }
   }
 
+  /// Whether a lease may rest on this member.
+  synchronized boolean isHolding() {
+    return nanoClock.getAsLong() - heldUntilNanos < 0;
+  }
+
   /// Runs `vote` unless a lease may rest on this member. No heartbeat is accepted meanwhile.
   ///
   /// @return whether it ran
   synchronized boolean tryVote(long candidateTerm, Metadata request, Runnable vote) {
     boolean isTransfer = Long.toString(candidateTerm).equals(request.get(TRANSFER_TERM));
-    if (!isTransfer && nanoClock.getAsLong() - heldUntilNanos < 0) {
+    if (!isTransfer && isHolding()) {
       return false;
     }
     vote.run();

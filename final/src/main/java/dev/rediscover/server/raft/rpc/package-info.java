@@ -4,4 +4,5 @@
 /// [RaftTransport], [RatisReplication], [DurableReplies], [RewindingLogAppender] and `AgreedLogs`
 /// work around defects of Ratis 3.3.0, and the first and the last two use its private fields.
 /// Review them and run the long fault test of `docs/fault-injection.md` before upgrading Ratis.
+/// [FirstCandidate] also uses a private field and a package-private method of Ratis.
 package dev.rediscover.server.raft.rpc;
