@@ -53,18 +53,7 @@ record Options(
 
   Options sized(int otherKeys) {
     return new Options(
-        sections,
-        ours,
-        redis,
-        tests,
-        depths,
-        pairs,
-        otherKeys,
-        seconds,
-        quick,
-        only,
-        json,
-        out,
+        sections, ours, redis, tests, depths, pairs, otherKeys, seconds, quick, only, json, out,
         maxLoad);
   }
 }

@@ -18,8 +18,7 @@ public final class CounterLab {
   public static void main(String[] args) throws InterruptedException {
     count("LockedStore, get then set", new LockedStore(Keyspace.standalone()), CounterLab::racy);
     count("LockedStore, incrBy", new LockedStore(Keyspace.standalone()), CounterLab::atomic);
-    count(
-        "ReadWriteStore, incrBy", new ReadWriteStore(Keyspace.standalone()), CounterLab::atomic);
+    count("ReadWriteStore, incrBy", new ReadWriteStore(Keyspace.standalone()), CounterLab::atomic);
   }
 
   private static void racy(Store store) {

@@ -25,8 +25,7 @@ public final class DispatchLab {
   public static void main(String[] args) {
     var node = new TestNode();
     for (String name : List.of("GET", "mSeT", "GE")) {
-      System.out.printf(
-          Locale.ROOT, "%-18s %s%n", name, describe(node.table.find(Slice.of(name))));
+      System.out.printf(Locale.ROOT, "%-18s %s%n", name, describe(node.table.find(Slice.of(name))));
     }
     for (String command : COMMANDS) {
       String reply = node.ask(command.split(" ", -1)).replace("\r\n", " ").strip();

@@ -73,7 +73,13 @@ class DesignLabsTest {
 
   private String prove(String proof) {
     var out = new ByteArrayOutputStream();
-    Prove.prove(Course.at(root).withDesignLabs(), proof, Set.of(), 1, 30, new PrintStream(out, true, UTF_8));
+    Prove.prove(
+        Course.at(root).withDesignLabs(),
+        proof,
+        Set.of(),
+        1,
+        30,
+        new PrintStream(out, true, UTF_8));
     return out.toString(UTF_8);
   }
 
