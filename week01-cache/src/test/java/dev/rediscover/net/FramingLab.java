@@ -17,13 +17,17 @@ public final class FramingLab {
   public static void main(String[] args) throws IOException {
     var reader = new LineReader(LineReader.LINE_BYTES_MAX);
     var line = new Slice();
-    for (String piece : List.of("GET a\r\nSET b", " 100", "\r", "\nPING\nDBSIZE\n")) {
-      reader.fill(new ByteArrayInputStream(piece.getBytes(US_ASCII)));
-      var lines = new ArrayList<String>();
-      while (reader.next(line)) {
-        lines.add(line.toString());
+    try {
+      for (String piece : List.of("GET a\r\nSET b", " 100", "\r", "\nPING\nDBSIZE\n")) {
+        reader.fill(new ByteArrayInputStream(piece.getBytes(US_ASCII)));
+        var lines = new ArrayList<String>();
+        while (reader.next(line)) {
+          lines.add(line.toString());
+        }
+        System.out.printf(Locale.ROOT, "%-20s %s%n", Show.show(piece), lines);
       }
-      System.out.printf(Locale.ROOT, "%-20s %s%n", Show.show(piece), lines);
+    } catch (UnsupportedOperationException e) {
+      System.out.println("The rest needs " + e.getMessage());
     }
   }
 }

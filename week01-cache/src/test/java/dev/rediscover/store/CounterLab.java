@@ -16,9 +16,14 @@ public final class CounterLab {
   private CounterLab() {}
 
   public static void main(String[] args) throws InterruptedException {
-    count("LockedStore, get then set", new LockedStore(Keyspace.standalone()), CounterLab::racy);
-    count("LockedStore, incrBy", new LockedStore(Keyspace.standalone()), CounterLab::atomic);
-    count("ReadWriteStore, incrBy", new ReadWriteStore(Keyspace.standalone()), CounterLab::atomic);
+    try {
+      count("LockedStore, get then set", new LockedStore(Keyspace.standalone()), CounterLab::racy);
+      count("LockedStore, incrBy", new LockedStore(Keyspace.standalone()), CounterLab::atomic);
+      count(
+          "ReadWriteStore, incrBy", new ReadWriteStore(Keyspace.standalone()), CounterLab::atomic);
+    } catch (UnsupportedOperationException e) {
+      System.out.println("The rest needs " + e.getMessage());
+    }
   }
 
   private static void racy(Store store) {

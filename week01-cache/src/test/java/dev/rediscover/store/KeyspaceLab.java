@@ -16,7 +16,11 @@ public final class KeyspaceLab {
   }
 
   public static void main(String[] args) {
-    new KeyspaceLab().run();
+    try {
+      new KeyspaceLab().run();
+    } catch (UnsupportedOperationException e) {
+      System.out.println("The rest needs " + e.getMessage());
+    }
   }
 
   private void run() {

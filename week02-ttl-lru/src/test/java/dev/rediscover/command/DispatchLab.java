@@ -24,13 +24,18 @@ public final class DispatchLab {
 
   public static void main(String[] args) {
     var node = new TestNode();
-    for (String name : List.of("GET", "mSeT", "GE")) {
-      System.out.printf(Locale.ROOT, "%-18s %s%n", name, describe(node.table.find(Slice.of(name))));
-    }
-    for (String command : COMMANDS) {
-      String reply = node.ask(command.split(" ", -1)).replace("\r\n", " ").strip();
-      System.out.printf(Locale.ROOT, "%-18s %s%n", command, reply);
-      node.logged().forEach(entry -> System.out.println("  logged: " + entry));
+    try {
+      for (String name : List.of("GET", "mSeT", "GE")) {
+        System.out.printf(
+            Locale.ROOT, "%-18s %s%n", name, describe(node.table.find(Slice.of(name))));
+      }
+      for (String command : COMMANDS) {
+        String reply = node.ask(command.split(" ", -1)).replace("\r\n", " ").strip();
+        System.out.printf(Locale.ROOT, "%-18s %s%n", command, reply);
+        node.logged().forEach(entry -> System.out.println("  logged: " + entry));
+      }
+    } catch (UnsupportedOperationException e) {
+      System.out.println("The rest needs " + e.getMessage());
     }
   }
 

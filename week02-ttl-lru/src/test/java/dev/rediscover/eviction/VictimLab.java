@@ -14,10 +14,14 @@ public final class VictimLab {
   private VictimLab() {}
 
   public static void main(String[] args) {
-    pool();
-    policy("allkeys-lru", EvictionPolicy.ALLKEYS_LRU);
-    policy("volatile-ttl", EvictionPolicy.VOLATILE_TTL);
-    policy("allkeys-lfu", EvictionPolicy.ALLKEYS_LFU);
+    try {
+      pool();
+      policy("allkeys-lru", EvictionPolicy.ALLKEYS_LRU);
+      policy("volatile-ttl", EvictionPolicy.VOLATILE_TTL);
+      policy("allkeys-lfu", EvictionPolicy.ALLKEYS_LFU);
+    } catch (UnsupportedOperationException e) {
+      System.out.println("The rest needs " + e.getMessage());
+    }
   }
 
   private static void pool() {

@@ -21,8 +21,12 @@ public final class ParserLab {
 
   public static void main(String[] args) {
     var reader = new RespReader(RespLimits.DEFAULT);
-    for (String read : READS) {
-      System.out.printf(Locale.ROOT, "%-24s %s%n", Show.show(read), feed(reader, read));
+    try {
+      for (String read : READS) {
+        System.out.printf(Locale.ROOT, "%-24s %s%n", Show.show(read), feed(reader, read));
+      }
+    } catch (UnsupportedOperationException e) {
+      System.out.println("The rest needs " + e.getMessage());
     }
   }
 

@@ -21,7 +21,7 @@ final class LabTrace {
     socket.setSoTimeout(TICK_MILLIS);
   }
 
-  /// Runs the lab until the link ends.
+  /// Runs the lab until the link ends or the learner's code reaches a placeholder, and says which.
   void run(Turn turn) {
     try (socket) {
       while (!socket.isClosed()) {
@@ -29,6 +29,8 @@ final class LabTrace {
       }
     } catch (IOException | UncheckedIOException ended) {
       System.out.println("The link is down: " + ended.getMessage());
+    } catch (UnsupportedOperationException unsolved) {
+      System.out.println("Not written yet: " + unsolved.getMessage());
     }
   }
 

@@ -1,11 +1,12 @@
 package dev.rediscover.raftnode;
 
+import dev.rediscover.lessons.NotDone;
 import java.util.List;
 import java.util.function.Consumer;
 
 /// The command line of a lab.
 record LabArguments(List<String> words) {
-  /// Runs a lab, unless its arguments are invalid.
+  /// Runs a lab, unless its arguments are invalid, as far as the learner's code reaches.
   ///
   /// @param syntax a regular expression for the arguments, joined by spaces
   static void run(String[] words, String usage, String syntax, Consumer<LabArguments> lab) {
@@ -13,7 +14,12 @@ record LabArguments(List<String> words) {
       System.err.println("Usage: ./course lab " + usage);
       System.exit(2);
     }
-    lab.accept(new LabArguments(List.of(words)));
+    try {
+      lab.accept(new LabArguments(List.of(words)));
+    } catch (UnsupportedOperationException thrown) {
+      NotDone next = NotDone.in(thrown).orElseThrow(() -> thrown);
+      System.out.println("Not written yet (" + next.exercise() + "): " + next.what());
+    }
   }
 
   String word(int index, String fallback) {

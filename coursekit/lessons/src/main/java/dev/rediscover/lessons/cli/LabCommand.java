@@ -88,7 +88,6 @@ final class LabCommand implements Callable<Integer> {
       List<String> goal = List.of("test-compile", "-Dbench=" + String.join(" ", main));
       return new Build(catalog, options).maven(List.of(module), goal);
     }
-    main.addFirst(LabLauncher.class.getName());
     return run(catalog, options, module, main, Path.of(""));
   }
 
