@@ -140,12 +140,14 @@ install_image_tools() {
 }
 
 # The marker is a copy of the lock file that the packages were installed from.
-for folder in final/src/test/page book; do
-  if ! cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed"; then
-    npm ci --prefix "$folder" --no-audit --no-fund
-    cp "$folder/package-lock.json" "$folder/node_modules/.installed"
+install_node_modules() {
+  if ! cmp -s "$1/package-lock.json" "$1/node_modules/.installed"; then
+    npm ci --prefix "$1" --no-audit --no-fund && cp "$1/package-lock.json" "$1/node_modules/.installed"
   fi
-done
+}
+
+install_node_modules final/src/test/page
+install_node_modules book
 
 # Prints the versions and settings that a result may depend on, apart from the repository's files.
 describe_machine() {

@@ -66,7 +66,8 @@ stage_server() {
 
 # The tests that depend most on the network path run again with I/O threads.
 test_server() {
-  run_slow_tests -pl final,embedded &&
+  install_node_modules final/src/test/page &&
+    run_slow_tests -pl final,embedded &&
     maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 \
       -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
 }

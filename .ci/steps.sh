@@ -17,7 +17,7 @@ inputs_of() {
       ;;
     project)
       ignores+=(final embedded plugin-api examples benchmark)
-      reads+=(retired/project)
+      reads+=(exercises/project retired/project)
       ;;
     *) ignores=() ;;
   esac

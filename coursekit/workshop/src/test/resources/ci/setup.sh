@@ -22,6 +22,10 @@ install_image_tools() {
   :
 }
 
+install_node_modules() {
+  :
+}
+
 mvn() {
   eval "${DURING:-}" || return
   case $* in
