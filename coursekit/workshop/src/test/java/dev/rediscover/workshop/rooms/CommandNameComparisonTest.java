@@ -31,6 +31,7 @@ class CommandNameComparisonTest {
       Set.of(
           // Rules and lookups by name.
           "CommandRenames.java",
+          "CommandTraits.java",
           "RowWriter.java",
           // These read raw arguments for which no row has been resolved.
           "HttpRequest.java",
