@@ -90,8 +90,9 @@ stage_acceptance() {
   step acceptance run_acceptance_tests
 }
 
+# The proof is never skipped, because the publishing stage reads its report from this checkout.
 stage_mutants() {
-  step mutants prove -Dproof=mutants
+  always prove -Dproof=mutants
   step wrong-servers run_slow_tests -pl solutions/project
 }
 

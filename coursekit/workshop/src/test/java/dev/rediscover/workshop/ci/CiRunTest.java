@@ -70,6 +70,13 @@ class CiRunTest {
     assertThat(checkout.testsRun()).containsExactly("a/publishing/NotesTest.java");
   }
 
+  /// The record outlives the checkout that holds the proof's report.
+  @Test
+  void mutantsProofIsNeverSkipped() throws Exception {
+    checkout.succeed(".ci/run mutants");
+    assertThat(checkout.succeed(".ci/run mutants")).contains("-Dproof=mutants");
+  }
+
   @Test
   void allRunsEveryTestOnce() throws Exception {
     assertThat(checkout.succeed(".ci/run --all"))
