@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
 /// Lists the commands, settings and HTTP routes of this build, and those of the releases. A
 /// release's file holds the names that it added, each after its kind.
 final class ServerNames {
-  private static final List<String> RELEASES = List.of("/names-v1.txt", "/names-v1.1.0.txt");
+  private static final List<String> RELEASES =
+      List.of("/names-v1.txt", "/names-v1.1.0.txt", "/names-v1.3.0.txt");
   private static final List<String> PAGES_WITH_ROUTES =
       List.of("docs/monitoring.md", "final/src/main/resources/page/README.md");
   private static final Pattern PATH = Pattern.compile("`(/[\\w/]*)`");
