@@ -193,9 +193,10 @@ abstract class ClusterRules {
     try (ClusterClient hasty = ClusterClient.connect(settings)) {
       hasty.call("SET", "late", "right");
       assertThatThrownBy(
-              () -> hasty.within(Duration.ofMillis(100)).call("BLPOP", "{late}queue", "0.3"))
+              () -> hasty.within(Duration.ofSeconds(1)).call("BLPOP", "{late}queue", "0"))
           .isInstanceOf(LostReplyException.class)
           .hasMessageContaining("may have run or not");
+      // On the same connection, GET would wait behind BLPOP.
       assertThat(hasty.call("GET", "late").text()).isEqualTo("right");
     }
   }
