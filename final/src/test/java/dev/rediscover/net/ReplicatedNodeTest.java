@@ -162,6 +162,9 @@ final class ReplicatedNodeTest {
     await(next, "GET a", "\r\n1\r\n");
     await(other, "GET a", "\r\n1\r\n");
     assertThat(ask(old, "WAIT 2 0")).isEqualTo(":2\r\n");
+    // WAIT can return before its GETACK has arrived. A replica that is ahead of the new primary
+    // would need a full resync.
+    await(next, "INFO replication", field(old, "master_repl_offset") + "\r\n");
 
     ask(next, "REPLICAOF NO ONE");
     String begins = field(other, "repl_backlog_first_byte_offset");
