@@ -45,6 +45,7 @@ final class BeforeSleep implements IoHandler {
   private final Consumer<Throwable> onFailure;
 
   private final CycleTimer timer;
+  private long polls;
 
   private BeforeSleep(
       IoHandler transport, Runnable work, Consumer<Throwable> onFailure, EventLoopStats stats) {
@@ -80,7 +81,12 @@ final class BeforeSleep implements IoHandler {
   /// The sockets that the transport has still to tell of may be forgotten by it then. It finds them again at its next
   /// look, since it's told of what is there and not of what has come.
   void lookNow() {
-    for (int i = 0; i < LOOKS_MAX && transport.run(NOW) > 0; i++) {}
+    for (int i = 0; i < LOOKS_MAX; i++) {
+      polls++;
+      if (transport.run(NOW) <= 0) {
+        return;
+      }
+    }
   }
 
   @Override
@@ -92,6 +98,7 @@ final class BeforeSleep implements IoHandler {
   public int run(IoHandlerContext context) {
     try {
       work.run();
+      polls++;
       return timer.poll(transport, context);
     } catch (RuntimeException | Error fault) {
       onFailure.accept(fault);
@@ -112,7 +119,8 @@ final class BeforeSleep implements IoHandler {
   @Override
   public IoRegistration register(IoHandle handle) throws Exception {
     return Transport.best() == Transport.EPOLL
-        ? new LastingRegistration(transport.register(HeapReadHandle.wrap(handle)))
+        ? new LastingRegistration(
+            transport.register(StaleEventFilter.wrap(HeapReadHandle.wrap(handle), () -> polls)))
         : transport.register(handle);
   }
 
