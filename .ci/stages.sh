@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The stages of run, cheapest first. A stage calls `step` for each part that can be skipped.
 
-default_stages=(lint test server course project proofs acceptance)
-release_stages=(mutants compatibility publishing)
+default_stages=(lint test server course project proofs)
+release_stages=(acceptance grading mutants compatibility publishing)
 stages=("${default_stages[@]}" "${release_stages[@]}")
 
 # Maven on JDK 25 compiles in its own JVM, instead of starting javac for each module.
@@ -78,7 +78,6 @@ stage_course() {
 
 stage_project() {
   step project run_slow_tests -pl solutions/project
-  step project-on-server run_slow_tests
 }
 
 # The lint stage runs the sync proof, and the stages of tests prove what the green proof does.
@@ -88,6 +87,11 @@ stage_proofs() {
 
 stage_acceptance() {
   step acceptance run_acceptance_tests
+}
+
+stage_grading() {
+  step instructor-tools run_slow_tests
+  step project-checks run_slow_tests
 }
 
 # The proof is never skipped, because the publishing stage reads its report from this checkout.

@@ -35,9 +35,12 @@ tests_of() {
     }
     function step(path) {
       if (path ~ /^acceptance\//) return acceptance_step(path)
-      if (path ~ /\/Released(Clone|Handout)Test\./) return "upgrades"
+      if (path ~ /\/(CloneUpdate|ReleasedClone|ReleasedHandout)Test\./) return "upgrades"
       if (path ~ /\/WrongSolutionsTest\./) return "wrong-servers"
-      if (path ~ /\/RediscoverStagesTest\./) return "project-on-server"
+      if (path ~ /\/project\/proof\//) return "project-checks"
+      if (path ~ /\/(Linearizability|Membership|Partition|RaftSnapshot)StageTest\./) return "project-checks"
+      if (path ~ /\/(Grade|ReleasedGrading)Test\./) return "course"
+      if (path ~ /\/workshop\/(grade|handout|judge|proof|similarity)\//) return "instructor-tools"
       if (path ~ /^(final|embedded)\//) return "server"
       if (path ~ /^(exercises|solutions)\/project\//) return "project"
       return "course"

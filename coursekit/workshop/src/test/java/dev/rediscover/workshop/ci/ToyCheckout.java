@@ -15,22 +15,24 @@ import java.util.TreeMap;
 
 /// A repository with the real scripts of `.ci` and placeholder files, in which Maven is a script.
 final class ToyCheckout {
-  /// The slow tests and acceptance tests of a default run, with their modules.
+  /// The slow tests of a default run, with their modules.
   static final Map<String, String> DEFAULT_TESTS =
       Map.of(
           "a/ServerTest.java", "final",
           "a/WeekTest.java", "week01-cache",
-          "a/GradeTest.java", "coursekit/workshop",
+          "a/workshop/grade/GradeTest.java", "coursekit/workshop",
           "a/StageTest.java", "exercises/project",
-          "a/RediscoverStagesTest.java", "solutions/project",
-          "a/StartHereTest.java", "acceptance",
           "a/NewTest.java", "new-module");
 
   /// The tests that `--all` adds.
   static final Map<String, String> RELEASE_TESTS =
       Map.of(
+          "a/StartHereTest.java", "acceptance",
+          "a/workshop/grade/CheatingTest.java", "coursekit/workshop",
+          "a/project/proof/RediscoverStagesTest.java", "solutions/project",
+          "a/PartitionStageTest.java", "exercises/project",
           "a/ReleasedCloneTest.java", "coursekit/workshop",
-          "a/WrongSolutionsTest.java", "solutions/project",
+          "a/project/proof/WrongSolutionsTest.java", "solutions/project",
           "a/ide/ImportTest.java", "acceptance",
           "a/publishing/NotesTest.java", "acceptance");
 
