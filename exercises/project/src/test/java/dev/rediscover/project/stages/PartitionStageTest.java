@@ -12,6 +12,7 @@ import static dev.rediscover.project.harness.RaftWorkload.Role.READER;
 import static dev.rediscover.project.harness.RaftWorkload.Role.WRITER;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.LinkProxy;
 import dev.rediscover.project.harness.RaftCluster;
 import dev.rediscover.project.harness.RaftNetwork;
@@ -209,6 +210,24 @@ class PartitionStageTest extends Stage {
     members = List.of(absent, staying, added);
     workload.awaitProgress(without(members, absent));
     network.heal();
+    awaitCaughtUp(absent);
+  }
+
+  /// Ratis votes only for members that it knows, so the next fault must wait for the node to learn
+  /// the configuration. The writes that it acknowledges prove nothing, because it may forward them.
+  private void awaitCaughtUp(StageServer node) {
+    rule("a member that missed a change catches up after the partition heals");
+    StageServer leader = cluster.awaitLeader(without(members, node));
+    long size = cluster.awaitSameSize(List.of(leader));
+    // The workload's DEL commands lower DBSIZE by less than this.
+    int margin = 6;
+    for (String key : random.words(2 * margin)) {
+      cluster.expect(leader, OK, "SET", key, "x");
+    }
+    long least = size + margin;
+    Expected grown =
+        Expected.matching("at least " + least, r -> r.type() == ':' && r.number() >= least);
+    cluster.connect(node).eventually(grown, "DBSIZE");
   }
 
   private StageServer followerOf(StageServer leader) {
