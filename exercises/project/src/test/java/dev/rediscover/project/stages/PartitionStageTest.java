@@ -3,6 +3,7 @@ package dev.rediscover.project.stages;
 import static dev.rediscover.project.harness.Expected.OK;
 import static dev.rediscover.project.harness.Expected.bulk;
 import static dev.rediscover.project.harness.Expected.integer;
+import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.LinkProxy.State.CLOSED;
 import static dev.rediscover.project.harness.LinkProxy.State.STALLED;
 import static dev.rediscover.project.harness.RaftCluster.TRYAGAIN;
@@ -12,7 +13,6 @@ import static dev.rediscover.project.harness.RaftWorkload.Role.READER;
 import static dev.rediscover.project.harness.RaftWorkload.Role.WRITER;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.LinkProxy;
 import dev.rediscover.project.harness.RaftCluster;
 import dev.rediscover.project.harness.RaftNetwork;
@@ -224,10 +224,7 @@ class PartitionStageTest extends Stage {
     for (String key : random.words(2 * margin)) {
       cluster.expect(leader, OK, "SET", key, "x");
     }
-    long least = size + margin;
-    Expected grown =
-        Expected.matching("at least " + least, r -> r.type() == ':' && r.number() >= least);
-    cluster.connect(node).eventually(grown, "DBSIZE");
+    cluster.connect(node).eventually(integerBetween(size + margin, Long.MAX_VALUE), "DBSIZE");
   }
 
   private StageServer followerOf(StageServer leader) {
