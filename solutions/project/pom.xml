@@ -76,6 +76,15 @@
     </testResources>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- CI runs two test JVMs, which must not overwrite each other's transcripts and diagrams. -->
+            <rediscover.failures.prefix>jvm${surefire.forkNumber}-</rediscover.failures.prefix>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>

@@ -211,7 +211,8 @@ public final class Simulation {
 
   /// A page that can't be written is no reason not to tell.
   private static Path written(Page page, String scenario, long seed) {
-    String name = scenario.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    String prefix = System.getProperty("rediscover.failures.prefix", "");
+    String name = prefix + scenario.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     Path file = Path.of("target", "simulation", name + "-" + seed + ".html").toAbsolutePath();
     try {
       page.write(file);

@@ -89,6 +89,12 @@ class ReadableFailureTest {
   }
 
   @Test
+  void savedFiles_areInADirectoryOfThisTestJvm() {
+    assertThat(run.failure("a reply", "none").row("saved"))
+        .matches("solutions/project/target/failures/jvm\\d+-\\d+/transcript\\.txt");
+  }
+
+  @Test
   void pipelineFailure_namesItsRequest() {
     StageServer server = run.server("server").start();
     List<String> words = IntStream.range(0, 100).mapToObj(i -> "w" + i).toList();

@@ -124,9 +124,12 @@ class PythonRaftTest {
       throws IOException {
     Throwable failure = catchThrowable(() -> RaftStagesProofTest.run(check, factory));
     assertThat(failure).isInstanceOf(Told.class);
-    return failure instanceof BrokenInvariant run
-        ? run.getMessage() + run.steps() + Files.readString(run.page())
-        : failure.getMessage();
+    if (failure instanceof BrokenInvariant run) {
+      // Another test JVM may draw the same scenario and seed, and must not replace this page.
+      assertThat(run.page().getFileName().toString()).matches("jvm\\d+-.*");
+      return run.getMessage() + run.steps() + Files.readString(run.page());
+    }
+    return failure.getMessage();
   }
 
   /// Gives a Java node the election timeouts that the Python node derives from the RANDOM field.
