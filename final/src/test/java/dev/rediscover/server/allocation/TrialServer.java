@@ -16,6 +16,7 @@ import dev.rediscover.server.testing.ShakyDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// A server with a disk in memory and no periodic tasks, on which cases run one after another.
@@ -111,8 +112,11 @@ final class TrialServer implements AutoCloseable {
     return run;
   }
 
+  /// FLUSHALL starts its save at the end of the event loop's turn, which can span several tasks.
   private void awaitSnapshots() {
-    server.await("the snapshot ends", () -> !node.snapshots.lock().isHeld());
+    var hasTurnEnded = new AtomicBoolean();
+    server.runOnEngine(() -> node.loop.nextTurn(() -> hasTurnEnded.set(true)));
+    server.await("the snapshot ends", () -> hasTurnEnded.get() && !node.snapshots.lock().isHeld());
   }
 
   /// Checks the invariants, and describes the data, the settings and the writes that were logged.
