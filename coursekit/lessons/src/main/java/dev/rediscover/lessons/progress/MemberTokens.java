@@ -17,11 +17,11 @@ import org.jspecify.annotations.NullMarked;
 /// Every command and test run needs this, so it avoids starting the compiler as `SourceMembers`
 /// does. It accepts any text, because the learner's file may not compile.
 @NullMarked
-final class MemberTokens {
+public final class MemberTokens {
   private static final Pattern TOKEN =
       Pattern.compile(
-          "[\\w$]++|//[^\n]*+|/\\*.*?\\*/|\"\"\".*?\"\"\"|@[\\w.]++(?:\\([^)]*+\\))?"
-              + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]++|\\\\.)*+'|\\S",
+          "[\\w$]++|//[^\n]*+|/\\*.*?(?:\\*/|\\z)|\"\"\".*?\"\"\"|@[\\w.]++(?:\\([^)]*+\\)?)?"
+              + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|'(?:[^'\\\\\n]++|\\\\.)*+'?|\\S",
           Pattern.DOTALL);
   private static final Set<String> TYPES = Set.of("class", "interface", "enum", "record");
   private static final Set<String> AFTER_NAME = Set.of("(", "=", ";", "{");
@@ -30,7 +30,7 @@ final class MemberTokens {
   ///
   /// @param commas the number of commas in a method's parameters, which separates most overloads;
   ///     -1 for a field
-  record MemberKey(String type, String name, int commas) {
+  public record MemberKey(String type, String name, int commas) {
     /// Whether some code calls this method or names this field.
     boolean isUsedIn(String code) {
       return commas < 0
@@ -42,7 +42,7 @@ final class MemberTokens {
   private MemberTokens() {}
 
   /// The tokens of each member, separated by spaces.
-  static Map<MemberKey, String> of(String text) {
+  public static Map<MemberKey, String> of(String text) {
     var members = new HashMap<MemberKey, String>();
     var types = new ArrayDeque<String>();
     var tokens = new ArrayList<String>();

@@ -75,13 +75,6 @@ record EitherTrack(List<WeekGrade> guided, List<WeekGrade> project) {
     var notes = new ArrayList<>(List.of(note));
     notes.addAll(grade.notes());
     return new WeekGrade(
-        grade.week(),
-        weight,
-        grade.exercises(),
-        grade.problem(),
-        List.copyOf(notes),
-        grade.handedIn(),
-        grade.daysLate(),
-        grade.share());
+        grade.week(), weight, grade.exercises(), grade.problem(), List.copyOf(notes), grade.late());
   }
 }

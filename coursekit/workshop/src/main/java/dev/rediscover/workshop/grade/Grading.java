@@ -12,9 +12,9 @@ import dev.rediscover.workshop.grade.Records.Tried;
 import dev.rediscover.workshop.judge.Court;
 import dev.rediscover.workshop.judge.Limits;
 import dev.rediscover.workshop.proof.Workbench;
-import dev.rediscover.workshop.roster.Lateness;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.submission.Compiler;
@@ -167,14 +167,17 @@ final class Grading {
       }
     }
     var grades = new ArrayList<WeekGrade>();
+    var late = new LateGrading(module, bench.tree(module), review.lateness());
     for (int i = 0; i < judged.length; i++) {
+      Submission submission = submissions.get(i);
       Sources own = sources.get(i);
-      Lateness.Result late =
-          own.files().isEmpty()
-              ? new Lateness.Result(0, Optional.empty())
-              : review.lateness().of(submissions.get(i), module, own.handedIn());
-      Optional<String> otherTrack = review.otherTrack(submissions.get(i));
-      grades.add(grade(own, explained(judged[i], own, otherTrack), faults, late));
+      WeekGrade grade =
+          grade(own, explained(judged[i], own, review.otherTrack(submission)), faults);
+      try {
+        grades.add(GraderFailure.retryOnce(() -> late.apply(grade, submission, own)));
+      } catch (GraderFailure e) {
+        grades.add(grade(own, Judged.failed("", GraderFailure.describe(e)), faults));
+      }
     }
     review.add(module, bench.tree(module), submissions, sources, grades, byExercise.keySet());
     return grades;
@@ -319,8 +322,7 @@ final class Grading {
     return new Judged(print, List.copyOf(results.values()), "", piece.notes(), piece.broken());
   }
 
-  private WeekGrade grade(
-      Sources sources, Judged judged, Map<String, String> faults, Lateness.Result late) {
+  private WeekGrade grade(Sources sources, Judged judged, Map<String, String> faults) {
     Map<String, TestResult> results =
         judged.results() == null
             ? Map.of()
@@ -354,17 +356,13 @@ final class Grading {
               + ": graded in the retired version, from release 1.2.0 or earlier.");
     }
     judged.broken().forEach(file -> notes.add(file.note()));
-    late.note().ifPresent(notes::add);
-    double daysLate = late.days();
     return new WeekGrade(
         assignment.title(module),
         settings.weights().getOrDefault(module.key(), 1.0),
         exercises,
         judged.problem(),
         List.copyOf(notes),
-        sources.handedIn(),
-        daysLate,
-        settings.share(daysLate));
+        Penalties.NONE);
   }
 
   /// The grade by the retired tests, if they ran and either earn more or judge the only attempt.

@@ -26,7 +26,7 @@ final class Classroom50 {
         variables.containsKey("SUBMISSION_TAG") ? variables : Map.of();
     Instant time =
         grades.weeks().stream()
-            .map(WeekGrade::handedIn)
+            .map(week -> week.late().core().time())
             .max(Instant::compareTo)
             .orElse(Instant.EPOCH)
             .truncatedTo(ChronoUnit.SECONDS);
@@ -74,7 +74,7 @@ final class Classroom50 {
         Map<String, Object> test = new LinkedHashMap<>();
         test.put("test-name", "Exercise " + exercise.exercise());
         test.put("passed", exercise.state() == State.DONE);
-        test.put("score", Math.round(unit * week.weight() * week.share() * exercise.points()));
+        test.put("score", Math.round(unit * week.weight() * week.points(exercise)));
         test.put("max-score", Math.round(unit * week.weight() * exercise.pointsMax()));
         test.put("message", exercise.message());
         tests.add(test);

@@ -28,11 +28,11 @@ final class Csv {
                   // As a number, 2.10 would be 2.1.
                   "exercise " + grade.exercise(),
                   grade.state().word(),
-                  hasScore ? Grades.number(grade.points() * week.share()) : "",
+                  hasScore ? Grades.number(week.points(grade)) : "",
                   hasScore ? Grades.number(grade.pointsMax()) : "",
                   String.valueOf(grade.passed()),
                   String.valueOf(grade.results().size()),
-                  Grades.number(week.daysLate()),
+                  Grades.number(week.late().of(grade).days()),
                   grade.test(),
                   grade.message(),
                   mistakes.of(one.submission(), grade).orElse(""));

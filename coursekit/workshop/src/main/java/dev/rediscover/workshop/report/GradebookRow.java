@@ -67,6 +67,23 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
     return List.copyOf(reasons);
   }
 
+  /// Why the student's work may be later than it was graded, for each week in which it may.
+  List<String> undated() {
+    var reasons = new ArrayList<String>();
+    for (WeekGrade week : grades.weeks()) {
+      if (!week.late().doubts().isEmpty()) {
+        reasons.add(
+            "the submission time of "
+                + week.week()
+                + " is unknown, so "
+                + (week.daysLate() > 0 ? "only the certain late days count" : "it has no penalty")
+                + ": "
+                + String.join("; ", week.late().doubts()));
+      }
+    }
+    return List.copyOf(reasons);
+  }
+
   /// Whether an import must leave the student's grade as it is.
   boolean isKept() {
     return existing.isExcused()

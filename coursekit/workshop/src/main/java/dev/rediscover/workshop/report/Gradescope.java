@@ -3,11 +3,11 @@ package dev.rediscover.workshop.report;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.WeekGrade;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /// Gradescope's `results.json`: an entry for each exercise that is worth points.
@@ -30,15 +30,9 @@ final class Gradescope {
         }
       }
       faults.forEach((why, ids) -> notes.add(String.join(", ", ids) + " not graded: " + why));
-      if (week.share() < 1) {
-        notes.add(
-            String.format(
-                Locale.ROOT,
-                "%s: %s days late, %s %% of the points are left",
-                week.week(),
-                Grades.number(week.daysLate()),
-                Grades.number(100 * week.share())));
-      }
+      week.late()
+          .lines(LatePenalty::describe)
+          .forEach(line -> notes.add(week.week() + ": " + line));
     }
     Map<String, Object> results = new LinkedHashMap<>();
     results.put("score", Json.rounded(grades.points()));

@@ -25,6 +25,7 @@ final class Html {
       .students { width: 100%; }
       .students td:first-child { width: 15rem; }
       .late { font-size: 14px; white-space: nowrap; }
+      .late small { display: block; white-space: normal; }
       .chips { display: flex; flex-wrap: wrap; gap: 2px; margin: 2px 0; font-size: 13px; }
       .chips span { padding: .1rem .3rem .1rem .1rem; border-radius: 3px; white-space: nowrap; }
       .chips b { display: inline-block; width: 1.1em; text-align: center; }

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.report;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.WeekGrade;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,13 +38,8 @@ final class LearnerPage {
   private static void week(
       StringBuilder body, WeekGrade week, Function<ExerciseGrade, Optional<String>> mistakes) {
     body.append(String.format(Locale.ROOT, "<h2>%s</h2>\n", Html.text(week.week())));
-    if (week.daysLate() > 0) {
-      body.append(
-          String.format(
-              Locale.ROOT,
-              "<p>Submitted %s days late: %s %% of the points below count.</p>\n",
-              Grades.number(week.daysLate()),
-              Grades.number(100 * week.share())));
+    for (String line : week.late().lines(LatePenalty::describe)) {
+      body.append("<p>" + Html.text(line) + ".</p>\n");
     }
     if (week.weight() != 1) {
       body.append(

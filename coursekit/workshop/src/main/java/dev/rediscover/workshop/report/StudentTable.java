@@ -4,6 +4,7 @@ import dev.rediscover.workshop.roster.Student;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.WeekGrade;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,13 @@ final class StudentTable {
     if (row.daysLate() > 0) {
       parts.add(count(row.daysLate(), "day") + ",");
       parts.add(row.penalty() > 0 ? "−" + count(row.penalty(), "point") : "no penalty");
+    }
+    List<WeekGrade> weeks = row.grades().weeks();
+    for (WeekGrade week : weeks) {
+      String prefix = weeks.size() > 1 ? week.week() + ": " : "";
+      for (String line : week.late().lines(LatePenalty::basis)) {
+        parts.add("<small>" + Html.text(prefix + line) + "</small>");
+      }
     }
     return String.join(" ", parts);
   }

@@ -1,14 +1,17 @@
 package dev.rediscover.workshop.roster;
 
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.dating.SubmissionTime;
 import dev.rediscover.workshop.roster.Extensions.DaysLate;
 import dev.rediscover.workshop.roster.Extensions.Deadline;
 import dev.rediscover.workshop.roster.Extensions.Extension;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Upload.Platform;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 /// Decides how many days late a submission is.
 @NullMarked
 public final class Lateness {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx", Locale.ROOT);
+
   private final Settings settings;
   private final Extensions extensions;
 
@@ -30,11 +36,6 @@ public final class Lateness {
   private final Map<String, Instant> recorded = new HashMap<>();
 
   private final List<String> warnings = new ArrayList<>();
-
-  /// The late days of one submission.
-  ///
-  /// @param note what the number is based on, if that is not a submission time and the deadline
-  public record Result(double days, Optional<String> note) {}
 
   /// Resolves the names in the grading file and the times in the roster.
   ///
@@ -88,40 +89,50 @@ public final class Lateness {
     return List.copyOf(warnings);
   }
 
-  /// Computes the late days.
+  /// Tells a student about their extension, if they have one.
+  public Optional<String> note(Submission submission, CourseModule module) {
+    if (!overrides.containsKey(submission.name())
+        && extensions.of(submission.name(), module).orElse(null) instanceof Deadline(Instant due)) {
+      String local = due.atZone(settings.zone()).toLocalDateTime().toString().replace('T', ' ');
+      return Optional.of("The deadline was extended to " + local + ".");
+    }
+    return Optional.empty();
+  }
+
+  /// Computes the penalty, for only as many days as the work is known to be late.
   ///
-  /// @param handedIn the time that the submission itself gives, or the epoch if it gives none
-  public Result of(Submission submission, CourseModule module, Instant handedIn) {
+  /// @param written the time that the submission itself gives
+  public LatePenalty of(Submission submission, CourseModule module, SubmissionTime written) {
     String name = submission.name();
+    Instant listed = recorded.get(name);
+    SubmissionTime time = listed == null ? written : SubmissionTime.at(listed, "roster");
     Double override = overrides.get(name);
     if (override != null) {
-      return new Result(override, Optional.empty());
+      return penalty(time, override, "set in the grading file", "");
     }
     Extension extension = extensions.of(name, module).orElse(null);
     if (extension instanceof DaysLate(double days)) {
-      return new Result(days, Optional.empty());
+      return penalty(time, days, "set in the extensions", "");
     }
-    Settings policy = settings;
-    Optional<String> note = Optional.empty();
-    if (extension instanceof Deadline(Instant due)) {
-      policy = settings.withDue(due);
-      String local = due.atZone(settings.zone()).toLocalDateTime().toString().replace('T', ' ');
-      note = Optional.of("The deadline was extended to " + local + ".");
-    }
-    Instant time = recorded.getOrDefault(name, handedIn);
+    Settings policy = extension instanceof Deadline(Instant due) ? settings.withDue(due) : settings;
+    double days = policy.daysLate(name, time.earliest());
+    String basis = TIME.format(time.earliest().atZone(settings.zone())) + ", " + time.source();
     var canvas = submission.sender().filter(sender -> sender.platform() == Platform.CANVAS);
     if (canvas.isPresent() && !canvas.get().isMarkedLate()) {
-      return new Result(0, note);
+      return penalty(time, 0, "", "");
     }
-    if (canvas.isPresent() && !recorded.containsKey(name)) {
+    if (canvas.isPresent() && listed == null) {
       // The marker and the times in an archive are only lower bounds.
-      double least = Math.max(extension == null ? 1 : 0, policy.daysLate(name, time));
-      String bound = "Canvas marked the submission as late, but does not say by how much.";
-      return new Result(least, Optional.of(note.map(text -> text + " ").orElse("") + bound));
+      String doubt = "Canvas marked it as late, but does not say by how much";
+      return days == 0 && extension == null
+          ? penalty(time, 1, "Canvas' LATE marker", doubt)
+          : penalty(time, days, basis, doubt);
     }
-    if (time.equals(Instant.EPOCH) && settings.due().isPresent()) {
-      return new Result(0, Optional.of("The submission time is unknown, so it counts as on time."));
-    }
-    return new Result(policy.daysLate(name, time), note);
+    return penalty(
+        time, days, basis, policy.daysLate(name, time.latest()) > days ? time.doubt() : "");
+  }
+
+  private LatePenalty penalty(SubmissionTime time, double days, String basis, String doubt) {
+    return new LatePenalty(time.earliest(), days, settings.share(days), basis, doubt);
   }
 }

@@ -1,7 +1,6 @@
 package dev.rediscover.workshop.score;
 
 import dev.rediscover.workshop.score.ExerciseGrade.State;
-import java.time.Instant;
 import java.util.List;
 
 /// What one submission came to in one module.
@@ -11,18 +10,14 @@ import java.util.List;
 /// @param exercises the grades, in the order of the exercises
 /// @param problem why nothing could run; empty if something did
 /// @param notes what the person and the instructor should know besides
-/// @param handedIn when it was handed in
-/// @param daysLate how many days too late that was
-/// @param share what is left of the points for that: from 0 to 1
+/// @param late how late it was
 public record WeekGrade(
     String week,
     double weight,
     List<ExerciseGrade> exercises,
     String problem,
     List<String> notes,
-    Instant handedIn,
-    double daysLate,
-    double share) {
+    Penalties late) {
   /// Whether no exercise could be graded, so that the points mean nothing.
   public boolean isUngraded() {
     return !exercises.isEmpty()
@@ -31,7 +26,17 @@ public record WeekGrade(
 
   /// The points that it earned.
   public double points() {
-    return share * exercises.stream().mapToDouble(ExerciseGrade::points).sum();
+    return exercises.stream().mapToDouble(this::points).sum();
+  }
+
+  /// The points of one exercise after its late penalty.
+  public double points(ExerciseGrade exercise) {
+    return late.of(exercise).share() * exercise.points();
+  }
+
+  /// How many days late its latest part was.
+  public double daysLate() {
+    return late.days();
   }
 
   /// The points that it could earn.

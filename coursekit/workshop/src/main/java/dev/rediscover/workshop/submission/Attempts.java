@@ -53,11 +53,16 @@ final class Attempts {
     var reader = new Attempts(module, zone);
     Sources best = Submission.nothing("");
     var leftOut = new ArrayList<String>();
+    var history = new TreeMap<Instant, Map<String, String>>();
     for (List<Upload> attempt : attempts.values()) {
       boolean isSuperseded = !best.files().isEmpty();
       if (!isSuperseded) {
         Sources found = reader.readAttempt(attempt);
         best = !found.files().isEmpty() || best.problem().isEmpty() ? found : best;
+      }
+      Optional<Instant> time = attempt.getFirst().attempt();
+      if (time.isPresent()) {
+        history.put(time.get(), isSuperseded ? earlierFiles(attempt, module, zone) : best.files());
       }
       for (Upload upload : attempt) {
         for (Path file : parts(upload)) {
@@ -68,7 +73,19 @@ final class Attempts {
         }
       }
     }
-    return best.withLeftOut(leftOut);
+    Origin origin = history.isEmpty() ? best.origin() : new Origin.Uploads(history);
+    return new Sources(best.files(), best.handedIn(), origin, best.problem(), best.notes())
+        .withLeftOut(leftOut);
+  }
+
+  /// An earlier attempt is read only to date the code, so it may have been too large to grade.
+  private static Map<String, String> earlierFiles(
+      List<Upload> attempt, CourseModule module, ZoneId zone) throws IOException {
+    try {
+      return new Attempts(module, zone).readAttempt(attempt).files();
+    } catch (IllegalArgumentException tooLarge) {
+      return Map.of();
+    }
   }
 
   /// Names a file that was not read, and says why.
@@ -114,7 +131,13 @@ final class Attempts {
     }
     // A loose file carries the time of the download, so only an archive tells when it was written.
     Instant time = attempt.getFirst().attempt().orElse(archived.handedIn());
-    return new Sources(files, time, "", notes);
+    Origin origin = archived.origin();
+    if (origin instanceof Origin.FileTimes(var all)) {
+      var times = new TreeMap<>(all);
+      times.keySet().removeAll(loose.files().keySet());
+      origin = new Origin.FileTimes(times);
+    }
+    return new Sources(files, time, origin, "", notes);
   }
 
   private Sources readArchives(List<Upload> attempt) throws IOException {
@@ -165,7 +188,7 @@ final class Attempts {
         }
       });
       List<String> notes = root.isPresent() ? Besides.of(contents, root.get(), module) : List.of();
-      return new Sources(SourceFinder.texts(items), Instant.EPOCH, "", notes);
+      return new Sources(SourceFinder.texts(items), Instant.EPOCH, Origin.NONE, "", notes);
     }
   }
 }

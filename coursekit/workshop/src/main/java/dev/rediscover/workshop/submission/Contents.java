@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -15,7 +16,10 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +64,10 @@ final class Contents implements Closeable {
   }
 
   private final Map<String, Item> files = new TreeMap<>();
+
+  /// The `.git` entries, by the path of their folder with its trailing slash, innermost first.
+  private final Map<String, Path> repositories = new TreeMap<>(Comparator.reverseOrder());
+
   private Optional<ZipFile> zip = Optional.empty();
   private Optional<String> link = Optional.empty();
 
@@ -108,11 +116,26 @@ final class Contents implements Closeable {
     return link;
   }
 
+  /// The `.git` entry of the innermost repository that holds any of these files.
+  Optional<Path> repositoryOf(Collection<Item> items) {
+    Set<Item> wanted = Set.copyOf(items);
+    List<String> paths =
+        files.keySet().stream().filter(path -> wanted.contains(files.get(path))).toList();
+    return repositories.entrySet().stream()
+        .filter(one -> paths.stream().anyMatch(path -> path.startsWith(one.getKey())))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
   private void walk(Path folder) throws IOException {
     var visitor =
         new SimpleFileVisitor<Path>() {
           @Override
           public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
+            Path git = path.resolve(".git");
+            if (Files.exists(git, LinkOption.NOFOLLOW_LINKS)) {
+              repositories.put(plain(folder.relativize(path) + "/"), git);
+            }
             return NO_SOURCES.contains(String.valueOf(path.getFileName()))
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;

@@ -33,6 +33,9 @@ import java.util.zip.ZipException;
 /// @param uploads its entries in a bulk download; empty for a plain folder or zip
 /// @param zone the time zone of zip entries that have only a local time
 public record Submission(String name, Path place, List<Upload> uploads, ZoneId zone) {
+  /// Archivers that keep no times write 1970 or 1980 instead.
+  private static final Instant OLDEST_FILE_TIME = Instant.parse("1981-01-01T00:00:00Z");
+
   /// A plain folder or zip.
   public Submission(String name, Path place) {
     this(name, place, List.of(), ZoneId.systemDefault());
@@ -42,8 +45,9 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   ///
   /// @param files texts by path under `src/main/java`, and any [ServerSources]; none if
   ///     the submission has no such module
-  /// @param handedIn the time of the attempt or the last commit, or of the newest source where
-  ///     there is neither; the epoch if it is unknown
+  /// @param handedIn the time of the attempt or of the newest source, which orders a student's
+  ///     archives; the epoch if it is unknown
+  /// @param origin what the graded code is dated by
   /// @param problem why it can't be read; empty if it can
   /// @param notes what was handed in besides, and doesn't count
   /// @param leftOut the uploads that were not read for this module, each with the reason
@@ -51,18 +55,24 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   public record Sources(
       Map<String, String> files,
       Instant handedIn,
+      Origin origin,
       String problem,
       List<String> notes,
       List<String> leftOut,
       boolean isGraderFailure) {
     /// Sources for which every upload was read.
     public Sources(
-        Map<String, String> files, Instant handedIn, String problem, List<String> notes) {
-      this(files, handedIn, problem, notes, List.of(), false);
+        Map<String, String> files,
+        Instant handedIn,
+        Origin origin,
+        String problem,
+        List<String> notes) {
+      this(files, handedIn, origin, problem, notes, List.of(), false);
     }
 
     Sources withLeftOut(List<String> uploads) {
-      return new Sources(files, handedIn, problem, notes, List.copyOf(uploads), isGraderFailure);
+      return new Sources(
+          files, handedIn, origin, problem, notes, List.copyOf(uploads), isGraderFailure);
     }
   }
 
@@ -137,7 +147,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     try {
       return GraderFailure.retryOnce(() -> readSources(module));
     } catch (GraderFailure e) {
-      return new Sources(Map.of(), Instant.EPOCH, e.getMessage(), List.of(), List.of(), true);
+      return new Sources(
+          Map.of(), Instant.EPOCH, Origin.NONE, e.getMessage(), List.of(), List.of(), true);
     }
   }
 
@@ -180,7 +191,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   static Sources nothing(String problem) {
-    return new Sources(Map.of(), Instant.EPOCH, problem, List.of());
+    return new Sources(Map.of(), Instant.EPOCH, Origin.NONE, problem, List.of());
   }
 
   /// Some platforms hand out a folder for each person with the uploaded zips in it: one for each week, or a
@@ -215,6 +226,17 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     return given != null && Texts.read(given).equals(text);
   }
 
+  private static Origin origin(Contents contents, Map<String, Item> items) {
+    Optional<Path> git = contents.repositoryOf(items.values());
+    if (git.isPresent()) {
+      return new Origin.Clone(git.get());
+    }
+    var times = new TreeMap<String, Instant>();
+    items.forEach((path, item) -> times.put(path, item.time()));
+    times.values().removeIf(time -> time.isBefore(OLDEST_FILE_TIME));
+    return new Origin.FileTimes(times);
+  }
+
   private Sources read(Contents contents, CourseModule module) throws IOException {
     var finder = new SourceFinder(module, contents);
     Optional<String> root = finder.root();
@@ -232,13 +254,10 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
             .map(file -> file.getValue().time())
             .max(Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
-    Optional<Instant> commit =
-        Files.isDirectory(place)
-            ? LastCommit.of(found.folders().stream().map(place::resolve).toList(), place)
-            : Optional.empty();
     return new Sources(
         texts,
-        commit.orElse(newest),
+        newest,
+        origin(contents, items),
         "",
         root.isPresent() ? Besides.of(contents, root.get(), module) : List.of());
   }

@@ -136,6 +136,8 @@ class ClassGradingTest {
   void classPage_showsPenaltiesCopiesAndLeftOutFiles() {
     assertThat(report("index.html"))
         .contains("<mark>LATE</mark> 1 day, −0.5 points", "2 days, −0.8 points")
+        .contains("points <small>2027-02-06 10:00:00 +01:00, upload</small>")
+        .containsPattern("(?s)Before you import.*Al Roe[^<]*is unknown, so it has no penalty")
         .contains(">Doe, Jane (11)</a></td><td>1.4 (100%)</td></tr>\n</table>")
         .containsOnlyOnce("<mark>similar to the reference</mark>")
         .contains("syllabus.pdf: belongs to no student", "onlinetext.html: neither a Java source")

@@ -9,10 +9,10 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.ExerciseGrade;
+import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class TracksTest {
                 i -> new TestResult("T#t", i < done ? Verdict.PASSED : Verdict.WRONG, "", "", 1))
             .map(result -> ExerciseGrade.of("1.1", 1, List.of(result), 0))
             .toList();
-    return new WeekGrade("week 1", 1, grades, "", List.of(), Instant.EPOCH, 0, 1);
+    return new WeekGrade("week 1", 1, grades, "", List.of(), Penalties.NONE);
   }
 
   @Test
@@ -81,8 +81,7 @@ class TracksTest {
   void eitherTrack_countsTheBetterOneOutOfTheGuidedMaximum() {
     Submission both = clone("both", GUIDED, PROJECT);
     var failed = List.of(ExerciseGrade.ourFault("p1.1", "no compiler"));
-    var ungraded =
-        new WeekGrade("week 1", 1, failed, "no compiler", List.of(), Instant.EPOCH, 0, 1);
+    var ungraded = new WeekGrade("week 1", 1, failed, "no compiler", List.of(), Penalties.NONE);
     var tracks =
         new EitherTrack(
             List.of(grade(0, 8), grade(0, 8), grade(5, 8), grade(7, 8), grade(7, 8)),

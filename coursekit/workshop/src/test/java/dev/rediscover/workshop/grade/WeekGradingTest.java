@@ -46,7 +46,9 @@ class WeekGradingTest {
         .build();
     toy.write("week01-toy/week2/2.2-full.md", "Time: about 5 minutes (optional)\n");
     for (String student : List.of("ann", "ben")) {
-      write("in/" + student + "/Counter.java", toy.read(ToyCourse.COUNTER));
+      write(
+          "in/Week 2_" + student + "_attempt_2020-02-09-10-00-00_Counter.java",
+          toy.read(ToyCourse.COUNTER));
     }
     write("in/cleo/exercises/project/src/main/java/Main.java", "class Main {}");
     Settings settings =

@@ -11,6 +11,7 @@ import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.submission.Submission;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ class ClassReportsTest {
   private void grade(String submission, double weight, String problem, ExerciseGrade... exercises) {
     var week =
         new WeekGrade(
-            "week01", weight, List.of(exercises), problem, List.of("a note"), Instant.EPOCH, 0, 1);
+            "week01", weight, List.of(exercises), problem, List.of("a note"), Penalties.NONE);
     grades.add(new Grades(submission, List.of(week)));
   }
 

@@ -10,6 +10,8 @@ import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.LatePenalty;
+import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
 import java.io.ByteArrayInputStream;
@@ -44,7 +46,14 @@ class ReportsTest {
                 0),
             ExerciseGrade.of("1.2", 2, List.of(result("full", Verdict.TIMED_OUT, "=1+1")), 0));
     Instant time = Instant.parse("2027-02-01T10:00:00.5Z");
-    var week = new WeekGrade("week01-toy", 1, exercises, "", List.of("a note"), time, 1, share);
+    var week =
+        new WeekGrade(
+            "week01-toy",
+            1,
+            exercises,
+            "",
+            List.of("a note"),
+            new Penalties(new LatePenalty(time, 1, share, "roster", "")));
     return new Grades("ann", List.of(week));
   }
 
@@ -89,7 +98,8 @@ class ReportsTest {
         """,
         results);
     assertThat(results.get("score").getAsDouble()).isEqualTo(0.5);
-    assertThat(results.get("output").getAsString()).contains("a note", "50 % of the points");
+    assertThat(results.get("output").getAsString())
+        .contains("a note", "1 day late (roster): 50% of the points");
   }
 
   @Test
@@ -173,7 +183,14 @@ class ReportsTest {
   @Test
   void write_pagesAndTable_sayWhoHasWhat(@TempDir Path folder) {
     Instant time = Instant.parse("2027-02-01T10:00:00Z");
-    var odd = new WeekGrade("week01-toy", 1, List.of(), "it's <odd>", List.of(), time, 0, 1);
+    var odd =
+        new WeekGrade(
+            "week01-toy",
+            1,
+            List.of(),
+            "it's <odd>",
+            List.of(),
+            new Penalties(new LatePenalty(time, 0, 1, "", "")));
     var all = List.of(ann(1), new Grades("ben", List.of(odd)));
     Reports.write(folder, all, Settings.USUAL, NONE, "held", List.of());
     assertThat(Texts.read(folder.resolve("index.html")))

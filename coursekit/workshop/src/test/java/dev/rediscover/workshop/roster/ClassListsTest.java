@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.dating.SubmissionTime;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.submission.Submission;
@@ -59,7 +60,7 @@ class ClassListsTest {
     Lateness lateness = lateness(roster, yaml, csv);
     return roster.students().stream()
         .flatMap(student -> student.submission().stream())
-        .map(submission -> lateness.of(submission, WEEK, time).days())
+        .map(submission -> lateness.of(submission, WEEK, SubmissionTime.at(time, "upload")).days())
         .toList();
   }
 

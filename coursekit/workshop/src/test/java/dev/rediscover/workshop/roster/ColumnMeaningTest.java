@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.dating.SubmissionTime;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.submission.Submission;
 import java.io.IOException;
@@ -48,7 +49,10 @@ class ColumnMeaningTest {
   /// The late days of Ann, who submitted on the fifth day after the deadline.
   private double daysLate(String extensions) {
     return lateness(roster("name\nann", "ann"), extensions)
-        .of(new Submission("ann", folder), week(), Instant.parse("2027-02-06T12:00:00Z"))
+        .of(
+            new Submission("ann", folder),
+            week(),
+            SubmissionTime.at(Instant.parse("2027-02-06T12:00:00Z"), "upload"))
         .days();
   }
 

@@ -22,7 +22,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -183,33 +182,6 @@ class SubmissionTest {
   }
 
   @Test
-  void handedIn_ofAClone_ignoresAnUpdateButNotLaterWorkInEitherRoot() throws Exception {
-    Path own = folder.resolve("ann");
-    Texts.write(own.resolve("src/main/java/" + SLICE), "class Slice {}");
-    git(own, "init", "-q", "--initial-branch=course");
-    git(own, "config", "user.name", "Ann");
-    git(own, "config", "user.email", "ann@example.org");
-    commit(own, 1_800_000_000);
-    git(own, "branch", "work");
-    git(own, "mv", "src/main", "src/given");
-    commit(own, 1_800_200_000);
-    git(own, "checkout", "-q", "work");
-    Texts.write(own.resolve(DICT), "class Dict {}");
-    commit(own, 1_800_100_000);
-    git(own, "config", "merge.directoryRenames", "false");
-    git(own, 1_800_300_000, "merge", "-qm", "Update the course", "course");
-    assertThat(sources("ann").handedIn().getEpochSecond()).isEqualTo(1_800_100_000);
-
-    Texts.write(own.resolve(DICT), "class Dict { int size; }");
-    git(own, 1_800_400_000, "commit", "-qa", "--amend", "--no-edit");
-    assertThat(sources("ann").handedIn().getEpochSecond()).isEqualTo(1_800_400_000);
-
-    Texts.write(own.resolve("src/given/java/" + SLICE), "class Slice { int size; }");
-    commit(own, 1_800_500_000);
-    assertThat(sources("ann").handedIn().getEpochSecond()).isEqualTo(1_800_500_000);
-  }
-
-  @Test
   void sources_ofAnotherWeek_areNotTaken() {
     String other = "src/main/java/dev/rediscover/expiry/Deadlines.java";
     Texts.write(folder.resolve("ann/" + other), "class Deadlines {}");
@@ -298,36 +270,6 @@ class SubmissionTest {
   }
 
   @Test
-  void handedIn_ofAClone_isTheTimeOfItsCommit() throws IOException, InterruptedException {
-    Path own = folder.resolve("upstream/ann");
-    Texts.write(own.resolve(DICT), "class Dict {}");
-    git(own, "init", "-q");
-    git(own, "add", "-A");
-    git(own, "-c", "user.name=Ann", "-c", "user.email=ann@example.org", "commit", "-qm", "Done");
-    git(folder, "clone", "-q", own.toString(), "clones/ann");
-    // As after `git gc`: everything in one file, the branches too.
-    git(folder.resolve("clones/ann"), "pack-refs", "--all");
-    Submission clone = Submission.in(folder.resolve("clones")).getFirst();
-    assertThat(clone.sources(week).handedIn()).isEqualTo(Instant.ofEpochSecond(1_800_000_000));
-  }
-
-  @Test
-  void handedIn_ofAClone_ignoresLaterWorkOutsideTheWeek() throws Exception {
-    Path own = folder.resolve("clones/ann");
-    Texts.write(own.resolve("week01-cache/" + DICT), "class Dict {}");
-    git(own, "init", "-q");
-    commit(own, 1_800_000_000);
-    Texts.write(own.resolve("week01-cache/" + DICT), "class Dict { int size; }");
-    commit(own, 1_800_100_000);
-    Texts.write(own.resolve("week02-ttl-lru/src/main/java/Next.java"), "class Next {}");
-    commit(own, 1_800_200_000);
-    git(folder, "clone", "-q", "--depth=1", own.toUri().toString(), "clones/shallow");
-    assertThat(Submission.in(folder.resolve("clones")))
-        .extracting(clone -> clone.sources(week).handedIn().getEpochSecond())
-        .containsExactly(1_800_100_000L, 1_800_200_000L);
-  }
-
-  @Test
   void handedIn_ofAZipWithLocalTimes_isInTheZoneOfTheDeadline() throws IOException {
     var local = new ZipEntry(DICT);
     local.setTimeLocal(LocalDateTime.parse("2027-02-01T23:30:00"));
@@ -349,25 +291,5 @@ class SubmissionTest {
     assertThat(Submission.in(folder, ZoneOffset.of("+05:45")))
         .extracting(one -> one.sources(week).handedIn())
         .containsExactly(saved, saved, saved, saved);
-  }
-
-  private static void commit(Path clone, long time) throws IOException, InterruptedException {
-    git(clone, "add", "-A");
-    git(clone, time, "-c", "user.name=Ann", "-c", "user.email=a@example.org", "commit", "-qm", "x");
-  }
-
-  private static void git(Path folder, String... arguments)
-      throws IOException, InterruptedException {
-    git(folder, 1_800_000_000, arguments);
-  }
-
-  private static void git(Path folder, long time, String... arguments)
-      throws IOException, InterruptedException {
-    var command = new ArrayList<>(List.of("git"));
-    command.addAll(List.of(arguments));
-    var builder = new ProcessBuilder(command).directory(folder.toFile()).inheritIO();
-    builder.environment().putAll(Map.of("GIT_COMMITTER_DATE", time + " +0100"));
-    builder.environment().put("GIT_AUTHOR_DATE", time + " +0100");
-    assertThat(builder.start().waitFor()).as(String.join(" ", command)).isZero();
   }
 }

@@ -1,0 +1,43 @@
+package dev.rediscover.workshop.dating;
+
+import dev.rediscover.lessons.progress.MemberTokens;
+import dev.rediscover.lessons.progress.MemberTokens.MemberKey;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The unit of code that is dated: a method or field without comments and layout, or a whole file
+/// in another language.
+record Fragment(String file, MemberKey key, String code) {
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("UnsupportedOperationException \\( \"exercise ([\\w.-]+):");
+
+  /// Identifies a fragment in both the starter and a submission.
+  record Member(String file, MemberKey key) {}
+
+  static List<Fragment> in(String file, String text) {
+    if (!file.endsWith(".java")) {
+      return List.of(new Fragment(file, new MemberKey("", "", -1), text));
+    }
+    return MemberTokens.of(text).entrySet().stream()
+        .map(member -> new Fragment(file, member.getKey(), member.getValue()))
+        .toList();
+  }
+
+  Member member() {
+    return new Member(file, key);
+  }
+
+  /// The same in every version of the fragment, even if the course adds a parameter.
+  String name() {
+    return file + "#" + key.type() + "." + key.name() + (key.commas() < 0 ? "" : "()");
+  }
+
+  /// The exercises whose placeholders it contains.
+  List<String> placeholders() {
+    return PLACEHOLDER.matcher(code).results().map(match -> match.group(1)).toList();
+  }
+
+  List<String> statements() {
+    return List.of(code.split("(?<=[;{}]) "));
+  }
+}

@@ -1,0 +1,131 @@
+package dev.rediscover.workshop.dating;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.GraderFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Runs git on the objects of a student's clone. A clone's own settings can make git run programs,
+/// so the commands run in an empty repository that borrows the objects.
+final class GitObjects implements AutoCloseable {
+  private static final long LIMIT_SECONDS = 120;
+  private static final int BYTES_MAX = 128 << 20;
+
+  /// The clone does not tell its history. Unlike a [GraderFailure], it never will.
+  static final class Unreadable extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Unreadable(String why) {
+      super(why);
+    }
+  }
+
+  private final List<String> shallow;
+  private final Path own;
+
+  /// @param git the clone's `.git` entry
+  GitObjects(Path git) throws IOException, Unreadable {
+    if (!Files.isDirectory(git, NOFOLLOW_LINKS)
+        || !Files.isDirectory(git.resolve("objects"), NOFOLLOW_LINKS)) {
+      throw new Unreadable("its .git does not contain the history");
+    }
+    Path real = git.toRealPath();
+    String head = head(real);
+    shallow = text(real.resolve("shallow")).lines().toList();
+    own = Files.createTempDirectory("rediscover-commit");
+    Files.createDirectory(own.resolve("refs"));
+    Path info = Files.createDirectories(own.resolve("objects/info"));
+    Files.writeString(info.resolve("alternates"), real.resolve("objects") + "\n");
+    Files.writeString(own.resolve("HEAD"), head + "\n");
+    write("shallow", shallow);
+    if (head.length() > 40) {
+      write(
+          "config",
+          List.of("[core] repositoryformatversion=1", "[extensions] objectformat=sha256"));
+    }
+  }
+
+  /// Whether the clone lacks this commit's parents.
+  boolean isShallow(String commit) {
+    return shallow.contains(commit);
+  }
+
+  /// Returns the output of a command that reads these lines.
+  byte[] run(Collection<String> input, String arguments) throws IOException, Unreadable {
+    var command = new ArrayList<>(List.of("git", "--git-dir=" + own));
+    command.addAll(List.of(arguments.split(" ")));
+    Process process =
+        new ProcessBuilder(command)
+            .redirectInput(write("input", input).toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    var alarm =
+        CompletableFuture.runAsync(
+            process::destroyForcibly,
+            CompletableFuture.delayedExecutor(LIMIT_SECONDS, TimeUnit.SECONDS));
+    try {
+      byte[] output = process.getInputStream().readNBytes(BYTES_MAX);
+      if (output.length == BYTES_MAX) {
+        throw new Unreadable("its history is too large");
+      }
+      int status = process.onExit().join().exitValue();
+      // Git exits with 128 when it rejects its input.
+      if (status == 128) {
+        throw new Unreadable("its history is damaged or incomplete");
+      } else if (status != 0) {
+        throw new GraderFailure("git was killed or stalled while it read the submission time");
+      }
+      return output;
+    } finally {
+      alarm.cancel(false);
+      process.destroyForcibly();
+    }
+  }
+
+  private Path write(String name, Collection<String> lines) throws IOException {
+    var text = new StringBuilder();
+    lines.forEach(line -> text.append(line).append('\n'));
+    return Files.writeString(own.resolve(name), text);
+  }
+
+  private static String head(Path git) throws IOException, Unreadable {
+    String head = text(git.resolve("HEAD")).strip();
+    if (head.startsWith("ref: refs/") && !head.contains("..") && !head.contains("\0")) {
+      String name = head.substring("ref: ".length());
+      head = text(git.resolve(name)).strip();
+      if (head.isEmpty()) {
+        head =
+            text(git.resolve("packed-refs"))
+                .lines()
+                .filter(line -> line.endsWith(" " + name))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .findFirst()
+                .orElse("");
+      }
+    }
+    if (!head.matches("[0-9a-f]{40,64}")) {
+      throw new Unreadable("its HEAD names no commit that the grader can read");
+    }
+    return head;
+  }
+
+  private static String text(Path file) throws IOException {
+    return Files.isRegularFile(file, NOFOLLOW_LINKS)
+        ? new String(Files.readAllBytes(file), UTF_8)
+        : "";
+  }
+
+  @Override
+  public void close() {
+    TemporaryFiles.delete(own);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.rediscover.workshop.submission;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/// The evidence of when a submission's sources were written. Files are named as in
+/// [Submission.Sources#files].
+@NullMarked
+public sealed interface Origin {
+  /// No evidence.
+  Origin NONE = new FileTimes(Map.of());
+
+  /// A clone, whose files have the time of the download.
+  ///
+  /// @param git its `.git` entry
+  record Clone(Path git) implements Origin {}
+
+  /// A folder or zip. A file that was uploaded by itself has no time.
+  record FileTimes(Map<String, Instant> times) implements Origin {}
+
+  /// The texts of each attempt, by the time that the learning management system recorded.
+  record Uploads(Map<Instant, Map<String, String>> attempts) implements Origin {}
+}
