@@ -83,6 +83,7 @@ public final class Extensions {
         List<Column> columns = Column.GRANTS.stream().filter(row.cells()::containsKey).toList();
         List<CourseModule> modules = modules(row, course, graded);
         if (!columns.isEmpty() && !modules.isEmpty()) {
+          UnreadColumns.requireApproval(table, row);
           checkSubmission(table, row, roster);
           Extension extension = parse(row, columns, settings);
           extensions.grant(Student.of(row), extension, modules, roster, place);

@@ -63,13 +63,24 @@ public final class Lateness {
           }
         });
     warnings.addAll(extensions.warnings());
+    if (settings.due().isEmpty() && settings.percentPerDay() > 0) {
+      warnings.add(
+          "the grading file has a late penalty but no due:, so submission times are not used");
+    }
     for (Student student : roster.students()) {
       String time = student.get(Column.SUBMITTED);
       // Moodle writes a dash where there is no time.
-      if (settings.due().isPresent()
-          && student.submission().isPresent()
-          && time.matches(".*\\d.*")) {
+      if (settings.due().isEmpty() || student.submission().isEmpty() || time.matches("-?")) {
+        continue;
+      }
+      if (time.matches(".*\\d.*")) {
         recorded.put(student.submissionName(), parse(time, student, settings));
+      } else {
+        warnings.add(
+            "the roster's submission time of "
+                + student.describe()
+                + " is not a time, so it is not used: "
+                + time);
       }
     }
   }

@@ -10,10 +10,17 @@ import org.jspecify.annotations.NullMarked;
 /// Finds the columns that the grader does not read, although they may be meant to change a grade.
 @NullMarked
 final class UnreadColumns {
+  private static final String APPROVED =
+      "grant|approv|authori[sz]|accept|allow|confirm|sign|issu|extend";
+  private static final Pattern APPROVER = Pattern.compile("(?i)(" + APPROVED + ")ed[ _-]?by");
+  private static final Pattern NO_APPROVER =
+      Pattern.compile("(?i)[^\\p{L}\\d]*|no|none|n/a|tbd|pending|denied|rejected");
   private static final Pattern NOTE =
       Pattern.compile(
           "(?i)(note|comment|remark|reason)s?([^\\p{L}].*)?"
-              + "|(grant|approv|authori[sz]|accept|allow|confirm|sign|issu|extend|request|submitt"
+              + "|("
+              + APPROVED
+              + "|request|submitt"
               + "|enter|add|record|logg|creat|updat|edit|modifi|check|verifi|review|handl|process)"
               + "ed[ _-]?by");
   private static final Pattern DENIAL =
@@ -56,6 +63,22 @@ final class UnreadColumns {
     }
     if (!errors.isEmpty()) {
       throw new IllegalArgumentException(String.join("\n", errors));
+    }
+  }
+
+  /// A sheet that records approvals may also list requests that are still open.
+  ///
+  /// @throws IllegalArgumentException if the row lacks an approver
+  static void requireApproval(CsvTable table, CsvTable.Row row) {
+    for (int i : filled(table)) {
+      String header = table.header().get(i);
+      String cell = i < row.all().size() ? row.all().get(i) : "";
+      if (APPROVER.matcher(header).matches() && NO_APPROVER.matcher(cell).matches()) {
+        throw new IllegalArgumentException(
+            "\""
+                + header
+                + "\" names no approver; fill it in, or delete the row if it was not granted");
+      }
     }
   }
 

@@ -85,6 +85,34 @@ class ColumnMeaningTest {
     assertThat(daysLate(csv)).isEqualTo(3);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",", ", ", ",-", ",Pending"})
+  void extensions_neverGrantARowWithoutItsApproval(String approver) {
+    assertThatThrownBy(() -> daysLate("name,days,Approved by\nann,2,Kim\nann,2" + approver))
+        .hasMessageStartingWith("extensions.csv, line 3: \"Approved by\" names no approver");
+    assertThat(daysLate("name,days,Approved by\nann,2,")).isEqualTo(3);
+    assertThat(daysLate("name,days,Entered by\nann,2,Kim\nann,2" + approver)).isEqualTo(3);
+  }
+
+  @Test
+  void roster_namesASubmissionTimeThatItCannotUse() {
+    assertThat(lateness(roster("name,submitted\nann,Friday", "ann"), "name,days").warnings())
+        .singleElement()
+        .asString()
+        .endsWith("is not used: Friday");
+  }
+
+  @Test
+  void latePolicy_keepsFractionsAndNamesAMissingDeadline() {
+    Settings settings =
+        Settings.read(write("late.yaml", "late: {percent-per-day: 50, free-days: 0.5}"));
+    assertThat(settings.share(1)).isEqualTo(0.75);
+    assertThat(new Lateness(settings, Roster.of(List.of()), Extensions.NONE).warnings())
+        .singleElement()
+        .asString()
+        .contains("no due:");
+  }
+
   @Test
   void extensions_refuseColumnsThatDisagree() {
     assertThatThrownBy(() -> daysLate("name,extension,days\nann,2027-02-03,4"))
