@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -13,8 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// The subcommands that run the instructor's programs in `coursekit/workshop`.
 @NullMarked
@@ -118,12 +121,21 @@ final class InstructorCommands {
     @Option(names = "--workers", paramLabel = "N", description = "How many to grade at once.")
     private @Nullable Integer workers;
 
+    @Spec private @Nullable CommandSpec spec;
+
     GradeCommand(Context context) {
       this.context = context;
     }
 
     @Override
     public Integer call() {
+      for (OptionSpec option :
+          Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+        // An unset shell variable would otherwise drop the policy or the extensions unnoticed.
+        if (option.originalStringValues().contains("")) {
+          System.out.println("warning: " + option.longestName() + " is empty, so it is ignored");
+        }
+      }
       boolean isGrading = autograder.isEmpty();
       if (isGrading == submissions.isEmpty() || isGrading == report.isEmpty()) {
         throw new UsageError("Give either --submissions and --report, or --gradescope.");

@@ -1,5 +1,7 @@
 package dev.rediscover.workshop.course;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// What the command line asks for, as system properties.
@@ -23,11 +25,38 @@ public final class Options {
     return value;
   }
 
-  /// The path in an option's value. Shells do not expand the tilde in `-Dreport=~/grades`.
-  public static Path path(String value) {
-    return value.startsWith("~/")
-        ? Path.of(System.getProperty("user.home"), value.substring(2))
-        : Path.of(value);
+  /// The [real][#realPath] path in an option's value, which may be relative to `base`. Shells do
+  /// not expand the tilde in `-Dreport=~/grades`.
+  public static Path path(Path base, String value) {
+    return realPath(
+        value.startsWith("~/")
+            ? Path.of(System.getProperty("user.home"), value.substring(2))
+            : base.resolve(value));
+  }
+
+  /// An absolute path without links or dots, which can be compared with another. It need not exist.
+  /// As for the operating system, `link/..` is the parent of the link's target.
+  public static Path realPath(Path path) {
+    Path absolute = path.toAbsolutePath();
+    Path real = absolute.getRoot();
+    try {
+      for (Path name : absolute) {
+        real = real.resolve(name).normalize();
+        real = Files.exists(real) ? real.toRealPath() : real;
+      }
+      return real;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot resolve " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// Says which of these options were given although they have no effect.
+  public static void warnIfGiven(String why, String... names) {
+    for (String name : names) {
+      if (!text(name, "").isEmpty()) {
+        System.out.println("warning: --" + name + " is ignored, because " + why);
+      }
+    }
   }
 
   /// A time in seconds.

@@ -62,7 +62,8 @@ public final class AutograderPackage {
       for (String name : Assignment.OPTIONS) {
         options.setProperty(name, Options.text(name, ""));
       }
-      Path file = course.root().resolve(Options.path(Options.needed("autograder"))).normalize();
+      Options.warnIfGiven("Gradescope has its own", "roster", "extensions");
+      Path file = Options.path(course.root(), Options.needed("autograder"));
       build(course, options, Grade.optionalFile(course, "grading"), file);
       System.out.println("Upload " + file + " to Gradescope. It contains the reference solution.");
     } catch (IllegalArgumentException e) {

@@ -50,18 +50,21 @@ public final class Grade {
     Path root = Path.of(Options.text("course.root", "."));
     try {
       Course course = Course.at(root);
-      Path submissions = course.root().resolve(Options.path(Options.needed("submissions")));
-      Path report = course.root().resolve(Options.path(Options.needed("report")));
+      Path submissions = Options.path(course.root(), Options.needed("submissions"));
+      Path report = Options.path(course.root(), Options.needed("report"));
       Settings settings = settings(course, optionalFile(course, "grading"));
       Assignment assignment = Assignment.of(course, settings, name -> Options.text(name, ""));
       List<CourseModule> modules = assignment.modules();
+      if (modules.stream().noneMatch(CourseModule::isProject)) {
+        Options.warnIfGiven("only the project track has stages", "from", "stage");
+      }
       boolean isTerminal = System.console() != null && System.console().isTerminal();
       var run = assignment.run(course, settings, Options.text("cohort", ""), report);
       run.setClassLists(optionalFile(course, "roster"), optionalFile(course, "extensions"));
       List<Grades> grades =
           run.grade(modules, submissions, Options.workers(), System.out, isTerminal);
       run.write(grades, modules).forEach(System.out::println);
-      if (!Options.text("alike", "").isEmpty()) {
+      if (!Options.text("alike", "no").matches("(?i)no|false")) {
         // It may fail, without a network for example: the grades are there already.
         System.out.println("checking submissions for similarity");
         run.compare(modules, submissions);
@@ -84,9 +87,7 @@ public final class Grade {
   /// The file that an option names, if it was given.
   static Optional<Path> optionalFile(Course course, String option) {
     String file = Options.text(option, "");
-    return file.isEmpty()
-        ? Optional.empty()
-        : Optional.of(course.root().resolve(Options.path(file)));
+    return file.isEmpty() ? Optional.empty() : Optional.of(Options.path(course.root(), file));
   }
 
   /// Reads the grading file, and checks that the course has what it names.
@@ -255,9 +256,10 @@ public final class Grade {
 
     /// The reports of an earlier run may lie among them.
     private List<Submission> submissions(Path folder) {
-      Path own = report.toAbsolutePath().normalize();
+      Path own = Options.realPath(report);
+      Set<Path> written = Set.of(own, own.resolve("records"), own.resolve("learners"));
       return Submission.in(folder, settings.zone()).stream()
-          .filter(one -> !one.place().toAbsolutePath().normalize().equals(own))
+          .filter(one -> !written.contains(Options.realPath(one.place())))
           .toList();
     }
 

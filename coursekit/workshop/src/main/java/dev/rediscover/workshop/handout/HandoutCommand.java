@@ -55,7 +55,7 @@ public final class HandoutCommand {
     if (option.equals("true")) {
       throw new IllegalArgumentException("-Dhandout needs a folder, as in -Dhandout=../autumn-27");
     }
-    return Options.path(option);
+    return Options.path(Path.of(""), option);
   }
 
   /// Builds or updates the handout. An empty option keeps the value that the handout has; a new
@@ -63,8 +63,8 @@ public final class HandoutCommand {
   ///
   /// @throws IllegalArgumentException with a message for the instructor
   void run(Path folder, String week, String cohort, String url, String references) {
-    Path target = folder.toAbsolutePath().normalize();
-    if (target.startsWith(course.root())) {
+    Path target = Options.realPath(folder);
+    if (target.startsWith(Options.realPath(course.root()))) {
       throw new IllegalArgumentException(
           target + " is inside the course: choose a folder outside it, such as ../handout");
     }
