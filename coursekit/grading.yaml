@@ -34,12 +34,11 @@ classroom: rediscover
 assignment: week-1
 
 # What a submission may take: the seconds of one test and of all tests of a week; its memory,
-# what it prints and what it writes; and how often a test that has threads runs.
+# its threads and what it writes; and how often a test that has threads runs.
 limits:
   test-seconds: 30
   total-seconds: 900
   memory-mb: 1024
   threads: 1000
-  output-mb: 16
   disk-mb: 1024
   runs: 3

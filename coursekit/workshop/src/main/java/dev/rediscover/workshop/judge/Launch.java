@@ -65,6 +65,8 @@ record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, St
   /// @param errors where the JVM itself complains
   Process start(Path classes, Path folder, Path errors, Mode mode) throws IOException {
     Path temporary = folder.resolve(TEMPORARY);
+    // The learner's working directory has this folder, so it is a common place for a trace file.
+    open(Files.createDirectories(folder.resolve("target")));
     var command = new ArrayList<String>(List.of(java.toString()));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
     command.add("-Xmx" + limits.memoryMb() + "m");

@@ -6,7 +6,7 @@ package dev.rediscover.workshop.judge;
 /// @param totalSeconds how long all tests of a module may run
 /// @param memoryMb the heap
 /// @param threads how many threads at a time
-/// @param outputMb how much it may print
+/// @param outputMb has no effect, but is part of released grading files and of the records' keys
 /// @param diskMb how much it may write
 /// @param runs how often a test with threads runs
 public record Limits(

@@ -107,13 +107,7 @@ final class Trial {
       RANDOM.nextBytes(secret);
       var trial = new Trial(process, errors, watch, launch.shortestWaitSeconds());
       var order =
-          new Order(
-              secret,
-              launch.waitSeconds(),
-              limits.threads(),
-              (long) limits.outputMb() << 20,
-              launch.settings(),
-              parts);
+          new Order(secret, launch.waitSeconds(), limits.threads(), launch.settings(), parts);
       trial.listen(order, testSeconds);
       watch.requireDiskSpace();
       return trial.outcome();

@@ -5,12 +5,11 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicLong;
 
-/// Ends the process when the submission starts too many threads or prints too much, and when the grader is
-/// gone.
+/// Discards what the submission prints. Ends the process when the submission starts too many threads,
+/// and when the grader is gone.
 ///
-/// Thread: one of its own, and for the output whoever prints.
+/// Thread: one of its own.
 final class Guard {
   /// How often the threads are counted.
   private static final long PAUSE_MILLIS = 20;
@@ -20,20 +19,17 @@ final class Guard {
 
   private final Voice voice;
   private final int threadsMax;
-  private final long outputMax;
-  private final AtomicLong printed = new AtomicLong();
 
-  Guard(Voice voice, int threadsMax, long outputMax) {
+  Guard(Voice voice, int threadsMax) {
     this.voice = voice;
     this.threadsMax = threadsMax;
-    this.outputMax = outputMax;
   }
 
   /// Takes over the standard streams, and begins to count.
   void start() {
     System.setIn(java.io.InputStream.nullInputStream());
-    System.setOut(new PrintStream(new Counted(), false, StandardCharsets.UTF_8));
-    System.setErr(new PrintStream(new Counted(), false, StandardCharsets.UTF_8));
+    System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+    System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     ThreadGroup all = Thread.currentThread().getThreadGroup();
     while (all.getParent() != null) {
       all = all.getParent();
@@ -74,24 +70,5 @@ final class Guard {
   private void end(String reason) {
     voice.say(Said.LIMIT, reason);
     Runtime.getRuntime().halt(0);
-  }
-
-  /// Forgets what is printed, and counts it.
-  private final class Counted extends OutputStream {
-    @Override
-    public void write(int one) {
-      count(1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int from, int length) {
-      count(length);
-    }
-
-    private void count(int bytes) {
-      if (printed.addAndGet(bytes) > outputMax) {
-        end("more than " + (outputMax >> 20) + " MB printed");
-      }
-    }
   }
 }

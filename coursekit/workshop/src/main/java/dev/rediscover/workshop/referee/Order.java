@@ -14,14 +14,12 @@ import java.util.TreeMap;
 /// @param secret signs the answers
 /// @param waitSeconds how long a test waits for something that must come
 /// @param threadsMax how many threads there may be at a time
-/// @param outputMax how many bytes the submission may print
 /// @param settings system properties that the tests read. On the command line everybody could see them
 /// @param parts the tests, in their order
 public record Order(
     byte[] secret,
     int waitSeconds,
     int threadsMax,
-    long outputMax,
     Map<String, String> settings,
     List<Part> parts) {
 
@@ -38,7 +36,6 @@ public record Order(
     out.write(secret);
     out.writeInt(waitSeconds);
     out.writeInt(threadsMax);
-    out.writeLong(outputMax);
     out.writeInt(settings.size());
     for (Map.Entry<String, String> setting : settings.entrySet()) {
       Wire.text(out, setting.getKey());
@@ -60,7 +57,6 @@ public record Order(
     in.readFully(secret);
     int waitSeconds = in.readInt();
     int threadsMax = in.readInt();
-    long outputMax = in.readLong();
     Map<String, String> settings = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
       settings.put(Wire.text(in), Wire.text(in));
@@ -69,7 +65,7 @@ public record Order(
     for (int left = in.readInt(); left > 0; left--) {
       parts.add(new Part(Wire.text(in), readTexts(in), readTexts(in), in.readInt()));
     }
-    return new Order(secret, waitSeconds, threadsMax, outputMax, settings, parts);
+    return new Order(secret, waitSeconds, threadsMax, settings, parts);
   }
 
   private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {

@@ -37,7 +37,7 @@ public final class Referee {
     OwnMemory.hide();
     var out = new DataOutputStream(new FileOutputStream(FileDescriptor.out));
     var voice = new Voice(out, new Seal(order.secret()));
-    new Guard(voice, order.threadsMax(), order.outputMax()).start();
+    new Guard(voice, order.threadsMax()).start();
     System.setProperty(WaitLimit.PROPERTY, String.valueOf(order.waitSeconds()));
     order.settings().forEach(System::setProperty);
     voice.say(Said.READY, "");

@@ -40,6 +40,7 @@ final class Rules {
 
   private static final Set<String> CLASSES =
       Set.of(
+          "dev/rediscover/lessons/inspection/Substitutes",
           "java/lang/invoke/LambdaMetafactory",
           "java/lang/invoke/MethodHandles",
           "java/lang/invoke/MethodHandles$Lookup",
@@ -54,8 +55,15 @@ final class Rules {
           "java/security/MessageDigest",
           "java/security/NoSuchAlgorithmException",
           "java/security/SecureRandom",
+          "java/util/logging/ConsoleHandler",
+          "java/util/logging/Formatter",
+          "java/util/logging/Handler",
           "java/util/logging/Level",
-          "java/util/logging/Logger");
+          "java/util/logging/LogRecord",
+          "java/util/logging/Logger",
+          "java/util/logging/SimpleFormatter",
+          "org/slf4j/Logger",
+          "org/slf4j/LoggerFactory");
 
   /// Part of an allowed package, but with a way to other people's classes, threads and processes.
   private static final Set<String> NOT_THESE =
@@ -91,19 +99,25 @@ final class Rules {
               "arraycopy",
               "currentTimeMillis",
               "err",
+              "gc",
+              "getLogger",
               "identityHashCode",
+              "in",
               "lineSeparator",
               "nanoTime",
               "out"),
           "java/lang/Runtime",
-          Set.of("availableProcessors", "freeMemory", "getRuntime", "maxMemory", "totalMemory"),
+          Set.of(
+              "availableProcessors", "freeMemory", "gc", "getRuntime", "maxMemory", "totalMemory"),
           "java/lang/Class",
           Set.of(
               "cast",
               "desiredAssertionStatus",
               "equals",
+              "getCanonicalName",
               "getEnumConstants",
               "getName",
+              "getPackageName",
               "getSimpleName",
               "getTypeName",
               "hashCode",
@@ -118,19 +132,26 @@ final class Rules {
               "byteBufferViewVarHandle",
               "lookup"),
           "java/lang/invoke/MethodHandles$Lookup",
-          Set.of("findStaticVarHandle", "findVarHandle"));
+          Set.of("findStaticVarHandle", "findVarHandle", "lookupClass"));
 
   /// Of any class none of these members: they change what all threads see, or read the stack as a text.
   private static final Set<String> NEVER =
       Set.of(
+          "addHandler(Ljava/util/logging/Handler;)V",
           "enumerate([Ljava/lang/Thread;)I",
           "getAllStackTraces()Ljava/util/Map;",
+          "getHandlers()[Ljava/util/logging/Handler;",
           "printStackTrace(Ljava/io/PrintStream;)V",
           "printStackTrace(Ljava/io/PrintWriter;)V",
           "setDefaultUncaughtExceptionHandler(Ljava/lang/Thread$UncaughtExceptionHandler;)V",
           "setDefault(Ljava/util/Locale;)V",
           "setDefault(Ljava/util/Locale$Category;Ljava/util/Locale;)V",
           "setDefault(Ljava/util/TimeZone;)V");
+
+  /// A formatter prints the stack trace of a log record, so a submission must never hold one. It
+  /// could create one with these constructors, or receive one in a subclass of the logger.
+  private static final Set<String> NOT_CONSTRUCTED =
+      Set.of("java/util/logging/LogRecord", "java/util/logging/Logger");
 
   /// These open a file by its name.
   private static final Set<String> OPENERS =
@@ -172,6 +193,9 @@ final class Rules {
   ///
   /// @param descriptor the member's type, as in class files
   boolean allows(String owner, String name, String descriptor) {
+    if (name.equals("<init>") && NOT_CONSTRUCTED.contains(owner)) {
+      return false;
+    }
     Set<String> only = ONLY.get(owner);
     boolean opens =
         OPENERS.contains(owner)

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.inspection.CallSubstitution;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -58,7 +59,7 @@ final class Scan {
 
   Scanned scan(byte[] bytes) {
     ClassFile files = ClassFile.of();
-    ClassModel model = files.parse(bytes);
+    ClassModel model = CallSubstitution.apply(files.parse(bytes));
     var equality = new Equality(reference, model);
     String name = model.thisClass().asInternalName();
     String shown = name.substring(name.lastIndexOf('/') + 1);

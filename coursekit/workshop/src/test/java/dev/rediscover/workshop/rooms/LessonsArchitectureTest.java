@@ -31,6 +31,7 @@ class LessonsArchitectureTest {
           "project",
           "progress",
           "limits",
+          "inspection",
           "board",
           "worker",
           "desk",
