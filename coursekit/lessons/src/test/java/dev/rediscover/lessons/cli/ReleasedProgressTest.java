@@ -13,19 +13,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// `./course` continues from the files that release 1.2.0, commit 5f4f6251, wrote in a clone.
+/// `./course` continues from the files that releases 1.2.0 (commit 5f4f6251) and 1.3.0 (commit
+/// f7e1e1f0f) wrote in a clone.
 ///
-/// `released/1.2.0/progress.zip` has those files, without code or caches. Never regenerate it. The
-/// clone had solved the drills, week 2 except for step 2.8.2, and p1.1 in Python only. It ran:
+/// Each `released/VERSION/progress.zip` has those files, without caches. Never regenerate it. The
+/// clone had solved `lru-cache`, week 2 except for step 2.8.2, and p1.1 in Python only. It ran:
 ///
 /// ```sh
 /// ./course test week2; ./course test 2.8.2; ./course hint 2.8.2; ./course test lru-cache
@@ -35,20 +40,41 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// ./course mock week01; ./course mock answer; ./course mock 1
 /// ./course mock design news-feed; ./course mock next
 /// ```
+///
+/// The clone of 1.3.0 had also solved and tested the retired 7.0. Its zip includes the learner's
+/// code, because a result of that release counts only while its fingerprint matches.
+@ParameterizedClass
+@ValueSource(strings = {"1.2.0", "1.3.0"})
 class ReleasedProgressTest {
+  @Parameter private String release;
+
   @TempDir private Path root;
 
   @BeforeEach
   void unpack() throws IOException {
     CoursePages.copyTo(root);
     try (var zip =
-        new ZipInputStream(getClass().getResourceAsStream("/released/1.2.0/progress.zip"))) {
+        new ZipInputStream(
+            getClass().getResourceAsStream("/released/" + release + "/progress.zip"))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = root.resolve(entry.getName());
         Files.createDirectories(file.getParent());
         Files.copy(zip, file);
       }
     }
+    if (hasCode()) {
+      for (String folder :
+          List.of(
+              "solutions/week02-ttl-lru/src/main",
+              "solutions/exercises/src/main/java/dev/rediscover/drills/lru",
+              "retired/week07-raft/src/starter")) {
+        CoursePages.copyFolder(folder, root.resolve(folder));
+      }
+    }
+  }
+
+  private boolean hasCode() {
+    return !release.equals("1.2.0");
   }
 
   private String run(String line) {
@@ -67,6 +93,8 @@ class ReleasedProgressTest {
     Path week = root.resolve("week02-ttl-lru");
     assertThat(Progress.read(week).points()).isEqualTo(31);
     assertThat(LearnerPosition.read(week)).contains("2.8");
+    assertThat(Progress.read(root.resolve("week07-raft")).hasRetiredPass("7.0"))
+        .isEqualTo(hasCode());
   }
 
   @Test
@@ -86,6 +114,7 @@ class ReleasedProgressTest {
   void resultsOfAnOlderReleaseAreMerged_andSelectTheirModule() throws IOException {
     run("board");
     Path old = root.resolve("week02-ttl-lru/target/progress.txt");
+    Files.createDirectories(old.getParent());
     Files.writeString(old, "2.1 open 0 5f0c\r\n");
     Files.setLastModifiedTime(old, FileTime.fromMillis(old.toFile().lastModified() + 60_000));
     assertThat(run("board")).contains("[ ] 2.1 ", "[x] 2.7 ");

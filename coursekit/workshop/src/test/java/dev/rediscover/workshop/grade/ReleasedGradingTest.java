@@ -20,8 +20,8 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The grader resumes from the `records` folders that releases 1.1.0 (commit 43442734) and 1.2.0
-/// (commit 5f4f6251) wrote. The first graded a module, and the second a week by its number.
+/// The grader resumes from the `records` folders that releases 1.1.0 (commit 43442734), 1.2.0
+/// (5f4f6251) and 1.3.0 (f7e1e1f0f) wrote. The first graded a module, and the others a week.
 ///
 /// [ReleasedGradingMaker] made each `released/VERSION/grading.zip` with that commit's grader. A
 /// record is valid only for the same tests, limits and sources, so the zip also has the toy course,
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// regenerate them with a newer build.
 @Timeout(600)
 @ParameterizedClass
-@CsvSource({"1.1.0, week01, week01", "1.2.0, 1, week01-week1"})
+@CsvSource({"1.1.0, week01, week01", "1.2.0, 1, week01-week1", "1.3.0, 1, week01-week1"})
 class ReleasedGradingTest {
   /// The modification time of the unpacked files, which shows whether the grader wrote one again.
   private static final FileTime UNPACKED = FileTime.fromMillis(1_000_000_000_000L);

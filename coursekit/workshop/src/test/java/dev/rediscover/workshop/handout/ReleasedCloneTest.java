@@ -13,19 +13,28 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// A learner's clone of release 1.2.0 updates to this repository's HEAD, and every exercise that
+/// A learner's clone of a release updates to this repository's HEAD, and every exercise that
 /// it has solved still passes and keeps its points.
 ///
-/// `released/1.2.0/solved-clone.bundle` has one commit on top of that release. It solves every
+/// `released/VERSION/solved-clone.bundle` has one commit on top of that release. It solves every
 /// exercise of the weeks and every drill, optional ones included, with the release's reference
 /// solutions, without their markers. `solved-clone.txt` lists the module, ID and points of each, as
 /// that release's `./course test` recorded them. Never regenerate the two files.
 ///
 /// Exercises that are added later do not run, because the clone has not solved them.
 @Timeout(1800)
+@ParameterizedClass
+@CsvSource({"1.2.0, 5f4f6251", "1.3.0, f7e1e1f0f"})
 class ReleasedCloneTest {
-  private static final String RELEASE = "5f4f6251";
+  @Parameter(0)
+  private String release;
+
+  @Parameter(1)
+  private String commit;
 
   @TempDir private Path folder;
 
@@ -41,14 +50,15 @@ class ReleasedCloneTest {
     TestShell.require("git");
     TestShell.require("mvn");
     assumeTrue(
-        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", RELEASE + "^{commit}").isGood(),
+        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", commit + "^{commit}").isGood(),
         "the repository's history is not available");
     List<Solved> solved =
         Files.readAllLines(fixture("solved-clone.txt")).stream().map(Solved::parse).toList();
     String head = new TestShell(CourseCopy.ORIGINAL).git("rev-parse", "HEAD");
     TestShell learner = solvedClone(head);
-    // The release's update drops this file, because the rest of its package has moved.
+    // The update of 1.2.0 drops this file, because the rest of its package has moved.
     Path own = learner.folder().resolve("week01-cache/src/main/java/dev/rediscover/bytes/Own.java");
+    Files.createDirectories(own.getParent());
     Files.writeString(own, "package dev.rediscover.bytes;\n\nclass Own {}\n");
 
     String output = learner.succeed("./course update");
@@ -92,7 +102,7 @@ class ReleasedCloneTest {
     var shell = new TestShell(folder);
     shell.git("clone", "--quiet", "--shared", "--bare", CourseCopy.ORIGINAL.toString(), "origin");
     // HEAD may be detached here, so the origin gets a branch of its own.
-    shell.git("-C", "origin", "update-ref", "refs/heads/course", RELEASE);
+    shell.git("-C", "origin", "update-ref", "refs/heads/course", commit);
     shell.git("clone", "--quiet", "--shared", "--branch", "course", "origin", "learner");
     shell.git("-C", "origin", "update-ref", "refs/heads/course", head);
     shell.git("-C", "origin", "symbolic-ref", "HEAD", "refs/heads/course");
@@ -101,7 +111,8 @@ class ReleasedCloneTest {
     return learner;
   }
 
-  private static Path fixture(String name) throws Exception {
-    return Path.of(ReleasedCloneTest.class.getResource("/released/1.2.0/" + name).toURI());
+  private Path fixture(String name) throws Exception {
+    return Path.of(
+        ReleasedCloneTest.class.getResource("/released/" + release + "/" + name).toURI());
   }
 }

@@ -20,14 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 ///
 /// Each `released/VERSION/handout.bundle` is a git bundle of the repository that [HandoutCommand]
 /// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`: in release 1.1.0 at commit
-/// 43442734, and in release 1.2.0 at commit 5f4f6251 with `-Dhandout.references=needed`. To keep it
+/// 43442734, and in release 1.2.0 at commit 5f4f6251 with `-Dhandout.references=needed`. Release
+/// 1.3.0, at commit f7e1e1f0f, had the same options as 1.2.0, but `-Dweek=3`. To keep each bundle
 /// small, files were removed from its only commit with `git rm` and `git commit --amend --no-edit`.
 /// The commit message and these files remain as they were written:
 ///
 /// - the files at the root, `.mvn`, `.github` and `coursekit/handout.properties`;
 /// - week 1's POM and starters, and in 1.1.0 its outlines and compiled reference;
 /// - the sources of the learner tools, because a clone updates itself with its own version of them.
-///   In 1.2.0, these are only `desk`, `build`, `source` and `ExerciseId`.
+///   In 1.2.0, these are only `desk`, `build`, `source` and `ExerciseId`, and 1.3.0 adds `update`;
+/// - in 1.3.0, the retired starters and their page.
 ///
 /// Never regenerate them with a newer build.
 @Timeout(900)
@@ -53,9 +55,9 @@ class ReleasedHandoutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.1.0, true", "1.2.0, false"})
-  void nextReleaseReachesAStudentWhoKeepsAllWork(String release, boolean hasAllReferences)
-      throws Exception {
+  @CsvSource({"1.1.0, 1, true, main", "1.2.0, 1, false, main", "1.3.0, 3, false, given"})
+  void nextReleaseReachesAStudentWhoKeepsAllWork(
+      String release, int week, boolean hasAllReferences, String givenRoot) throws Exception {
     String fixture = "/released/" + release + "/handout.bundle";
     try (InputStream bundle = getClass().getResourceAsStream(fixture)) {
       Files.copy(bundle, folder.resolve("handout.bundle"));
@@ -64,7 +66,7 @@ class ReleasedHandoutTest {
     String released = handout.git("rev-parse", "HEAD");
     var repository = new HandoutRepository(handout.folder());
     assertThat(repository.settings())
-        .contains(new HandoutSettings(1, "autumn-27", "../handout", hasAllReferences));
+        .contains(new HandoutSettings(week, "autumn-27", "../handout", hasAllReferences));
 
     TestShell student = cloneOf("handout", "student");
     Path store = student.folder().resolve(STORE);
@@ -73,15 +75,15 @@ class ReleasedHandoutTest {
     String committed = student.git("rev-parse", "HEAD");
     Texts.write(store, Texts.read(store).replaceFirst(PLACEHOLDER, "return values.get(key);"));
     Texts.write(student.folder().resolve("notes.md"), "Not committed");
-    Path records = store.resolveSibling("Records.java");
+    Path records = student.folder().resolve(RECORDS.replace("given", givenRoot));
     Texts.write(records, Texts.read(records).replace("int live;", "int live;\n  int mine;"));
     Texts.write(student.folder().resolve(OWN), "package dev.rediscover.bytes; class Own {}");
 
-    new HandoutCommand(course, _ -> {}).run(handout.folder(), "2", "", "", "");
+    new HandoutCommand(course, _ -> {}).run(handout.folder(), String.valueOf(week + 1), "", "", "");
 
     assertThat(handout.git("log", "--format=%P")).isEqualTo(released);
     assertThat(repository.settings())
-        .contains(new HandoutSettings(2, "autumn-27", "../handout", hasAllReferences));
+        .contains(new HandoutSettings(week + 1, "autumn-27", "../handout", hasAllReferences));
 
     String output = student.succeed("\"$JAVA_HOME/bin/java\" " + UPDATE + " .");
     output += String.join("\n", Update.finish(student.folder()));
