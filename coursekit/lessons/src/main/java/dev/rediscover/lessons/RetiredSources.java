@@ -40,6 +40,13 @@ public record RetiredSources(Path module) {
     return files;
   }
 
+  /// Whether the module has retired exercises that the [RetiredPolicy] denies to this class.
+  public boolean isWithheld() {
+    return Files.isDirectory(home())
+        && !RetiredPolicy.read(module.resolveSibling(""))
+            .allows(String.valueOf(module.getFileName()));
+  }
+
   /// Whether the learner has one of the exercise files.
   public boolean isInUse() {
     return starters().keySet().stream()

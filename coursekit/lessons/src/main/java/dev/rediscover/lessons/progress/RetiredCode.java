@@ -42,8 +42,11 @@ public final class RetiredCode {
     }
   }
 
-  /// The code in a learner's module.
+  /// The code in a learner's module, or none if it cannot earn points in the learner's class.
   public static RetiredCode of(Path module) {
+    if (new RetiredSources(module).isWithheld()) {
+      return new RetiredCode(module, _ -> "");
+    }
     Path sources = module.resolve(SourcePaths.MAIN);
     return new RetiredCode(module, path -> StateFile.text(sources.resolve(path)));
   }

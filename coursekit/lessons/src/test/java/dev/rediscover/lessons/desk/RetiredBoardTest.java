@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Labs;
 import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.MemoryCompiler;
@@ -57,6 +58,17 @@ class RetiredBoardTest {
     solveRetired("return 2;");
     assertThat(points()).isZero();
     assertThat(run(false)).contains("TallyTest#counts", "0 of 3 points");
+  }
+
+  @Test
+  void oldSolution_earnsNothing_inAClassThatDidNotBeginOnIt() {
+    solveRetired("return 1;");
+    ToyRepository.write(toy.root.resolve(RetiredPolicy.FILE), toy.module.getFileName() + "\r\n");
+    assertThat(run(true)).contains("3 of 3 points");
+
+    ToyRepository.write(toy.root.resolve(RetiredPolicy.FILE), "");
+    assertThat(points()).isZero();
+    assertThat(run(false)).contains("0 of 3 points");
   }
 
   @Test

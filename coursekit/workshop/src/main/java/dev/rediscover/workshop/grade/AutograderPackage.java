@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.worker.WorkerPool;
 import dev.rediscover.workshop.course.Course;
@@ -158,6 +159,7 @@ public final class AutograderPackage {
         add(page);
       }
     }
+    add(course.root().resolve(RetiredPolicy.FILE));
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));
     try (var bench = new Workbench(course, 1, Grade.LIST_SECONDS)) {
       for (CourseModule module : graded) {

@@ -99,6 +99,7 @@ final class Grading {
         test -> byExercise.computeIfAbsent(test.exercise(), unused -> new ArrayList<>()).add(test));
     retiredTests =
         bench.retiredTests(module).stream()
+            .filter(_ -> !module.retired().isWithheld())
             .filter(test -> byExercise.containsKey(test.exercise()))
             .collect(Collectors.groupingBy(Listed::exercise));
   }
@@ -214,6 +215,9 @@ final class Grading {
     module.solutionSources().forEach((path, file) -> texts.put("ours " + path, Texts.read(file)));
     if (module.isProject() || assignment.week() > 0) {
       texts.put("stages", byExercise.keySet().toString());
+    }
+    if (module.retired().isWithheld()) {
+      texts.put("retired", "withheld");
     }
     return Records.print(texts, settings.limits(), draws);
   }
@@ -350,6 +354,7 @@ final class Grading {
     });
     var notes = new ArrayList<>(sources.notes());
     notes.addAll(judged.notes());
+    new RetiredGrading(module, sources.files()).note(exercises).ifPresent(notes::add);
     if (!gradedAsRetired.isEmpty()) {
       notes.add(
           String.join(", ", gradedAsRetired)

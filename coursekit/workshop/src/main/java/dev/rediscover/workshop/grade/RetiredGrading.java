@@ -6,18 +6,21 @@ import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.update.Placeholders;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.starter.StarterTree;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// Prepares a submission that may contain the retired versions of a module's exercises.
 @NullMarked
 final class RetiredGrading {
+  private final CourseModule module;
   private final List<String> started;
   private final Map<String, String> submitted;
 
@@ -26,6 +29,7 @@ final class RetiredGrading {
 
   /// @param files the submission's texts by their path under the source root
   RetiredGrading(CourseModule module, Map<String, String> files) {
+    this.module = module;
     started = new RetiredCode(module.home(), path -> files.getOrDefault(path, "")).started();
     submitted = new TreeMap<>(files);
     needed = module.retired().removedClasses();
@@ -44,6 +48,19 @@ final class RetiredGrading {
   /// Whether the retired tests of an exercise apply to this submission.
   boolean appliesTo(String exercise) {
     return started.contains(exercise);
+  }
+
+  /// Explains the points that work on retired exercises has not earned.
+  Optional<String> note(List<ExerciseGrade> grades) {
+    List<String> ids =
+        grades.stream().map(ExerciseGrade::exercise).filter(started::contains).toList();
+    if (ids.isEmpty() || !module.retired().isWithheld()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.join(", ", ids)
+            + ": the retired version earns no points, because this class did not begin on it."
+            + " Only the current version was graded.");
   }
 
   /// The submitted files to compile.

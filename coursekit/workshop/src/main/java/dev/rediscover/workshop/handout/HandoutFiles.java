@@ -2,6 +2,7 @@ package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.question.HuntPack;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +37,7 @@ final class HandoutFiles {
       """
       .editorconfig .gitignore AGENTS.md GLOSSARY.md LICENSE START-HERE.md
       compare course course.cmd serve serve.cmd
-      coursekit/Doctor.java final/jvm-flags retired/README.md
+      coursekit/Doctor.java final/jvm-flags
       book/README.md book/package.json book/package-lock.json book/read.js
       vibing-history/action-history.md vibing-history/collaboration-strategy.md
       vibing-history/context-history.md vibing-history/explain-this-line.md
@@ -73,16 +75,18 @@ final class HandoutFiles {
 
   private final Course course;
   private final HandoutSettings settings;
+  private final RetiredPolicy retired;
   private final NavigableMap<String, byte[]> files = new TreeMap<>();
 
-  private HandoutFiles(Course course, HandoutSettings settings) {
+  private HandoutFiles(Course course, HandoutSettings settings, RetiredPolicy retired) {
     this.course = course;
     this.settings = settings;
+    this.retired = retired;
   }
 
   /// The contents of all files by path. The course must have been compiled.
-  static Map<String, byte[]> of(Course course, HandoutSettings settings) {
-    var handout = new HandoutFiles(course, settings);
+  static Map<String, byte[]> of(Course course, HandoutSettings settings, RetiredPolicy retired) {
+    var handout = new HandoutFiles(course, settings, retired);
     handout.collect();
     return handout.files;
   }
@@ -94,6 +98,7 @@ final class HandoutFiles {
       copy(course.root().resolve(tool).resolve("pom.xml"));
       copy(course.root().resolve(tool).resolve("src/main"), ".*");
     }
+    addRetired();
     var modules = new ArrayList<String>(settings.hasAllReferences() ? SERVER : List.of());
     var unreleased = new ArrayList<CourseModule>();
     for (CourseModule module : course.taught()) {
@@ -104,9 +109,6 @@ final class HandoutFiles {
         unreleased.add(module);
         files.remove(pathOf(module.testList()));
         files.remove(pathOf(Hunts.of(module).file()));
-        if (module.firstWeek() == 7) {
-          files.remove(pathOf(Hunts.of(module).file().resolveSibling(HuntPack.RETIRED)));
-        }
       }
     }
     addProject(CourseModule.project(course.root()));
@@ -118,6 +120,20 @@ final class HandoutFiles {
     put("pom.xml", pom.forHandout(included, unreleased));
     addRepositoryFiles();
     editPages();
+  }
+
+  private void addRetired() {
+    var included = new HashSet<String>();
+    for (CourseModule module : course.taught()) {
+      if (module.firstWeek() <= settings.week() && retired.allows(module.name())) {
+        included.add(module.name());
+        copy(module.retired().home(), "src/(given|starter|test)/.*\\.java");
+        copy(module.retired().home().resolveSibling("README.md"));
+      } else if (module.firstWeek() == 7) {
+        files.remove(pathOf(Hunts.of(module).file().resolveSibling(HuntPack.RETIRED)));
+      }
+    }
+    put(RetiredPolicy.FILE, new RetiredPolicy(included).text());
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.
@@ -138,7 +154,6 @@ final class HandoutFiles {
       tree.exercises().keySet().forEach(id -> copy(module.drill(id)));
       copy(module.home().resolve("system-design.md"));
     }
-    copy(module.retired().home(), "src/(given|starter|test)/.*\\.java");
     addPagesAndTests(module);
   }
 

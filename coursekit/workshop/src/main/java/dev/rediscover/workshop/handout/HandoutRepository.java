@@ -1,8 +1,10 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.CourseModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,6 +51,41 @@ final class HandoutRepository {
     }
     return Optional.of(
         HandoutSettings.parse(git(folder, "show", release.get() + ":" + HandoutLayout.PROPERTIES)));
+  }
+
+  /// Whether the class began on a module's retired exercises. A release up to 1.3.0 does not record
+  /// that, so the answer is then whether any release had their starters as the students' files.
+  ///
+  /// @throws IllegalArgumentException if the answer is in commits that this clone lacks
+  boolean beganOnRetired(CourseModule module) {
+    Optional<String> release = lastRelease();
+    Set<String> starters = module.retired().starters().keySet();
+    if (release.isEmpty() || starters.isEmpty()) {
+      return false;
+    }
+    if (hasReleased(RetiredPolicy.FILE)) {
+      String text = git(folder, "show", release.get() + ":" + RetiredPolicy.FILE);
+      return RetiredPolicy.parse(text).allows(module.name());
+    }
+    var query = new ArrayList<>(List.of("rev-list", "--max-count=1", release.get(), "--"));
+    starters.forEach(path -> query.add(module.show(module.starterMain()) + "/java/" + path));
+    boolean hadStarters = !git(folder, query.toArray(String[]::new)).isEmpty();
+    if (!hadStarters
+        && hasReleased(module.show(module.retired().home()))
+        && git(folder, "rev-parse", "--is-shallow-repository").equals("true")) {
+      throw new IllegalArgumentException(
+          folder
+              + " lacks the history that shows which exercises the class began on:"
+              + " run git fetch --unshallow there");
+    }
+    return hadStarters;
+  }
+
+  /// Whether the last release has a file or folder.
+  boolean hasReleased(String path) {
+    return lastRelease()
+        .filter(release -> !git(folder, "ls-tree", release, path).isEmpty())
+        .isPresent();
   }
 
   /// Commits the files, and returns whether they differ from the last release.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
@@ -57,6 +58,7 @@ class AutograderTest {
       toy.write(script, Texts.read(Repository.root().resolve(script)));
     }
     toy.write("grading.yaml", "late: {percent-per-day: 25}\nlimits: {test-seconds: 120}\n");
+    toy.write(RetiredPolicy.FILE, "");
     var options = new Properties();
     options.setProperty("week", "week01");
     Path zip = folder.resolve("autograder.zip");
@@ -126,6 +128,11 @@ class AutograderTest {
                     "assignment": {"due_date": "2027-02-03T23:00:00.000000-07:00"}}],
          "previous_submissions": []}
         """);
+  }
+
+  @Test
+  void packageHasThePolicyForRetiredExercises() {
+    assertThat(RetiredPolicy.read(home.resolve("source/course")).entries()).isEmpty();
   }
 
   @Test

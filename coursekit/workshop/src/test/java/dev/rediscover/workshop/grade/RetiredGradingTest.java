@@ -1,7 +1,9 @@
 package dev.rediscover.workshop.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
@@ -41,6 +43,9 @@ class RetiredGradingTest {
 
   private static List<String> lines;
 
+  /// The results of an earlier run, for a class that did not begin on `Digit`.
+  private static List<String> withheld;
+
   @BeforeAll
   @Timeout(900)
   static void grade(@TempDir Path root) throws IOException {
@@ -58,6 +63,11 @@ class RetiredGradingTest {
     Texts.write(folder.policy(), "limits: {test-seconds: 120}");
 
     folder.submit("old", "Digit", DELEGATION, "return text.charAt(0) - '0';");
+    Texts.write(folder.submissions().resolve("old/" + RetiredPolicy.FILE), "all");
+    toy.write(RetiredPolicy.FILE, "");
+    withheld = folder.grade("week01").lines();
+
+    toy.write(RetiredPolicy.FILE, "week01-toy");
     folder.submit("wrong", "Digit", DELEGATION, "return 0;");
     folder.submit("unstarted", "Digit", DELEGATION, PLACEHOLDER);
     folder.submit("redoing", "Digit", DELEGATION, "return text.charAt(0) - '0';");
@@ -79,6 +89,19 @@ class RetiredGradingTest {
         .contains("old 1.4 DONE 1.0/1.0", "wrong 1.4 WRONG 0.0/1.0")
         .contains("unstarted 1.4 NOT_STARTED 0.0/1.0", "unstarted notes: []")
         .anyMatch(line -> line.startsWith("old notes: [1.4: graded in the retired version"));
+  }
+
+  @Test
+  void classThatDidNotBeginOnTheRetiredVersion_earnsNothingForIt() {
+    assertThat(withheld)
+        .contains("old 1.4 NOT_STARTED 0.0/1.0")
+        .anyMatch(line -> line.startsWith("old notes: [1.4: the retired version earns no points"));
+  }
+
+  @Test
+  void misspelledModuleInThePolicy_isRefused(@TempDir Path root) {
+    Texts.write(root.resolve(RetiredPolicy.FILE), "week7");
+    assertThatThrownBy(() -> RetiredPolicy.read(root)).hasMessageEndingWith("but found week7");
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,8 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 class HandoutRepositoryTest {
   @TempDir private Path folder;
 
-  private boolean release(int week) {
+  private boolean release(int week, String... emptyFiles) {
     var files = new TreeMap<String, byte[]>();
+    for (String path : emptyFiles) {
+      files.put(path, new byte[0]);
+    }
     Map.of(
             HandoutLayout.PROPERTIES,
             new HandoutSettings(week, "autumn", "C:\\new\\class", true).text(),
@@ -34,6 +39,29 @@ class HandoutRepositoryTest {
             "")
         .forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
     return new HandoutRepository(folder).release(files, "Release week " + week);
+  }
+
+  @Test
+  void historyShowsWhichRetiredExercisesTheClassBeganOn(@TempDir Path shallow) {
+    Course course = Course.at(CourseCopy.ORIGINAL);
+    String log = "/java/dev/rediscover/persistence/LogFile.java";
+    // Week 3 as in release 1.2.0, and then all weeks as in 1.3.0.
+    release(3, "week03-replication/src/main" + log);
+    release(
+        8,
+        "week03-replication/src/given" + log,
+        "retired/week03-replication/src/starter" + log,
+        "retired/week07-raft/src/starter/java/dev/rediscover/raft/Election.java");
+
+    assertThat(course.taught())
+        .filteredOn(new HandoutRepository(folder)::beganOnRetired)
+        .extracting(CourseModule::name)
+        .containsExactly("week03-replication");
+
+    new TestShell(shallow).git("clone", "--quiet", "--depth=1", folder.toUri().toString(), ".");
+    CourseModule week = course.find("week03").orElseThrow();
+    assertThatThrownBy(() -> new HandoutRepository(shallow).beganOnRetired(week))
+        .hasMessageContaining("git fetch --unshallow");
   }
 
   @Test

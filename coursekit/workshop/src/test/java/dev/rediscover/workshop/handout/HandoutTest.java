@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
@@ -292,6 +293,13 @@ class HandoutTest {
     assertThat(CourseTests.list(handout.resolve("week01-cache")))
         .isEqualTo(CourseTests.list(course.root().resolve("week01-cache")))
         .isNotEqualTo(CourseTests.list(ORIGINAL.resolve("week01-cache")));
+  }
+
+  @Test
+  void newCohortGetsNeitherTheRetiredExercisesNorTheirPoints() {
+    assertThat(new TestShell(handout).git("log", "--", "retired", "*/retired.zip")).isEmpty();
+    assertThat(RetiredPolicy.read(handout).entries()).isEmpty();
+    assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
   }
 
   @Test

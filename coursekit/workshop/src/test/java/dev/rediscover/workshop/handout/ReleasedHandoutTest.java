@@ -3,14 +3,18 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.desk.Update;
 import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,17 +56,20 @@ class ReleasedHandoutTest {
     TestShell.require("git");
     course = CourseCopy.in(copy);
     assertThat(ClassCopy.write(course, "autumn-27", _ -> {})).isEmpty();
+    assertThat(RetiredPolicy.read(copy).entries()).isEmpty();
+  }
+
+  /// The tests share one copy of the course, but each stands for an upgrade in a fresh clone.
+  @AfterEach
+  void forgetTheClass() {
+    Texts.write(course.root().resolve(RetiredPolicy.FILE), "");
   }
 
   @ParameterizedTest
   @CsvSource({"1.1.0, 1, true, main", "1.2.0, 1, false, main", "1.3.0, 3, false, given"})
   void nextReleaseReachesAStudentWhoKeepsAllWork(
       String release, int week, boolean hasAllReferences, String givenRoot) throws Exception {
-    String fixture = "/released/" + release + "/handout.bundle";
-    try (InputStream bundle = getClass().getResourceAsStream(fixture)) {
-      Files.copy(bundle, folder.resolve("handout.bundle"));
-    }
-    TestShell handout = cloneOf("handout.bundle", "handout");
+    TestShell handout = handoutOf(release);
     String released = handout.git("rev-parse", "HEAD");
     var repository = new HandoutRepository(handout.folder());
     assertThat(repository.settings())
@@ -99,6 +106,40 @@ class ReleasedHandoutTest {
     assertThat(student.git("diff", "--name-only", handout.git("rev-parse", "HEAD")).lines())
         .containsExactly("notes.md", RECORDS, OWN, STORE);
     assertThat(student.folder().resolve(RECORDS)).content().contains("int mine;");
+    assertThat(student.folder().resolve("retired")).doesNotExist();
+    assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
+  }
+
+  @Test
+  void classKeepsOnlyTheRetiredExercisesThatItBeganOn() throws Exception {
+    TestShell handout = handoutOf("1.2.0");
+    // As if that release had included week 3.
+    CourseModule week = course.find("week03").orElseThrow();
+    Path sources = handout.folder().resolve(week.name() + "/src/main/java");
+    week.retired()
+        .starters()
+        .forEach((path, file) -> Texts.write(sources.resolve(path), Texts.read(file)));
+    handout.git("add", "--all");
+    handout.git("commit", "--quiet", "--amend", "--no-edit");
+
+    new HandoutCommand(course, _ -> {}).run(handout.folder(), "7", "autumn-27", "", "");
+
+    assertThat(handout.folder().resolve(week.show(week.retired().starter()))).isNotEmptyDirectory();
+    assertThat(handout.git("ls-files", "retired/week07-raft", "*/retired.zip")).isEmpty();
+    assertThat(RetiredPolicy.read(course.root()).entries()).containsExactly(week.name());
+    assertThat(RetiredPolicy.read(handout.folder()).entries()).containsExactly(week.name());
+    assertThat(course.taught())
+        .as("what the next upgrade finds")
+        .filteredOn(new HandoutRepository(handout.folder())::beganOnRetired)
+        .containsExactly(week);
+  }
+
+  private TestShell handoutOf(String release) throws Exception {
+    String fixture = "/released/" + release + "/handout.bundle";
+    try (InputStream bundle = getClass().getResourceAsStream(fixture)) {
+      Files.copy(bundle, folder.resolve("handout.bundle"));
+    }
+    return cloneOf("handout.bundle", "handout");
   }
 
   private TestShell cloneOf(String source, String name) {
