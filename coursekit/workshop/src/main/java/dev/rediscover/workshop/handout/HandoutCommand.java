@@ -104,6 +104,11 @@ public final class HandoutCommand {
           "the handout was not written, because it would contain solutions:\n"
               + String.join("\n", leaks));
     }
+    if (!settings.hasAllReferences()) {
+      out.accept(
+          "With --references needed, the handout lacks ./course serve and the wrap-up sessions"
+              + " that use it.");
+    }
     out.accept(
         repository.release(files, "Release " + settings.weeks())
             ? "Released " + settings.weeks() + " in " + target + ". Push it to your students."
