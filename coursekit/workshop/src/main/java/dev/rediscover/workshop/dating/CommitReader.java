@@ -2,10 +2,11 @@ package dev.rediscover.workshop.dating;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.workshop.course.GitObjects;
+import dev.rediscover.workshop.course.GitObjects.Unreadable;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.dating.CodeHistory.Version;
-import dev.rediscover.workshop.dating.GitObjects.Unreadable;
 import dev.rediscover.workshop.submission.ServerSources;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.dating;
 
+import dev.rediscover.workshop.course.GitObjects.Unreadable;
 import dev.rediscover.workshop.dating.CodeHistory.Version;
-import dev.rediscover.workshop.dating.GitObjects.Unreadable;
 import dev.rediscover.workshop.submission.Origin;
 import java.nio.file.Path;
 import java.time.Duration;

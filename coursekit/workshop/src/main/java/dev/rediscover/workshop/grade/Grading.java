@@ -354,7 +354,9 @@ final class Grading {
     });
     var notes = new ArrayList<>(sources.notes());
     notes.addAll(judged.notes());
-    new RetiredGrading(module, sources.files()).note(exercises).ifPresent(notes::add);
+    var oldWork = new RetiredGrading(module, sources.files());
+    oldWork.withheldNote(exercises).ifPresent(notes::add);
+    oldWork.missingWorkNote(exercises, sources.origin()).ifPresent(notes::add);
     if (!gradedAsRetired.isEmpty()) {
       notes.add(
           String.join(", ", gradedAsRetired)

@@ -8,6 +8,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.workshop.submission.Origin;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RetiredGrading {
   private final CourseModule module;
+  private final List<String> replaced;
   private final List<String> started;
   private final Map<String, String> submitted;
 
@@ -30,7 +32,9 @@ final class RetiredGrading {
   /// @param files the submission's texts by their path under the source root
   RetiredGrading(CourseModule module, Map<String, String> files) {
     this.module = module;
-    started = new RetiredCode(module.home(), path -> files.getOrDefault(path, "")).started();
+    var code = new RetiredCode(module.home(), path -> files.getOrDefault(path, ""));
+    replaced = code.exercises();
+    started = code.started();
     submitted = new TreeMap<>(files);
     needed = module.retired().removedClasses();
     for (Map.Entry<String, Path> starter : module.retired().starters().entrySet()) {
@@ -51,7 +55,7 @@ final class RetiredGrading {
   }
 
   /// Explains the points that work on retired exercises has not earned.
-  Optional<String> note(List<ExerciseGrade> grades) {
+  Optional<String> withheldNote(List<ExerciseGrade> grades) {
     List<String> ids =
         grades.stream().map(ExerciseGrade::exercise).filter(started::contains).toList();
     if (ids.isEmpty() || !module.retired().isWithheld()) {
@@ -61,6 +65,32 @@ final class RetiredGrading {
         String.join(", ", ids)
             + ": the retired version earns no points, because this class did not begin on it."
             + " Only the current version was graded.");
+  }
+
+  /// An older updater moves solved exercises to `retired`, which a zip of the module lacks. Such a
+  /// submission looks as if the student had not started them.
+  Optional<String> missingWorkNote(List<ExerciseGrade> grades, Origin origin) {
+    List<String> ids =
+        grades.stream().map(ExerciseGrade::exercise).filter(replaced::contains).toList();
+    if (ids.isEmpty()
+        || !started.isEmpty()
+        || origin instanceof Origin.Clone
+        || module.retired().isWithheld()) {
+      return Optional.empty();
+    }
+    var current = new TreeMap<>(submitted);
+    current.keySet().removeAll(module.retired().starters().keySet());
+    if (!current.values().stream()
+        .map(Placeholders::in)
+        .flatMap(List::stream)
+        .toList()
+        .containsAll(ids)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.join(", ", ids)
+            + ": not solved here. If you solved them before ./course update, it has moved"
+            + " your code to retired/. Run ./course board to move it back, and submit again.");
   }
 
   /// The submitted files to compile.

@@ -41,7 +41,7 @@ final class Contents implements Closeable {
   /// The names of files in a zip from Windows, where they aren't UTF-8.
   private static final Charset WINDOWS = Charset.forName("IBM437");
 
-  private interface Opener {
+  interface Opener {
     InputStream open() throws IOException;
   }
 

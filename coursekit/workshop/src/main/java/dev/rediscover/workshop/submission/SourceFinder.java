@@ -6,7 +6,6 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.submission.Contents.Item;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -108,7 +107,7 @@ final class SourceFinder {
     Optional<String> root = root();
     var java = root.isPresent() ? in(roots(root.get())) : new Found(loose(), List.of(""));
     if (root.isPresent() && isNamed(root.get())) {
-      addMergedIntoRetired(root.get(), java.items());
+      new UnfinishedUpdate(module, contents, root.get(), java.items()).restore();
     }
     Optional<String> server =
         module.isProject()
@@ -123,18 +122,6 @@ final class SourceFinder {
     }
     items.putAll(java.items());
     return new Found(items, List.of(server.get(), root.orElse("")));
-  }
-
-  /// An older release's update leaves solved files in `retired` until the student's next build.
-  private void addMergedIntoRetired(String root, Map<String, Item> items) throws IOException {
-    String clone = root.substring(0, root.length() - (module.name() + "/" + MAIN).length());
-    for (Map.Entry<String, Path> starter : module.retired().starters().entrySet()) {
-      Item theirs = contents.files().get(clone + module.show(starter.getValue()));
-      if (!contents.files().containsKey(root + starter.getKey())
-          && Besides.differs(theirs, starter.getValue())) {
-        items.put(starter.getKey(), theirs);
-      }
-    }
   }
 
   /// The Java files of these roots. A file replaces one with the same path in a later root.

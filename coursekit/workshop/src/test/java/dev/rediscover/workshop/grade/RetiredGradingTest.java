@@ -80,6 +80,8 @@ class RetiredGradingTest {
     Texts.write(
         folder.submissions().resolve("merged/retired/week01-toy/src/starter" + digit + ".java"),
         DIGIT.replace(DELEGATION, "return Long.parseLong(text);"));
+    String parser = "week01-toy/src/main/java/dev/rediscover/toy/Parser.java";
+    Texts.write(folder.submissions().resolve("module/" + parser), toy.read(parser));
     lines = folder.grade("week01").lines();
   }
 
@@ -107,6 +109,15 @@ class RetiredGradingTest {
   @Test
   void workThatAnUpdateLeftInTheRetiredFolder_counts() {
     assertThat(lines).contains("merged 1.4 DONE 1.0/1.0");
+  }
+
+  @Test
+  void moduleWithoutTheRetiredFolder_isToldWhereItsWorkMayBe() {
+    assertThat(lines)
+        .filteredOn(line -> line.contains("Run ./course board"))
+        .singleElement()
+        .asString()
+        .startsWith("module notes: [1.4: ");
   }
 
   @Test

@@ -1,10 +1,9 @@
-package dev.rediscover.workshop.dating;
+package dev.rediscover.workshop.course;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.workshop.course.GraderFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,18 +12,20 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 
 /// Runs git on the objects of a student's clone. A clone's own settings can make git run programs,
 /// so the commands run in an empty repository that borrows the objects.
-final class GitObjects implements AutoCloseable {
+@NullMarked
+public final class GitObjects implements AutoCloseable {
   private static final long LIMIT_SECONDS = 120;
   private static final int BYTES_MAX = 128 << 20;
 
   /// The clone does not tell its history. Unlike a [GraderFailure], it never will.
-  static final class Unreadable extends Exception {
+  public static final class Unreadable extends Exception {
     private static final long serialVersionUID = 1;
 
-    Unreadable(String why) {
+    public Unreadable(String why) {
       super(why);
     }
   }
@@ -32,8 +33,8 @@ final class GitObjects implements AutoCloseable {
   private final List<String> shallow;
   private final Path own;
 
-  /// @param git the clone's `.git` entry
-  GitObjects(Path git) throws IOException, Unreadable {
+  /// Opens the clone that has this `.git` entry.
+  public GitObjects(Path git) throws IOException, Unreadable {
     if (!Files.isDirectory(git, NOFOLLOW_LINKS)
         || !Files.isDirectory(git.resolve("objects"), NOFOLLOW_LINKS)) {
       throw new Unreadable("its .git does not contain the history");
@@ -55,12 +56,12 @@ final class GitObjects implements AutoCloseable {
   }
 
   /// Whether the clone lacks this commit's parents.
-  boolean isShallow(String commit) {
+  public boolean isShallow(String commit) {
     return shallow.contains(commit);
   }
 
   /// Returns the output of a command that reads these lines.
-  byte[] run(Collection<String> input, String arguments) throws IOException, Unreadable {
+  public byte[] run(Collection<String> input, String arguments) throws IOException, Unreadable {
     var command = new ArrayList<>(List.of("git", "--git-dir=" + own));
     command.addAll(List.of(arguments.split(" ")));
     Process process =

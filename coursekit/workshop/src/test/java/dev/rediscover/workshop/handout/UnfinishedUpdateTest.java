@@ -1,0 +1,112 @@
+package dev.rediscover.workshop.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rediscover.lessons.build.Git;
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.submission.Submission;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The grader reads all of a student's work right after an update by an older release's updater.
+@Timeout(600)
+class UnfinishedUpdateTest {
+  private static final String RAFT = "dev/rediscover/raft/";
+  private static final String WEEK_7 = "week07-raft/src/main/java/" + RAFT;
+
+  @TempDir private Path folder;
+
+  @Test
+  void ownClassesAndEditsOfGivenFiles_areRead() throws Exception {
+    String lru = "dev/rediscover/eviction/AbstractExactLru.java";
+    cloneAt("5f4f6251");
+    Texts.write(file(WEEK_7 + "Quorum.java"), "class Quorum { Half half; }");
+    Texts.write(file(WEEK_7 + "Half.java"), "class Half {}");
+    Texts.write(file(WEEK_7 + "Unused.java"), "class Unused {}");
+    addMember(WEEK_7 + "Members.java", "static Quorum quorum;");
+    addMember(WEEK_7 + "Entry.java", "static int mine;");
+    addMember("week02-ttl-lru/src/main/java/" + lru, "static int mine;");
+    updateAndSubmit();
+
+    for (String submission : List.of("clone", "folder.zip")) {
+      Map<String, String> raft = sources(submission, "week07");
+      assertThat(raft.keySet())
+          .contains(RAFT + "Quorum.java", RAFT + "Half.java")
+          .doesNotContain(RAFT + "Unused.java");
+      assertThat(raft.get(RAFT + "Members.java")).contains("static Quorum quorum;");
+      assertThat(raft.get(RAFT + "Entry.java")).contains("static int mine;");
+      assertThat(sources(submission, "week02").get(lru)).contains("static int mine;");
+    }
+  }
+
+  @Test
+  void conflictingFileAndDroppedImport_areRead() throws Exception {
+    String writer = "dev/rediscover/resp/RespWriter.java";
+    cloneAt("43442734");
+    Path node = file(WEEK_7 + "RaftNode.java");
+    Texts.write(node, Texts.read(node).replace("It never decreases.", "My note."));
+    Path edited = file("week02-ttl-lru/src/main/java/" + writer);
+    Texts.write(edited, Texts.read(edited).replaceFirst("throw new Unsupp", "Objects.hash(); $0"));
+    updateAndSubmit();
+
+    assertThat(edited).content().doesNotContain("import java.util.Objects;");
+    assertThat(sources("clone", "week02").get(writer)).contains("import java.util.Objects;");
+    for (String submission : List.of("clone", "folder.zip")) {
+      assertThat(sources(submission, "week07").get(RAFT + "RaftNode.java")).contains("My note.");
+    }
+  }
+
+  private void cloneAt(String release) throws Exception {
+    TestShell.require("git");
+    assumeTrue(
+        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", release + "^{commit}").isGood(),
+        "the repository's history is not available");
+    new TestShell(folder)
+        .git(
+            "clone",
+            "--quiet",
+            "--shared",
+            "--no-checkout",
+            CourseCopy.ORIGINAL.toString(),
+            "origin");
+    // HEAD may be detached, so the origin gets a branch of its own.
+    new TestShell(folder)
+        .succeed(
+            """
+            git -C origin update-ref refs/heads/course HEAD
+            git -C origin symbolic-ref HEAD refs/heads/course
+            git clone --quiet --shared --no-checkout origin student
+            """);
+    new TestShell(file("")).git("reset", "--quiet", "--hard", release);
+  }
+
+  private void updateAndSubmit() throws Exception {
+    new TestShell(file(""))
+        .succeed(
+            """
+            "$JAVA_HOME/bin/java" coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .
+            "$JAVA_HOME/bin/jar" cMf ../folder.zip kept retired week*
+            git clone --quiet --shared . ../clone
+            """);
+  }
+
+  private Map<String, String> sources(String submission, String module) {
+    return new Submission("student", folder.resolve(submission))
+        .sources(Course.at(CourseCopy.ORIGINAL).find(module).orElseThrow())
+        .files();
+  }
+
+  private void addMember(String path, String member) {
+    Texts.write(file(path), Texts.read(file(path)).replaceFirst("}\\s*$", member + "\n}\n"));
+  }
+
+  private Path file(String path) {
+    return folder.resolve("student").resolve(path);
+  }
+}
