@@ -183,6 +183,10 @@ final class NextStep {
 
   /// Suggests the failing step of an exercise, or else its first unfinished one.
   private List<String> suggest(String exercise, String note) {
+    String start = ReplacedExercises.startFor(run.folder(), exercise);
+    if (!start.equals(exercise)) {
+      return suggest(start, ", whose new version " + exercise + " needs");
+    }
     Optional<Signpost> failure =
         run.numbered().stream()
             .filter(each -> each.id().equals(exercise))

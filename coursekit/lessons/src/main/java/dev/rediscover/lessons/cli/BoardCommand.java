@@ -6,6 +6,7 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.board.ProgressNotes;
+import dev.rediscover.lessons.board.ReplacedExercises;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.nio.file.Path;
@@ -72,7 +73,8 @@ final class BoardCommand implements Callable<Integer> {
     if (!notes.isEmpty()) {
       System.out.println("\n" + String.join("\n", notes));
     }
-    if (!Progress.read(next.module(), options).isDone(next.exercise())) {
+    if (ReplacedExercises.isOpen(
+        next.module(), Progress.read(next.module(), options), next.exercise())) {
       Lesson.Section section = catalog.lesson(next.module()).of(next.exercise());
       System.out.println("\nnext: " + next.exercise() + " " + section.title());
       System.out.println(Layout.row("read", catalog.name(next.module()) + "/" + section.place()));

@@ -3,6 +3,7 @@ package dev.rediscover.lessons.cli;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.board.ReplacedExercises;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.OptionalStages;
 import java.nio.file.Path;
@@ -84,12 +85,14 @@ final class NextExercise {
     }
     String position = last.filter(ids::contains).orElse(ids.getFirst());
     List<String> open = ids.stream().filter(Predicate.not(progress::isDone)).toList();
-    Optional<String> next = new Syllabus(module).next(position, open);
+    Optional<String> next =
+        new Syllabus(module).next(position, open).map(id -> ReplacedExercises.startFor(module, id));
     return new Target(module, 0, next.orElse(ids.getLast()));
   }
 
   private static boolean isOpen(Target target) {
-    return !Progress.read(target.module()).isDone(target.exercise());
+    return ReplacedExercises.isOpen(
+        target.module(), Progress.read(target.module()), target.exercise());
   }
 
   private static boolean isOpenCore(Target target) {

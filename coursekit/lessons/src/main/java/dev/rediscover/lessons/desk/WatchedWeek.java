@@ -11,6 +11,7 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.board.ReplacedExercises;
 import dev.rediscover.lessons.project.OptionalStages;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +96,10 @@ final class WatchedWeek {
     List<String> ids = ids(Lesson.read(module));
     String position = LearnerPosition.read(module).filter(ids::contains).orElse(ids.getFirst());
     List<String> open = ids.stream().filter(isDone.negate()).toList();
-    return new Syllabus(module).next(position, open).orElse(ids.getLast());
+    return new Syllabus(module)
+        .next(position, open)
+        .map(next -> ReplacedExercises.startFor(module, next))
+        .orElse(ids.getLast());
   }
 
   /// Tests the exercise: at the beginning, and whenever a file was saved.
@@ -197,7 +201,13 @@ final class WatchedWeek {
     }
     String done = ExerciseId.exercise(id);
     List<String> open = ids.stream().filter(this::isOpen).filter(e -> !e.equals(done)).toList();
-    Optional<String> next = syllabus.next(done, open);
+    Optional<String> next =
+        syllabus.next(done, open).map(later -> ReplacedExercises.startFor(module, later));
+    if (next.equals(Optional.of(done))) {
+      hands.say("Your old " + done + " passes, but the later exercises need its new version.");
+      idle();
+      return;
+    }
     if (next.isEmpty()) {
       hands.say("All exercises of " + moduleName() + " are done.");
       nextWeek().ifPresent(command -> hands.say(Layout.row("next week", command)));

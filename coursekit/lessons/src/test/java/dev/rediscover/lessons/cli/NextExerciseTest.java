@@ -2,7 +2,9 @@ package dev.rediscover.lessons.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Fingerprint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +41,23 @@ class NextExerciseTest {
     assertThat(next("")).isEqualTo("1.1");
     CoursePages.record(catalog.project(), 200, "p1.1", "p1.1");
     assertThat(next("")).isEqualTo("p1.2");
+  }
+
+  @Test
+  void partwayThroughTheRetiredWeek7_theNewWeekStartsAtItsBeginning() throws IOException {
+    Path week7 = catalog.root().resolve("week07-raft");
+    String starters = "retired/week07-raft/src/starter/java";
+    CoursePages.copyFolder(starters, catalog.root().resolve(starters));
+    Path sources = week7.resolve("src/main/java");
+    CoursePages.copyFolder(starters, sources);
+    for (Path file : Fingerprint.files(sources)) {
+      Files.writeString(file, Files.readString(file).replaceAll("exercise 7\\.[0-3]\\b", "solved"));
+    }
+    CoursePages.record(week7, 100, "7.3", "7.0", "7.1", "7.2", "7.3");
+
+    assertThat(next("")).isEqualTo("7.0");
+    assertThat(CoursePages.run(catalog.root(), 0, "board week7")).contains("next: 7.0 ");
+    assertThat(next("week8")).isEqualTo("8.0");
   }
 
   @Test
