@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -348,15 +350,74 @@ public final class Doctor {
   }
 
   private void git() {
-    if (run("git", "-C", root.toString(), "rev-parse", "--is-inside-work-tree")
-        .startsWith("true")) {
+    if (askGit("rev-parse", "--is-inside-work-tree", "--show-prefix").equals("true")) {
       fine("git", "this folder is a clone");
+      updates();
     } else {
       note(
           "git",
-          "is not installed, or this folder is not a clone",
+          "is not installed, or this folder is not the root of a clone",
           "Git is optional, but you need it to undo changes and to run `./course update`.");
     }
+  }
+
+  /// The updaters of 1.1 to 1.3 could connect a template copy to a later version than the one that
+  /// was copied. The tools may not build then, so the repair runs their `WrongBase` from source.
+  private void updates() {
+    String connection = lastCommit("Connect this repository to the course's history");
+    if (connection.isEmpty()
+        || !lastCommit("Repair an earlier update of the course").isEmpty()
+        || !matchesEarlierVersion(connection + "^1", connection + "^2")) {
+      return;
+    }
+    String update = lastCommit("Update the course");
+    String course = askGit("rev-parse", "--short", (update.isEmpty() ? connection : update) + "^2");
+    String java = Paths.get(System.getProperty("java.home"), "bin", "java").toString();
+    boolean isUsable = Runtime.version().feature() >= 25 && !java.contains(" ");
+    problem(
+        "update",
+        "an earlier update left course files outdated or missing",
+        "These commands repair them, and keep your work and your commits. They need JDK 25:",
+        "git checkout " + course + " -- coursekit/lessons",
+        (isUsable ? java : "java")
+            + " coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .");
+  }
+
+  /// Whether a copy has more files in common with an ancestor of a version than with that version.
+  private boolean matchesEarlierVersion(String copy, String version) {
+    Set<String> files = new HashSet<>();
+    askGit("ls-tree", "-r", copy).lines().forEach(line -> files.add(line.split(" ", 3)[2]));
+    String log =
+        askGit(
+            "log",
+            "--first-parent",
+            "-m",
+            "--raw",
+            "--no-abbrev",
+            "--no-renames",
+            "--format=%H",
+            version);
+    int gained = 0;
+    for (String line : log.split("\n")) {
+      if (line.startsWith(":")) {
+        // :MODE MODE OLD NEW STATUS PATH
+        String[] change = line.split("[ \t]", 6);
+        gained += files.contains(change[2] + "\t" + change[5]) ? 1 : 0;
+        gained -= files.contains(change[3] + "\t" + change[5]) ? 1 : 0;
+      } else if (gained > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private String lastCommit(String subject) {
+    return askGit("rev-list", "-1", "--grep=^" + subject + "$", "HEAD");
+  }
+
+  private String askGit(String... arguments) {
+    Stream<String> git = Stream.of("git", "-C", root.toString());
+    return run(Stream.concat(git, Stream.of(arguments)).toArray(String[]::new)).strip();
   }
 
   private void port() {

@@ -1,23 +1,20 @@
 package dev.rediscover.lessons.build;
 
+import dev.rediscover.lessons.history.CourseHistory;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// What git knows of the learner's repository. Where there is no git, or no repository, it knows nothing.
 public final class Git {
   private static final int PATIENCE_SECONDS = 5;
-
-  /// How many of the clone's first commits, and of a branch's latest, [#copiedFrom] compares.
-  private static final int FIRST_COMMITS = 10;
-
-  private static final int LATEST_COMMITS = 200;
 
   /// What came of a call.
   ///
@@ -50,47 +47,70 @@ public final class Git {
   }
 
   /// The commit of `branch` whose files were copied to start this repository, which has a history
-  /// of its own. That is the commit that differs least from one of the first commits here, provided
-  /// that they share more than half of their files.
+  /// of its own. Of equal matches it is the oldest, because merging a change twice loses nothing.
   public Optional<String> copiedFrom(String branch) {
-    List<String> own = lines("rev-list", "--first-parent", "--reverse", "HEAD");
-    List<String> candidates = lines("rev-list", "--max-count=" + LATEST_COMMITS, branch);
-    for (String first : own.subList(0, Math.min(own.size(), FIRST_COMMITS))) {
-      Set<String> copy = Set.copyOf(lines("ls-tree", "-r", first));
-      Optional<String> best = Optional.empty();
-      double bestShare = 0.5;
-      for (String candidate : candidates) {
-        List<String> files = lines("ls-tree", "-r", candidate);
-        double common = files.stream().filter(copy::contains).count();
-        double share = common / (files.size() + copy.size() - common);
-        if (share > bestShare) {
-          best = Optional.of(candidate);
-          bestShare = share;
-        }
-      }
-      if (best.isPresent()) {
-        return best;
-      }
-    }
-    return Optional.empty();
+    return run("rev-list", "-1", "HEAD", branch, "--").isGood()
+        ? new CourseHistory(this::pipe, branch).originsOf("HEAD").stream().findFirst()
+        : Optional.empty();
   }
 
   private List<String> lines(String... arguments) {
-    Answer answer = run(ProcessBuilder.Redirect.DISCARD, PATIENCE_SECONDS, arguments);
+    Answer answer =
+        run(
+            ProcessBuilder.Redirect.PIPE,
+            ProcessBuilder.Redirect.DISCARD,
+            PATIENCE_SECONDS,
+            arguments);
     return answer.isGood() ? answer.text().lines().toList() : List.of();
   }
 
   /// Calls git and waits as long as a fetch may take.
   public Answer run(String... arguments) {
-    return run(ProcessBuilder.Redirect.PIPE, 600, arguments);
+    return run(ProcessBuilder.Redirect.PIPE, ProcessBuilder.Redirect.PIPE, 600, arguments);
   }
 
-  private Answer run(ProcessBuilder.Redirect errors, int seconds, String... arguments) {
+  /// Calls git with standard input, and returns its output without any warnings.
+  ///
+  /// @throws UncheckedIOException with git's message if it fails
+  public String pipe(String input, String... arguments) {
+    try {
+      File in = Files.createTempFile("git", ".in").toFile();
+      File errors = Files.createTempFile("git", ".err").toFile();
+      try {
+        Files.writeString(in.toPath(), input);
+        Answer answer =
+            run(
+                ProcessBuilder.Redirect.from(in),
+                ProcessBuilder.Redirect.to(errors),
+                600,
+                arguments);
+        if (!answer.isGood()) {
+          throw new IOException(
+              new String(Files.readAllBytes(errors.toPath()), StandardCharsets.UTF_8).strip());
+        }
+        return answer.text();
+      } finally {
+        // This may fail on Windows, where a background process of git keeps them open.
+        in.delete();
+        errors.delete();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "git " + String.join(" ", arguments) + " failed:\n" + e.getMessage(), e);
+    }
+  }
+
+  private Answer run(
+      ProcessBuilder.Redirect input,
+      ProcessBuilder.Redirect errors,
+      int seconds,
+      String... arguments) {
     var command = new ArrayList<>(List.of("git", "-C", root.toString()));
     command.addAll(List.of(arguments));
     try {
       Process git =
           new ProcessBuilder(command)
+              .redirectInput(input)
               .redirectError(errors)
               .redirectErrorStream(errors == ProcessBuilder.Redirect.PIPE)
               .start();

@@ -4,11 +4,16 @@ import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.update.BrokenMembers;
+import dev.rediscover.lessons.update.LearnerWork;
 import dev.rediscover.lessons.update.MovedSource;
+import dev.rediscover.lessons.update.NewUpdater;
 import dev.rediscover.lessons.update.RetiredWork;
+import dev.rediscover.lessons.update.UpdateCheck;
 import dev.rediscover.lessons.update.UpdateError;
 import dev.rediscover.lessons.update.Upstream;
 import dev.rediscover.lessons.update.WorkingCopy;
+import dev.rediscover.lessons.update.Worktree;
+import dev.rediscover.lessons.update.WrongBase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +33,11 @@ import java.util.TreeMap;
 ///
 /// It is a merge, with an answer to each conflict: in the learner's sources what they wrote wins, method by
 /// method; in every other file the course does, and what was there is in [Kept]. Work that was not committed
-/// is committed before.
+/// is committed before. The merge is made and verified in a [Worktree].
 ///
 /// Stands on the JDK alone: an old clone runs this file by itself, from the newer version's sources.
 public final class Update {
-  private static final String MODULES = "(week\\d\\d-[^/]+|exercises(/project|/system-design)?)";
+  private static final String MODULES = LearnerWork.MODULES;
 
   private static final String OWN_SOURCES = MODULES + "/src/main/java/.*\\.java";
 
@@ -53,7 +58,10 @@ public final class Update {
 
   /// The subjects of the commits in which an update changes sources. They hold no new work.
   public static final Set<String> SUBJECTS =
-      Set.of(MERGE_SUBJECT, REPAIR_SUBJECT, LOSSY_SUBJECT, FINISH_SUBJECT);
+      Set.of(
+          MERGE_SUBJECT, REPAIR_SUBJECT, LOSSY_SUBJECT, FINISH_SUBJECT, WrongBase.REPAIR_SUBJECT);
+
+  private static final String REMOVED = " is no longer part of the course.";
 
   private static final String JDK_IMPORT = "import java.";
 
@@ -73,17 +81,21 @@ public final class Update {
     upstream = new Upstream(root);
   }
 
-  /// @param arguments the repository, and optionally the URL of the course
+  /// @param arguments the repository, and optionally the URL of the course or [NewUpdater#FINISH]
   public static void main(String[] arguments) {
     try {
       Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
       var update = new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
+      if (arguments.length > 1 && arguments[1].equals(NewUpdater.FINISH)) {
+        update.finish().forEach(System.out::println);
+        return;
+      }
       // Maven passes "true" for -Dupdate without a value.
       if (arguments.length > 1 && !arguments[1].matches("true|")) {
         update.upstream.set(arguments[1]);
       }
       System.out.println(String.join(System.lineSeparator(), update.run()));
-    } catch (UpdateError e) {
+    } catch (UpdateError | UncheckedIOException e) {
       System.out.println(e.getMessage());
       System.exit(1);
     }
@@ -103,12 +115,29 @@ public final class Update {
     String subjects = "--grep=^(" + MERGE_SUBJECT + "|" + LOSSY_SUBJECT + ")$";
     Git.Answer last = git.run("rev-list", "-1", "--merges", "-E", subjects, "HEAD");
     String merge = last.text().strip();
-    if (!last.isGood() || merge.isEmpty() || clone.isMerging() || clone.isDetached()) {
+    if (!last.isGood()
+        || merge.isEmpty()
+        || !clone.isClone()
+        || clone.isMerging()
+        || clone.isDetached()) {
       return List.of();
     }
-    if (!clone.must("rev-list", "--grep=^" + FINISH_SUBJECT + "$", merge + "..HEAD").isEmpty()) {
+    String finished = "--grep=^(" + FINISH_SUBJECT + "|" + WrongBase.REPAIR_SUBJECT + ")$";
+    if (!clone.must("rev-list", "-E", finished, merge + "..HEAD").isEmpty()) {
       return List.of();
     }
+    var all = new ArrayList<String>();
+    if (restoreDroppedWork(merge)) {
+      reportCompileErrors();
+      all.add("Restored and committed the changes of yours that the last update had dropped:");
+      all.addAll(lines);
+    }
+    lines.clear();
+    return all;
+  }
+
+  /// Commits the learner's changes that a merge has dropped, and returns whether there were any.
+  private boolean restoreDroppedWork(String merge) {
     var retired = new RetiredWork(root, merge);
     var restored =
         new ArrayList<>(
@@ -129,16 +158,12 @@ public final class Update {
         restored.add(path);
       }
     }
-    var all = new ArrayList<String>();
     if (!restored.isEmpty()) {
       clone.commit(FINISH_SUBJECT, restored.toArray(String[]::new));
-      reportCompileErrors();
-      all.add("Restored and committed the changes of yours that the last update had dropped:");
-      all.addAll(lines);
-      all.addAll(retired.report());
+      restored.forEach(path -> lines.remove("  " + path + REMOVED));
+      lines.addAll(retired.report());
     }
-    lines.clear();
-    return all;
+    return !restored.isEmpty();
   }
 
   /// The learner's files whose JDK imports differ between two arguments of `git diff`.
@@ -222,50 +247,74 @@ public final class Update {
               + "Create a branch, then update: git switch -c my-work");
     }
     String newest = upstream.fetch();
-    var all = new ArrayList<>(finish());
-    all.addAll(updateTo(newest));
+    String current = upstream.currentVersion(newest);
+    Optional<WrongBase> damage = WrongBase.find(clone, current);
+    var all = new ArrayList<String>(damage.isEmpty() ? finish() : List.of());
+    all.addAll(update(current, newest, damage));
     return all;
   }
 
-  private List<String> updateTo(String newest) {
-    Map<String, SourceMerge> repairs = repairs();
-    if (clone.isKnown(newest) && repairs.isEmpty()) {
+  private List<String> update(String current, String newest, Optional<WrongBase> damage) {
+    if (clone.isKnown(newest) && damage.isEmpty() && repairs().isEmpty()) {
       return upstream.isSet()
           ? List.of("You have the latest version.")
           : List.of(
               "You have the latest version from " + newest + ".",
               "If that is your own fork, give the course's URL once: ./course update URL");
     }
-    clone.must("add", "--all");
-    // git status also names files in which only the line ends differ.
-    boolean hadWork = !git.run("diff", "--cached", "--quiet").isGood();
-    if (hadWork) {
-      clone.commit("My work before the update");
-    }
+    String origin = damage.map(WrongBase::origin).orElse(current);
+    var all = new ArrayList<>(LearnerWork.commit(clone, List.of(origin, current, newest)));
     String before = clone.must("rev-parse", "--short", "HEAD");
-    try {
-      repair(repairs, newest);
-      upstream.connectHistory(newest);
-      if (!clone.isKnown(newest)) {
-        merge(newest);
-      }
-    } catch (UpdateError e) {
-      // All of the learner's work is committed, so this undoes only the update.
-      git.run("reset", "--hard", "--quiet", before);
-      throw e;
+    try (var worktree = new Worktree(root)) {
+      var report =
+          new ArrayList<>(new Update(worktree.folder(), kept).prepare(current, newest, damage));
+      worktree.apply();
+      report.addAll(NewUpdater.finish(root, before));
+      all.add("Updated to the version of " + clone.must("log", "-1", "--format=%cs", newest) + ".");
+      all.addAll(report);
+    } catch (UpdateError | UncheckedIOException e) {
+      all.add(e.getMessage());
+      all.add(rollBack(before));
+      throw new UpdateError(String.join("\n", all));
     }
-    reportCompileErrors();
-    var all = new ArrayList<String>();
-    all.add("Updated to the version of " + clone.must("log", "-1", "--format=%cs", newest) + ".");
-    if (hadWork) {
-      all.add("Your uncommitted work was committed first.");
-    }
-    all.addAll(lines);
-    if (hasKept) {
-      all.add("Your previous versions are saved in " + kept.name() + ".");
-    }
-    all.add("To undo the update: git reset --hard " + before);
+    all.addAll(UpdateCheck.remainingEdits(clone, newest));
+    all.add("To undo the update: git reset --keep " + before);
     return all;
+  }
+
+  /// Unlike `--hard`, `--keep` leaves the files that were not committed as they are.
+  private String rollBack(String before) {
+    boolean isUnchanged = clone.must("rev-list", before + "..HEAD").isEmpty();
+    return isUnchanged || git.run("reset", "--quiet", "--keep", before).isGood()
+        ? "The update was rolled back, so your files are unchanged."
+        : "The update is incomplete. To undo it: git reset --keep " + before;
+  }
+
+  /// Makes all commits of the update in a worktree, and says what was done.
+  private List<String> prepare(String current, String newest, Optional<WrongBase> damage) {
+    if (damage.isPresent()) {
+      lines.add("Repaired the files that an earlier update had left outdated.");
+      damage.get().repair(clone, newest, SUBJECTS, this::mergeAndVerify);
+    }
+    repair(repairs(), newest);
+    if (!clone.isKnown(current)) {
+      clone.connect(current);
+    }
+    mergeAndVerify(newest);
+    reportCompileErrors();
+    if (hasKept) {
+      lines.add("Your previous versions are saved in " + kept.name() + ".");
+    }
+    return lines;
+  }
+
+  private void mergeAndVerify(String course) {
+    if (!clone.isKnown(course)) {
+      String learner = clone.must("rev-parse", "HEAD");
+      merge(course);
+      restoreDroppedWork(clone.must("rev-parse", "HEAD"));
+      UpdateCheck.verify(clone, learner, course);
+    }
   }
 
   private void merge(String newest) {
@@ -289,7 +338,9 @@ public final class Update {
         settle(path, newest);
       }
     }
-    moved.forEach(file -> carry(file, "HEAD", newest));
+    moved.stream()
+        .filter(file -> !RetiredWork.isRetired(git, newest, file.path()))
+        .forEach(file -> carry(file, "HEAD", newest));
     withChangedImports("--cached", "HEAD").forEach(path -> restoreImports(path, "HEAD"));
     reportReplacements(newest);
     restoreTests(newest);
@@ -422,7 +473,7 @@ public final class Update {
     if (theirs == null || mine == null) {
       if (mine != null) {
         keep(path, mine);
-        lines.add("  " + path + " is no longer part of the course.");
+        lines.add("  " + path + REMOVED);
       }
       if (theirs != null) {
         // Where both renamed a file, git has left its marks of a conflict in it.

@@ -54,6 +54,12 @@ public final class RetiredWork {
         .forEach(this::inspect);
   }
 
+  /// Whether a version of the course has retired the exercise in this file of `src/main/java`.
+  public static boolean isRetired(Git git, String course, String path) {
+    String starter = "retired/" + path.replace("/src/main/", "/src/starter/");
+    return git.run("cat-file", "-e", course + ":" + starter).isGood();
+  }
+
   private static boolean isMoved(String path) {
     return path.matches(SOURCE) || path.startsWith(SHARED);
   }

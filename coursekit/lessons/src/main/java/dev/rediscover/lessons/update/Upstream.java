@@ -86,29 +86,21 @@ public final class Upstream {
     }
   }
 
-  /// A repository that was created from a template shares no commit with the course. This records
-  /// the version that it was copied from as an ancestor, without changing a file.
-  public void connectHistory(String newest) {
-    if (git.run("merge-base", "HEAD", newest).isGood()) {
-      return;
+  /// The version of the course that the learner has. A repository that was created from a template
+  /// shares no commit with the course, so it is found by its files.
+  public String currentVersion(String newest) {
+    Git.Answer common = git.run("merge-base", "HEAD", newest);
+    if (common.isGood()) {
+      return common.text().strip();
     }
-    String original =
-        git.copiedFrom(newest)
-            .orElseThrow(() ->
-                new UpdateError(
-                    "This repository was not copied from "
-                        + newest
-                        + ", so nothing was changed.\n"
-                        + "Give the URL of your course: ./course update URL"));
-    clone.must(
-        clone.identified(
-            "merge",
-            "--quiet",
-            "--no-commit",
-            "--no-ff",
-            "--strategy=ours",
-            "--allow-unrelated-histories",
-            original));
-    clone.commit("Connect this repository to the course's history");
+    return git.copiedFrom(newest)
+        .orElseThrow(() ->
+            new UpdateError(
+                "This repository was not copied from "
+                    + newest
+                    + ", so nothing was changed.\n"
+                    + "Give the URL of your course: ./course update URL\n"
+                    + "If it is a heavily edited copy, name the commit that was copied, then update:\n"
+                    + "  git merge -s ours --allow-unrelated-histories COMMIT"));
   }
 }

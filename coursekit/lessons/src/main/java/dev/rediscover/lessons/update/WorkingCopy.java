@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.update;
 
 import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.history.GitPipe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The Git and file operations of an update. Paths are relative to the learner's repository.
-public final class WorkingCopy {
+public final class WorkingCopy implements GitPipe {
   private final Path root;
   private final Git git;
 
@@ -18,12 +19,37 @@ public final class WorkingCopy {
     git = new Git(root);
   }
 
+  /// Whether the course is the root of a repository, and not just a folder in one.
+  public boolean isClone() {
+    Git.Answer prefix = git.run("rev-parse", "--show-prefix");
+    return prefix.isGood() && prefix.text().isBlank();
+  }
+
   public void requireClone() {
-    if (!git.run("rev-parse", "--is-inside-work-tree").isGood()) {
+    if (!isClone()) {
       throw new UpdateError(
-          "This folder is not a git clone, so it cannot be updated.\n"
-              + "Clone the course again, and copy your weekNN-*/src/main folders into the clone.");
+          """
+          This folder is not the root of a git repository, so it cannot be updated.
+          Make it one, which keeps your weeks, project, drills and design labs:
+            git init
+            git add --all
+            git commit -m "My copy of the course"
+            ./course update URL
+          URL is the course's repository. Move any private files out of the folder first.\
+          """);
     }
+    if (!git.run("rev-parse", "--verify", "--quiet", "HEAD").isGood()) {
+      throw new UpdateError(
+          "This repository has no commit. Commit the course's files, then update.");
+    }
+  }
+
+  /// Records the version that a template copy was made from as an ancestor, and changes no file.
+  public void connect(String origin) {
+    String subject = "Record the version of the course that was copied";
+    String commit =
+        must(identified("commit-tree", "-p", "HEAD", "-p", origin, "-m", subject, "HEAD^{tree}"));
+    must("reset", "--quiet", "--soft", commit);
   }
 
   public boolean isMerging() {
@@ -42,6 +68,7 @@ public final class WorkingCopy {
   /// What the learner has done with a file since the update takes precedence.
   public boolean isUntouchedSince(String merge, String path) {
     return must("rev-list", "-1", merge + "..HEAD", "--", path).isEmpty()
+        && list("ls-files", "-z", "--others", "--", path).isEmpty()
         && git.run("diff", "--quiet", "HEAD", "--", path).isGood();
   }
 
@@ -63,10 +90,10 @@ public final class WorkingCopy {
 
   /// Commits these files, or everything that is staged if there are none.
   public void commit(String subject, String... paths) {
-    var command = new ArrayList<>(List.of("commit", "--quiet", "--no-verify", "--allow-empty"));
-    command.addAll(List.of("--message", subject, "--"));
-    command.addAll(List.of(paths));
-    must(identified(command.toArray(String[]::new)));
+    var command = new ArrayList<>(List.of("--literal-pathspecs", "commit", "--quiet"));
+    command.addAll(List.of("--no-verify", "--allow-empty", "--message", subject));
+    command.addAll(List.of("--pathspec-from-file=-", "--pathspec-file-nul"));
+    pipe(String.join("\0", paths), identified(command.toArray(String[]::new)));
   }
 
   /// Adds an author to a command if Git has none configured.
@@ -87,5 +114,10 @@ public final class WorkingCopy {
           "git " + String.join(" ", arguments) + " failed:\n" + answer.text().strip());
     }
     return answer.text().strip();
+  }
+
+  @Override
+  public String pipe(String input, String... arguments) {
+    return git.pipe(input, arguments);
   }
 }

@@ -53,7 +53,7 @@ class CloneUpdateTest {
     }
 
     String output = update(clone);
-    String learner = git(clone, "rev-parse", "HEAD^1").strip();
+    String learner = git(clone, "rev-list", "-1", "--merges", "HEAD").strip() + "^1";
     List<String> finished = Update.finish(clone);
 
     if (hasCommand) {
@@ -155,6 +155,26 @@ class CloneUpdateTest {
     assertThat(edited.getLast()).content().containsAnyOf("long term()", "MAX_NODES = 32");
     assertThat(git(clone, "diff", "origin/HEAD", "--", "coursekit")).isEmpty();
     assertThat(git(clone, "status", "--porcelain")).isEmpty();
+  }
+
+  @Test
+  void templateCopyThatItsOwnUpdaterHasDamaged_isRepaired() throws Exception {
+    Path clone = cloneAt("5f4f6251");
+    git(clone, "checkout", "--quiet", "--orphan", "copy");
+    git(clone, "-c", "user.name=A", "-c", "user.email=a@localhost", "commit", "-qm", "Copy");
+    List<String> solved = solveEverything(clone);
+    String latest = git(clone, "rev-parse", "origin/HEAD").strip();
+    git(folder.resolve("origin"), "update-ref", "HEAD", "f7e1e1f0f");
+    update(clone);
+    assertThat(git(clone, "diff", "--name-only", "origin/HEAD").lines()).hasSizeGreaterThan(900);
+
+    git(folder.resolve("origin"), "update-ref", "HEAD", latest);
+    git(clone, "checkout", latest, "--", "coursekit/lessons");
+    assertThat(update(clone)).contains("Repaired").doesNotContain(" ! ");
+
+    assertThat(git(clone, "diff", "--name-only", latest).lines()).hasSameElementsAs(solved);
+    assertThat(Update.finish(clone)).isEmpty();
+    assertWeeksCompile(clone);
   }
 
   private Path cloneAt(String version) {

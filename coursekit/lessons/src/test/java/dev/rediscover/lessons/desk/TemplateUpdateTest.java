@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.build.Git;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Updates a repository that was copied from a template and shares no commit with the course.
+@Timeout(120)
 class TemplateUpdateTest {
   private static final String WORK = "week01-toy/src/main/java/toy/Work.java";
   private static final String SOLVED = "class Work { int answer = 42; }\n";
@@ -107,6 +110,89 @@ class TemplateUpdateTest {
     update();
 
     assertThat(student.resolve("compiled.jar")).hasBinaryContent(latest);
+  }
+
+  @Test
+  void oldCopyWithCrlfAndOtherModesGetsEveryChange() {
+    copyTemplate();
+    git(student, "config", "core.autocrlf", "true");
+    git(student, "config", "core.fileMode", "false");
+    ToyRepository.write(student.resolve(WORK), "class Work {}\r\n");
+    git(student, "add", "--chmod=+x", "page0.md");
+    commit(student);
+    release(3);
+    String branch = git(course, "symbolic-ref", "HEAD").strip();
+    String empty = "commit " + branch + "\ncommitter A <a@localhost> now\ndata 0\n";
+    new Git(course)
+        .pipe(empty + "from HEAD^0\n" + empty.repeat(200), "fast-import", "--date-format=now");
+
+    update();
+
+    assertThat(git(student, "diff", "--numstat", "upstream/HEAD")).isEqualTo("0\t0\tpage0.md\n");
+  }
+
+  @Test
+  void copyOfAnUnknownVersionIsRefusedBeforeAnyCommit() {
+    for (int page = 0; page < 200; page++) {
+      ToyRepository.write(course.resolve("page" + page + ".md"), "Page " + page);
+    }
+    commit(course);
+    copyTemplate();
+    for (int page = 0; page < 60; page++) {
+      ToyRepository.write(student.resolve("page" + page + ".md"), "Another version");
+    }
+    commit(student);
+    ToyRepository.write(student.resolve(WORK), SOLVED);
+
+    assertThatThrownBy(this::update).hasMessageContaining("nothing was changed");
+    assertThat(git(student, "rev-list", "HEAD")).hasLineCount(1);
+  }
+
+  @Test
+  void wrongBaseOfAReleasedUpdaterIsDiagnosedAndRepaired(@TempDir Path empty) throws Exception {
+    ToyRepository.write(course.resolve(".mvn/course.bsh"), "");
+    ToyRepository.write(course.resolve("serve"), "");
+    commit(course);
+    copyTemplate();
+    commit(student);
+    ToyRepository.write(student.resolve("page1.md"), "Edited before");
+    commit(student);
+    ToyRepository.write(course.resolve("page2.md"), "Corrected");
+    Files.delete(course.resolve("page3.md"));
+    commit(course);
+    release(3);
+    git(student, "config", "user.name", "A");
+    git(student, "config", "user.email", "a@localhost");
+    git(student, "fetch", course.toString());
+    String connect = "Connect this repository to the course's history";
+    git(student, "merge", "-sours", "--allow-unrelated-histories", "-m", connect, "FETCH_HEAD^");
+    git(student, "merge", "-m", "Update the course", "FETCH_HEAD");
+    ToyRepository.write(student.resolve("week3.md"), "Edited afterwards");
+    commit(student);
+    ToyRepository.write(student.resolve(WORK), SOLVED);
+    String damaged = git(student, "rev-parse", "HEAD");
+    release(4);
+    assertThat(doctor(empty)).contains("XX  update", "Update.java");
+
+    update();
+
+    assertThat(git(student, "diff", "--name-only", "upstream/HEAD").lines())
+        .containsExactly("page1.md", WORK, "week3.md");
+    assertThat(student.resolve(WORK)).hasContent(SOLVED);
+    assertThat(git(student, "rev-list", "--first-parent", "HEAD")).contains(damaged);
+    assertThat(update()).containsExactly("You have the latest version.");
+    assertThat(doctor(empty)).contains("ok  git").doesNotContain("XX  update");
+  }
+
+  /// Maven does not start with an empty folder as its JDK, so the doctor downloads nothing.
+  private String doctor(Path empty) throws IOException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var doctor =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "../Doctor.java", student.toString());
+    doctor.environment().put("JAVA_HOME", empty.toString());
+    try (var output = doctor.redirectErrorStream(true).start().getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   @Test

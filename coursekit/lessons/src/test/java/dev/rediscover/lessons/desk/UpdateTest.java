@@ -352,6 +352,101 @@ class UpdateTest {
   }
 
   @Test
+  void update_commitsAndNamesOnlySourcesAndCourseFiles() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(mine.resolve("diary.md"), "public");
+    git(mine, "add", "diary.md");
+    git(mine, "commit", "--quiet", "--message", "Diary");
+    for (String path : List.of("diary.md", "staged.txt", "week01-toy/src/main/notes.txt")) {
+      ToyRepository.write(mine.resolve(path), "private");
+    }
+    git(mine, "add", "staged.txt");
+    String status = new Git(mine).run("status", "--porcelain").text();
+    String server = "exercises/project/servers/go/my [1].go";
+    ToyRepository.write(mine.resolve(server), "package main");
+    ToyRepository.write(mine.resolve(OWN), "package toy; class Own {}");
+    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
+    goOn(course);
+
+    List<String> output = update(mine);
+
+    assertThat(new Git(mine).run("status", "--porcelain").text()).isEqualTo(status);
+    assertThat(output).containsSequence("  " + server, "  " + COUNTER, "  " + OWN);
+  }
+
+  @Test
+  void update_inASubfolderOfAnotherRepository_changesNothing() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(mine.resolve("private.txt"), "private");
+    goOn(course);
+
+    assertThatThrownBy(() -> update(mine.resolve("week01-toy")))
+        .hasMessageContaining("not the root");
+    assertThat(new Git(mine).run("status", "--porcelain").text()).isEqualTo("?? private.txt\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void update_thatWouldLoseAFile_isRolledBack(boolean isTheCourses) throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    String before = new Git(mine).run("rev-parse", "HEAD").text();
+    if (isTheCourses) {
+      git(mine, "config", "pull.twohead", "ours");
+    } else {
+      ToyRepository.write(mine.resolve("README.md"), "private");
+    }
+    goOn(course);
+
+    assertThatThrownBy(() -> update(mine)).hasMessageContainingAll("README.md", "rolled back");
+    assertThat(new Git(mine).run("rev-parse", "HEAD").text()).isEqualTo(before);
+    assertThat(new Git(mine).run("worktree", "list").text()).hasLineCount(1);
+  }
+
+  @Test
+  void update_ofAnEditedFileThatTheCourseRenamed_keepsTheEdit() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    String renamed = COUNTER.replace("java/toy", "java");
+    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
+    git(course, "mv", COUNTER, renamed);
+    goOn(course);
+
+    update(mine);
+    assertThat(mine.resolve(renamed)).hasContent(ToyRepository.SOLVED);
+  }
+
+  @Test
+  void update_thatRetiresAnExercise_leavesNothingToFinish() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
+    Files.delete(course.resolve(COUNTER));
+    String retired = "retired/" + COUNTER.replace("main", "starter");
+    ToyRepository.write(course.resolve(retired), starter(ToyRepository.SOLUTION));
+    goOn(course);
+
+    update(mine);
+    assertThat(mine.resolve(COUNTER)).hasContent(ToyRepository.SOLVED);
+    assertThat(Update.finish(mine)).isEmpty();
+  }
+
+  @Test
+  void update_thatTheNewUpdaterCannotFinish_isRolledBack() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(
+        course.resolve("coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java"),
+        "void main(String[] args) { IO.println(args[1]); System.exit(1); }");
+    goOn(course);
+
+    assertThatThrownBy(() -> update(mine)).hasMessageContainingAll("--finish", "rolled back");
+    assertThat(mine.resolve("README.md")).doesNotExist();
+  }
+
+  @Test
   void merge_keepsWhatIsNoMethod() {
     String base = "class Toy {\n  int find(int key) {\n    return 0;\n  }\n}\n";
     String mine =
@@ -374,7 +469,7 @@ class UpdateTest {
   void update_ofAFolderThatIsNoClone_saysWhatToDo() {
     assertThatThrownBy(() -> update(folder))
         .isInstanceOf(UpdateError.class)
-        .hasMessageContaining("Clone the course again");
+        .hasMessageContaining("project, drills and design labs");
   }
 
   @Test
