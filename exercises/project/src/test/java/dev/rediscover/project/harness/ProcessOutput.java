@@ -25,10 +25,6 @@ final class ProcessOutput {
     }
   }
 
-  synchronized long size() {
-    return size;
-  }
-
   synchronized String text() {
     long omitted = size - kept.size();
     return (omitted > 0 ? "(" + omitted + " bytes are omitted)\n" : "") + kept.toString(UTF_8);

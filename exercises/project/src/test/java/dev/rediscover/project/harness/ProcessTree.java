@@ -24,9 +24,6 @@ import java.util.stream.Stream;
 /// group when the pipe from this JVM closes. That also happens if this JVM is killed with SIGKILL.
 /// Elsewhere, a shutdown hook kills the descendants.
 public final class ProcessTree implements AutoCloseable {
-  /// A process that prints more than this is killed.
-  static final long MAX_OUTPUT_MB = 100;
-
   static final boolean HAS_BASH = !ServerCommand.IS_WINDOWS && ServerCommand.isInstalled("bash");
 
   /// It reports the process group on its standard error. Job control is off again before `wait`,
@@ -78,10 +75,6 @@ public final class ProcessTree implements AutoCloseable {
     try (InputStream in = process.getInputStream()) {
       for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
         output.append(chunk, count);
-        if (hasFlooded()) {
-          close();
-          return;
-        }
       }
     } catch (IOException e) {
       // The process is gone, and the output so far is all there is.
@@ -92,15 +85,11 @@ public final class ProcessTree implements AutoCloseable {
     return process.isAlive();
   }
 
-  boolean hasFlooded() {
-    return output.size() > MAX_OUTPUT_MB << 20;
-  }
-
   /// Waits for the exit and for the last output. Returns false if the process is still running.
   public boolean awaitExit(Duration limit) {
     try {
       boolean hasExited = process.waitFor(limit);
-      if (hasExited && !Thread.currentThread().equals(reader)) {
+      if (hasExited) {
         reader.join(Duration.ofSeconds(1));
       }
       return hasExited;

@@ -280,9 +280,7 @@ public final class StageServer implements AutoCloseable {
   private String state() {
     // A crash closes the sockets a moment before the process exits.
     boolean hasExited = process.awaitExit(Duration.ofMillis(100));
-    if (process.hasFlooded()) {
-      return "was killed because it printed more than " + ProcessTree.MAX_OUTPUT_MB + " MB";
-    } else if (isKilled) {
+    if (isKilled) {
       return "was killed by the test";
     }
     String alive = isPaused ? "is paused by the test" : "is running";

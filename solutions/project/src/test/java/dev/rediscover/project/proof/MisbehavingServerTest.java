@@ -50,7 +50,7 @@ class MisbehavingServerTest {
         case "sleep" -> Thread.sleep(Duration.ofMinutes(5));
         case "flood" -> {
           byte[] lines = "flooding\n".repeat(10_000).getBytes(UTF_8);
-          while (!System.out.checkError()) {
+          for (int i = 0; i < 1300; i++) {
             System.out.write(lines);
           }
         }
@@ -123,9 +123,10 @@ class MisbehavingServerTest {
   }
 
   @Test
-  void flood_isStopped() throws Exception {
+  void flood_isDiscarded() throws Exception {
     StageFailure failure = failure(faulty("flood"));
-    assertThat(failure.row("got")).contains("printed more than 100 MB");
+    assertThat(failure.row("got")).isEqualTo("the process exited with status 0");
+    assertThat(failure.row("output")).contains("the end of 111 MB");
     assertThat(failure.getMessage()).hasSizeLessThan(2000);
   }
 
