@@ -1,6 +1,7 @@
 package dev.rediscover.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rediscover.lessons.Wire;
@@ -133,11 +134,13 @@ final class MainTest {
         ServerProcess server =
             ServerProcess.start("--port", "" + taken.getLocalPort(), "--bind", "127.0.0.1")) {
       assertThat(server.exitCode()).isEqualTo(CANNOT_START);
+      // The reason is in the language of the environment.
+      int port = taken.getLocalPort();
+      String reason =
+          catchThrowable(() -> new ServerSocket(port, 1, taken.getInetAddress()).close())
+              .getMessage();
       assertThat(server.output())
-          .endsWith(
-              " ERROR can't listen on 127.0.0.1 port "
-                  + taken.getLocalPort()
-                  + ": Address already in use")
+          .endsWith(" ERROR can't listen on 127.0.0.1 port " + port + ": " + reason)
           .doesNotContain("\n");
     }
   }

@@ -38,7 +38,7 @@ final class RaftDisk {
   /// Whether an error message says that the file system refused to grow. That can happen despite
   /// free space, under a quota or without free inodes.
   static boolean isOutOfSpace(String error) {
-    return error.contains("No space left on device") || error.contains("Disk quota exceeded");
+    return NoSpaceMessages.lookUp().stream().anyMatch(error::contains);
   }
 
   /// False after a failed snapshot, until the disk has gained space or the retry is due.

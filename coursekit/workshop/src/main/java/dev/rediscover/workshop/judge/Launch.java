@@ -125,6 +125,8 @@ record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, St
     Optional<String> path = Optional.ofNullable(environment.get("PATH"));
     environment.keySet().retainAll(List.of("SystemRoot", "LANG"));
     path.ifPresent(value -> environment.put("PATH", value));
+    // FaultSymptoms matches the untranslated messages of the C library and the toolchains.
+    environment.put("LC_MESSAGES", "C");
     // Compilers need a place for their caches.
     for (String name : List.of("HOME", "TMPDIR", "TMP", "LOCALAPPDATA")) {
       environment.put(name, temporary.toString());
