@@ -34,6 +34,16 @@ final class Records {
           "the compiler (crashed|failed)|the grader cannot|the build (was stopped|ended with)"
               + "|the total time limit|all tests together took");
 
+  /// Marks the records of a grader that tolerates debugging code. Those up to 1.3.0 lack it.
+  private static final String TOLERANT = "debuggingTolerated";
+
+  /// What those releases may have held against a correct solution: its output, an API that is now
+  /// allowed, or an I/O error whose translated message they did not recognize.
+  private static final Pattern OLD_PENALTY =
+      Pattern.compile(
+          "MB printed|(?<!System\\.exit), which no solution needs"
+              + "|(IO|FileSystem|FileNotFound|NoSuchFile|Socket)Exception");
+
   private final Path folder;
 
   /// @param folder the module's folder of records
@@ -119,7 +129,8 @@ final class Records {
       JsonObject json =
           new Gson().fromJson(Files.exists(file) ? Texts.read(file) : "", JsonObject.class);
       return Optional.ofNullable(new Gson().fromJson(json, type))
-          .filter(known -> json.has(CHECKED) || !isSuspect.test(known));
+          .filter(known -> json.has(CHECKED) || !isSuspect.test(known))
+          .filter(_ -> json.has(TOLERANT) || !OLD_PENALTY.matcher(json.toString()).find());
     } catch (JsonParseException | UncheckedIOException halfWritten) {
       // Perhaps in the middle of a letter.
       return Optional.empty();
@@ -142,6 +153,7 @@ final class Records {
   private void write(String name, Record content) {
     JsonObject json = new Gson().toJsonTree(content).getAsJsonObject();
     json.addProperty(CHECKED, true);
+    json.addProperty(TOLERANT, true);
     Texts.write(folder.resolve(name), json.toString());
   }
 }

@@ -45,6 +45,32 @@ class RecordsTest {
     assertThat(records.tried("p")).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "more than 16 MB printed",
+        "a static field or block of Raft uses java.lang.System.getenv, which no solution needs.",
+        "Raft$1 is a java.util.logging.Formatter, which no solution needs.",
+        "NoSuchFileException: target/trace.log",
+        "IOException: Auf dem Gerät ist kein Speicherplatz mehr verfügbar"
+      })
+  void gradeThatRelease130MayHaveLowered_isDiscardedOnce(String failure) {
+    String json =
+        """
+        {"print": "p", "problem": "PROBLEM", "notes": ["NOTE"], "machineChecked": true,
+         "results": [{"test": "T#t", "verdict": "CRASHED", "message": "RESULT", "runs": 1}]}
+        """;
+    var records = new Records(folder);
+    Texts.write(folder.resolve("ann.json"), json);
+    assertThat(records.judged("ann", "p")).isPresent();
+    for (String place : List.of("PROBLEM", "NOTE", "RESULT")) {
+      Texts.write(folder.resolve("ann.json"), json.replace(place, failure));
+      assertThat(records.judged("ann", "p")).as(place).isEmpty();
+    }
+    records.keep("ann", new Records.Judged("p", List.of(), failure, List.of()));
+    assertThat(records.judged("ann", "p")).isPresent();
+  }
+
   @Test
   void confirmedFailure_isKept() {
     var result = new TestResult("T#t", Verdict.CRASHED, "", "Address already in use", 1);
