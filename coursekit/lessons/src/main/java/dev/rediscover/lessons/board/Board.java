@@ -106,6 +106,7 @@ public final class Board {
       lines.add("  built on your own " + around.layers().named() + ", not on the reference");
     }
     lines.addAll(editedTests());
+    lines.addAll(around.graderNotes());
     lines.addAll(skipped());
     lines.add("");
     lines.addAll(ProgressNotes.stale(around.progress()));
@@ -121,6 +122,7 @@ public final class Board {
     var lines = new ArrayList<String>();
     lines.addAll(board.rows());
     lines.addAll(editedTests());
+    lines.addAll(around.graderNotes());
     lines.addAll(skipped());
     lines.add("");
     lines.addAll(board.next());

@@ -26,6 +26,7 @@ import java.util.Map;
 /// @param progress what is done of them, from this run and earlier ones
 /// @param earlier the exercises whose result is of other code than is there now
 /// @param position the exercise that the learner last worked on, or nothing
+/// @param graderNotes the lines about code that the grader refuses
 public record Surroundings(
     Layers layers,
     List<String> warnings,
@@ -33,7 +34,8 @@ public record Surroundings(
     WholeModule module,
     Progress progress,
     List<String> earlier,
-    String position) {
+    String position,
+    List<String> graderNotes) {
   /// Nothing is known but the run.
   public static final Surroundings NONE =
       new Surroundings(
@@ -44,6 +46,18 @@ public record Surroundings(
           new Progress(Map.of()),
           List.of(),
           "");
+
+  /// The surroundings of code that the grader accepts.
+  public Surroundings(
+      Layers layers,
+      List<String> warnings,
+      List<String> editedTests,
+      WholeModule module,
+      Progress progress,
+      List<String> earlier,
+      String position) {
+    this(layers, warnings, editedTests, module, progress, earlier, position, List.of());
+  }
 
   /// Looks around a run that has just ended, and keeps its results for the next.
   public static Surroundings of(RunResult run) {
@@ -79,6 +93,7 @@ public record Surroundings(
         module,
         progress,
         progress.earlier(code::isCurrent),
-        LearnerPosition.update(run, before));
+        LearnerPosition.update(run, before),
+        GraderNotes.of(folder));
   }
 }

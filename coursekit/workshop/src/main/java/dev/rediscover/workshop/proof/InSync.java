@@ -7,6 +7,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
+import dev.rediscover.workshop.starter.GeneratedProfile;
 import dev.rediscover.workshop.starter.StarterTree;
 import java.io.File;
 import java.io.IOException;
@@ -48,7 +49,9 @@ final class InSync implements Proof {
     var problems = new ArrayList<>(tree.problems());
     compareFiles(module, tree, there, problems);
     compareTestList(module, problems);
+    compareProfile(module, problems);
     if (module.isDrills()) {
+      compareProfile(CourseModule.project(module.root()), problems);
       compareTestList(CourseModule.project(module.root()), problems);
     }
     compareHunts(module, problems);
@@ -89,6 +92,13 @@ final class InSync implements Proof {
     if (!untrue.isEmpty()) {
       String all = Texts.count(untrue.size(), "file") + " in all; " + REPAIR;
       problems.add(Problem.at(module.show(module.starterMain()), all));
+    }
+  }
+
+  private static void compareProfile(CourseModule module, List<Problem> problems) {
+    var profile = new GeneratedProfile(module);
+    if (profile.isStale()) {
+      problems.add(Problem.at(module.show(profile.file()), "is of an older solution; " + REPAIR));
     }
   }
 

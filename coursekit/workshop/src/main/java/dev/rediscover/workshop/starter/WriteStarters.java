@@ -67,8 +67,10 @@ public final class WriteStarters {
     if (problems.isEmpty()) {
       for (Plan plan : plans) {
         int changed = plan.write(guard) + writeTestList(plan.module());
+        changed += new GeneratedProfile(plan.module()).write();
         if (plan.module().isDrills()) {
-          changed += writeTestList(CourseModule.project(course.root()));
+          CourseModule project = CourseModule.project(course.root());
+          changed += writeTestList(project) + new GeneratedProfile(project).write();
         }
         changed += Hunts.of(plan.module()).write() ? 1 : 0;
         told.accept(plan.module().name() + ": " + Texts.count(changed, "file") + " changed");

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.inspection.RecordMembers;
 import java.lang.classfile.ClassBuilder;
-import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
@@ -38,27 +38,10 @@ final class Equality {
         .filter(ours -> !RecordMembers.code(ours).equals(RecordMembers.code(method)));
   }
 
-  /// True if this would make objects of one of our classes equal that aren't in our solution.
-  boolean deceives(MethodModel method) {
-    String type = model.thisClass().asInternalName();
-    // With other names for its components, a record can't take over what is made of ours.
-    boolean isOther = made.isEmpty() && reference.hasRecord(type);
-    return isWritten(method) && reference.has(type) && !reference.writesEquals(type)
-        || isOther
-            && method.methodName().equalsString("<init>")
-            && !RecordMembers.handsOver(method);
-  }
-
   /// True if this method is only to see objects of its own class.
   boolean needsGuard(MethodModel method) {
-    return isWritten(method) && !reference.has(model.thisClass().asInternalName());
-  }
-
-  static boolean isWritten(MethodModel method) {
-    return method.methodName().equalsString("equals")
-        && method.methodTypeSymbol().equals(TYPE)
-        && method.code().isPresent()
-        && !RecordMembers.isOfRecord(method);
+    return RecordMembers.isWrittenEquals(method)
+        && !reference.has(model.thisClass().asInternalName());
   }
 
   /// Puts the method into the class under another name, and one before it that looks at the type.

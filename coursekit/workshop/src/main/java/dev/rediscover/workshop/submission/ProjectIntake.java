@@ -2,6 +2,7 @@ package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.inspection.Inspector;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
@@ -18,13 +19,10 @@ import org.jspecify.annotations.NullMarked;
 /// JVM gets a copy that has passed the [Scan].
 @NullMarked
 public final class ProjectIntake {
-  private static final String RAFT_PACKAGE = "dev/rediscover/project/raft/";
+  private static final String RAFT_PACKAGE = Inspector.RAFT_PACKAGE;
 
   /// Given code that only the server's process runs.
   private static final String HOST_PACKAGE = RAFT_PACKAGE + "host/";
-
-  /// The host's only type without file or network access that a Raft has reason to name.
-  private static final String STATE_MACHINE = HOST_PACKAGE + "HostedStateMachine";
 
   private static final int NAME_MAX = 1_000;
 
@@ -58,7 +56,7 @@ public final class ProjectIntake {
     Compiler.Compiled compiled = build.compile();
     Map<String, byte[]> server = compiled.classes();
     Predicate<String> isCourse =
-        name -> name.equals(STATE_MACHINE) || server.containsKey(name.replace('/', '.'));
+        name -> name.equals(Inspector.STATE_MACHINE) || server.containsKey(name.replace('/', '.'));
     var scan = new Scan(reference, isCourse, false);
     var scanned = new TreeMap<String, byte[]>();
     for (Map.Entry<String, byte[]> type : server.entrySet()) {

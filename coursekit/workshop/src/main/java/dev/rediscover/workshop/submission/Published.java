@@ -1,35 +1,21 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.inspection.Inspector;
+import dev.rediscover.lessons.inspection.RecordMembers;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
-import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
-/// Finds answers that were published, where a cohort has questions of its own: a prediction that runs the code,
-/// and a bug hunt's test that is our solution's.
+/// Finds a bug hunt's test that is a copy of the published one, which earns nothing in a cohort.
 final class Published {
-  private static final String PREDICTIONS = "dev/rediscover/prediction/";
   private static final String HUNTS = "dev/rediscover/hunt/";
-
-  /// A prediction is a text. It may be put together, but of nothing that could know the answer.
-  private static final Set<String> TEXTS =
-      Set.of(
-          "java/lang/Integer",
-          "java/lang/Long",
-          "java/lang/Object",
-          "java/lang/String",
-          "java/lang/StringBuilder",
-          "java/lang/UnsupportedOperationException",
-          "java/util/List",
-          "java/util/StringJoiner");
 
   private final Reference reference;
 
@@ -37,25 +23,13 @@ final class Published {
     this.reference = reference;
   }
 
-  /// True if this class could have its answers from another one.
-  static boolean inherits(ClassModel type) {
-    return type.thisClass().asInternalName().startsWith(PREDICTIONS)
-        && type.superclass().stream()
-            .noneMatch(up -> up.asInternalName().equals("java/lang/Object"));
-  }
-
   /// What is wrong with a method; nothing if it isn't an answer, or is its author's.
   Optional<String> wrong(ClassModel type, MethodModel method) {
     String name = type.thisClass().asInternalName();
-    if (name.startsWith(PREDICTIONS)
-        && method.code().stream()
-            .flatMap(code -> code.elementStream())
-            .anyMatch(Published::mayKnowTheAnswer)) {
-      return Optional.of("runs the code whose result it should predict");
-    }
     return name.startsWith(HUNTS)
             && reference.method(name, method).filter(ours -> isCopy(ours, method)).isPresent()
-        ? Optional.of("is the test that was published with the course")
+        ? Optional.of(
+            Inspector.sentence(type, method, "is the test that was published with the course"))
         : Optional.empty();
   }
 
@@ -80,15 +54,5 @@ final class Published {
       }
     }
     return texts;
-  }
-
-  private static boolean mayKnowTheAnswer(CodeElement element) {
-    return switch (element) {
-      case InvokeInstruction call -> !TEXTS.contains(call.owner().asInternalName());
-      case InvokeDynamicInstruction call ->
-          !call.bootstrapMethod().owner().displayName().equals("StringConcatFactory");
-      case FieldInstruction field -> true;
-      default -> false;
-    };
   }
 }

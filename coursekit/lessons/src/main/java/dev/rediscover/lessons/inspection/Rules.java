@@ -1,4 +1,4 @@
-package dev.rediscover.workshop.submission;
+package dev.rediscover.lessons.inspection;
 
 import java.util.Map;
 import java.util.Set;
@@ -157,9 +157,9 @@ final class Rules {
   private static final Set<String> OPENERS =
       Set.of("java/io/PrintStream", "java/io/PrintWriter", "java/util/Formatter");
 
-  private final Reference reference;
+  private final ReferenceProfile reference;
 
-  Rules(Reference reference) {
+  Rules(ReferenceProfile reference) {
     this.reference = reference;
   }
 
@@ -170,7 +170,7 @@ final class Rules {
     }
     int slash = type.lastIndexOf('/');
     String home = slash < 0 ? "" : type.substring(0, slash);
-    String outermost = type.replaceFirst("\\$.*", "");
+    String outermost = type.contains("$") ? type.substring(0, type.indexOf('$')) : type;
     if (NOT_THESE.contains(outermost)) {
       return false;
     }

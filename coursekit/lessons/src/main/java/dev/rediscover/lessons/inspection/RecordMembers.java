@@ -1,4 +1,4 @@
-package dev.rediscover.workshop.submission;
+package dev.rediscover.lessons.inspection;
 
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Map;
 
 /// What the compiler makes of a record: its constructor, its accessors, `equals`, `hashCode` and `toString`.
-final class RecordMembers {
+public final class RecordMembers {
   private RecordMembers() {}
 
   /// The names and types of a record's components, in order; none for another class.
-  static List<String> components(ClassModel model) {
+  public static List<String> components(ClassModel model) {
     return model.findAttribute(Attributes.record()).stream()
         .flatMap(all -> all.components().stream())
         .map(RecordMembers::text)
@@ -37,7 +37,7 @@ final class RecordMembers {
   /// Those members of a record that nobody has written, and its constructor, by their name and type.
   ///
   /// Two records are equal if their constructors have made the same of them, so that is no learner's business.
-  static Map<String, MethodModel> made(ClassModel model) {
+  public static Map<String, MethodModel> made(ClassModel model) {
     List<String> components = components(model);
     Map<String, MethodModel> made = new HashMap<>();
     for (MethodModel method : model.methods()) {
@@ -63,7 +63,7 @@ final class RecordMembers {
         .equals(constructor.parameterList().stream().map(ClassDesc::descriptorString).toList());
   }
 
-  static String key(MethodModel method) {
+  public static String key(MethodModel method) {
     return method.methodName().stringValue() + method.methodType().stringValue();
   }
 
@@ -92,8 +92,16 @@ final class RecordMembers {
                 && call.bootstrapMethod().owner().displayName().equals("ObjectMethods"));
   }
 
+  /// Whether a method overrides `equals` in the source code.
+  public static boolean isWrittenEquals(MethodModel method) {
+    return method.methodName().equalsString("equals")
+        && method.methodType().equalsString("(Ljava/lang/Object;)Z")
+        && method.code().isPresent()
+        && !isOfRecord(method);
+  }
+
   /// What a method does, to compare it with another one of the same record.
-  static List<String> code(MethodModel method) {
+  public static List<String> code(MethodModel method) {
     var code = new ArrayList<String>();
     method
         .code()

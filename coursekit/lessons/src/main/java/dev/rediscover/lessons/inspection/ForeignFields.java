@@ -1,4 +1,4 @@
-package dev.rediscover.workshop.submission;
+package dev.rediscover.lessons.inspection;
 
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;

@@ -1,0 +1,107 @@
+package dev.rediscover.lessons.inspection;
+
+import dev.rediscover.lessons.Cohort;
+import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.SourcePaths;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/// Applies the grader's [Inspector] to a learner's compiled module.
+@NullMarked
+public final class GraderPreview {
+  private GraderPreview() {}
+
+  /// A sentence for each piece of code that the grader refuses and that may cost points.
+  ///
+  /// @param loader loads the module's tests
+  public static List<String> of(Path module, ClassLoader loader) {
+    return ReferenceProfile.generated(String.valueOf(module.getFileName()))
+        .map(reference -> inspect(module, reference, loader))
+        .orElse(List.of());
+  }
+
+  private static List<String> inspect(Path module, ReferenceProfile reference, ClassLoader loader) {
+    boolean isProject = ProjectTrack.isModule(module);
+    Map<String, ClassModel> own = ownClasses(module);
+    Predicate<String> isGiven =
+        isProject ? Inspector.STATE_MACHINE::equals : Inspector::isGuidedTrack;
+    boolean isCohort = !isProject && !System.getProperty(Cohort.PROPERTY, "").isBlank();
+    var inspector = new Inspector(reference, isGiven.or(own::containsKey), isCohort);
+    var reachable = new ReachableCode(own, reference::has);
+    var found = new ArrayList<String>();
+    own.forEach((name, model) -> {
+      if (!reference.has(name) && isTaken(name, loader)) {
+        found.add(name.replace('/', '.') + " has the name of one of the course's classes.");
+      }
+      // On the guided track, even an unused class fails the whole submission.
+      if (!isProject || reachable.contains(model)) {
+        inspector.refusal(model).ifPresent(found::add);
+      }
+      for (MethodModel method : model.methods()) {
+        if (reachable.contains(method)) {
+          inspector
+              .refusal(model, method)
+              .or(() -> OutsidePaths.in(model, method))
+              .ifPresent(found::add);
+        }
+      }
+    });
+    return found.stream().distinct().toList();
+  }
+
+  /// The learner's own classes do not count, including those of earlier weeks.
+  private static boolean isTaken(String name, ClassLoader loader) {
+    List<String> places = loader.resources(name + ".class").map(URL::getPath).distinct().toList();
+    String learners = ".*(?<!/solutions)/week\\d\\d-[^/]*/target/(classes/|mine-).*";
+    return places.size() > 1 && !places.stream().allMatch(place -> place.matches(learners));
+  }
+
+  /// The classes that were compiled from the learner's source folder, as the grader would run them.
+  private static Map<String, ClassModel> ownClasses(Path module) {
+    Set<String> sources =
+        new HashSet<>(
+            new ModuleSources(List.of(module.resolve(SourcePaths.MAIN))).files().keySet());
+    if (ProjectTrack.isModule(module)) {
+      sources.removeAll(SharedRaft.givenSources(module.resolve("../..")).keySet());
+    }
+    var own = new TreeMap<String, ClassModel>();
+    for (Path file : Fingerprint.files(module.resolve("target/classes"))) {
+      if (file.toString().endsWith(".class")) {
+        ClassModel model = parse(file);
+        String name = model.thisClass().asInternalName();
+        String folder = name.substring(0, name.lastIndexOf('/') + 1);
+        model
+            .findAttribute(Attributes.sourceFile())
+            .filter(source -> sources.contains(folder + source.sourceFile().stringValue()))
+            .ifPresent(_ -> own.put(name, CallSubstitution.apply(model)));
+      }
+    }
+    return own;
+  }
+
+  private static ClassModel parse(Path file) {
+    try {
+      return ClassFile.of().parse(Files.readAllBytes(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
