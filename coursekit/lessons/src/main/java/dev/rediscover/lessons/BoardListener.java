@@ -3,6 +3,7 @@ package dev.rediscover.lessons;
 import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.CheckResult;
 import dev.rediscover.lessons.board.ExerciseResult;
+import dev.rediscover.lessons.board.GraderNotes;
 import dev.rediscover.lessons.board.Json;
 import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.lessons.board.RunResult;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -55,6 +57,7 @@ public final class BoardListener implements TestExecutionListener {
   private ExitWatch exits;
   private SignOfLife signs;
   private RunScreen screen;
+  private CompletableFuture<List<String>> graderNotes;
   private Thread runner;
   private ExitWatch.SystemExit exit;
   private int tests;
@@ -88,6 +91,8 @@ public final class BoardListener implements TestExecutionListener {
     Patience.renew();
     Explanations.clear();
     started.getRoots().forEach(this::collect);
+    graderNotes =
+        showsProgress() ? GraderNotes.start(folder) : CompletableFuture.completedFuture(List.of());
     exits = ExitWatch.start(this::exit);
     screen = new RunScreen();
     // An IDE shows each test's output separately, and a debugger needs every line at once.
@@ -251,7 +256,8 @@ public final class BoardListener implements TestExecutionListener {
     if (!namesTests() && !isIde()) {
       Progress.recordRetired(folder, exercises(check -> check.isRetired));
     }
-    Surroundings around = run.learners() ? Surroundings.of(run) : Surroundings.NONE;
+    Surroundings around =
+        run.learners() ? Surroundings.of(run, graderNotes.join()) : Surroundings.NONE;
     write(folder.resolve("target"), Json.of(run, around.progress()));
     var board = new Board(run, Lesson.read(folder), around);
     screen.print(printable(board.text(printed, screen.rowsBelowReport())));

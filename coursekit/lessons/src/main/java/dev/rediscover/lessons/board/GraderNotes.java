@@ -6,14 +6,21 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// The board's lines about code that runs on the learner's machine but not in the grader.
 @NullMarked
-final class GraderNotes {
+public final class GraderNotes {
   private static final int SHOWN = 3;
 
   private GraderNotes() {}
+
+  /// Inspects the module in the background, so that the board does not wait for it.
+  public static CompletableFuture<List<String>> start(Path module) {
+    return CompletableFuture.supplyAsync(
+        () -> of(module), Thread.ofPlatform().daemon().name("grader-rules")::start);
+  }
 
   static List<String> of(Path module) {
     List<String> refused;

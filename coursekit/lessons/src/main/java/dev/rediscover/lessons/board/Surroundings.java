@@ -61,6 +61,11 @@ public record Surroundings(
 
   /// Looks around a run that has just ended, and keeps its results for the next.
   public static Surroundings of(RunResult run) {
+    return of(run, GraderNotes.of(run.folder()));
+  }
+
+  /// The same, if the code has already been inspected.
+  public static Surroundings of(RunResult run, List<String> graderNotes) {
     Path folder = run.folder();
     Layers layers = Layers.ofThisRun();
     WholeModule module = WholeModule.of(run);
@@ -94,6 +99,6 @@ public record Surroundings(
         progress,
         progress.earlier(code::isCurrent),
         LearnerPosition.update(run, before),
-        GraderNotes.of(folder));
+        graderNotes);
   }
 }

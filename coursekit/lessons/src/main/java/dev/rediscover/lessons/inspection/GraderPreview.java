@@ -4,6 +4,7 @@ import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.SourcePaths;
 import java.io.IOException;
@@ -45,7 +46,15 @@ public final class GraderPreview {
         isProject ? Inspector.STATE_MACHINE::equals : Inspector::isGuidedTrack;
     boolean isCohort = !isProject && !System.getProperty(Cohort.PROPERTY, "").isBlank();
     var inspector = new Inspector(reference, isGiven.or(own::containsKey), isCohort);
-    var reachable = new ReachableCode(own, reference::has);
+    Set<String> given = sources(module.resolve(SourcePaths.GIVEN));
+    given.removeAll(new RetiredSources(module).starters().keySet());
+    Set<String> edited = sources(module.resolve(SourcePaths.MAIN));
+    var reachable =
+        new ReachableCode(
+            own,
+            model ->
+                reference.has(model.thisClass().asInternalName())
+                    && edited.contains(source(model)));
     var found = new ArrayList<String>();
     own.forEach((name, model) -> {
       if (!reference.has(name) && isTaken(name, loader)) {
@@ -54,6 +63,14 @@ public final class GraderPreview {
       // On the guided track, even an unused class fails the whole submission.
       if (!isProject || reachable.contains(model)) {
         inspector.refusal(model).ifPresent(found::add);
+      }
+      if (!reachable.contains(model)) {
+        return;
+      }
+      // The grader restores the constructors and the static initializer of a given class.
+      if (given.contains(source(model)) && reference.initializesFewerFields(model)) {
+        found.add(
+            name.replace('/', '.') + " is given code, so a field that you add is not initialized.");
       }
       for (MethodModel method : model.methods()) {
         if (reachable.contains(method)) {
@@ -74,11 +91,10 @@ public final class GraderPreview {
     return places.size() > 1 && !places.stream().allMatch(place -> place.matches(learners));
   }
 
-  /// The classes that were compiled from the learner's source folder, as the grader would run them.
+  /// The classes that were compiled from the module's source folders, as the grader would run them.
   private static Map<String, ClassModel> ownClasses(Path module) {
     Set<String> sources =
-        new HashSet<>(
-            new ModuleSources(List.of(module.resolve(SourcePaths.MAIN))).files().keySet());
+        sources(module.resolve(SourcePaths.MAIN), module.resolve(SourcePaths.GIVEN));
     if (ProjectTrack.isModule(module)) {
       sources.removeAll(SharedRaft.givenSources(module.resolve("../..")).keySet());
     }
@@ -86,15 +102,26 @@ public final class GraderPreview {
     for (Path file : Fingerprint.files(module.resolve("target/classes"))) {
       if (file.toString().endsWith(".class")) {
         ClassModel model = parse(file);
-        String name = model.thisClass().asInternalName();
-        String folder = name.substring(0, name.lastIndexOf('/') + 1);
-        model
-            .findAttribute(Attributes.sourceFile())
-            .filter(source -> sources.contains(folder + source.sourceFile().stringValue()))
-            .ifPresent(_ -> own.put(name, CallSubstitution.apply(model)));
+        if (sources.contains(source(model))) {
+          own.put(model.thisClass().asInternalName(), CallSubstitution.apply(model));
+        }
       }
     }
     return own;
+  }
+
+  private static Set<String> sources(Path... roots) {
+    return new HashSet<>(new ModuleSources(List.of(roots)).files().keySet());
+  }
+
+  /// The path of a class's source file under its root.
+  private static String source(ClassModel model) {
+    String name = model.thisClass().asInternalName();
+    String folder = name.substring(0, name.lastIndexOf('/') + 1);
+    return model
+        .findAttribute(Attributes.sourceFile())
+        .map(file -> folder + file.sourceFile().stringValue())
+        .orElse(name + ".java");
   }
 
   private static ClassModel parse(Path file) {

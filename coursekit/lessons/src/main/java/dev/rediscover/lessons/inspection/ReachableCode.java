@@ -27,9 +27,11 @@ final class ReachableCode {
   private final Queue<MethodModel> pending = new ArrayDeque<>();
 
   /// Follows the calls from the classes that the tests know.
-  ReachableCode(Map<String, ClassModel> classes, Predicate<String> isKnown) {
+  ReachableCode(Map<String, ClassModel> classes, Predicate<ClassModel> isKnown) {
     this.classes = classes;
-    classes.keySet().stream().filter(isKnown).forEach(name -> reach(name, ReachableCode::isEntry));
+    classes.values().stream()
+        .filter(isKnown)
+        .forEach(model -> reach(model.thisClass().asInternalName(), ReachableCode::isEntry));
     while (!pending.isEmpty()) {
       pending.remove().code().ifPresent(code -> code.forEach(this::follow));
     }

@@ -6,18 +6,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// What the rules need to know about a module's reference solution: its classes, and the APIs that
@@ -53,6 +60,8 @@ public final class ReferenceProfile {
       if (!RecordMembers.components(model).isEmpty()) {
         facts.add("record " + name);
         facts.add(components(model));
+      } else {
+        initializedFields(model).forEach((where, count) -> facts.add(assigns(model, where, count)));
       }
       for (PoolEntry entry : model.constantPool()) {
         if (entry instanceof ClassEntry type) {
@@ -104,6 +113,40 @@ public final class ReferenceProfile {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     }
+  }
+
+  /// How many fields the constructors and the static initializer assign, by their method name.
+  private static Map<String, Integer> initializedFields(ClassModel model) {
+    var counts = new HashMap<String, Integer>();
+    var seen = new HashSet<String>();
+    for (MethodModel method : model.methods()) {
+      String name = method.methodName().stringValue();
+      if (name.startsWith("<")) {
+        counts.putIfAbsent(name, 0);
+        for (CodeElement element : method.code().orElseThrow()) {
+          // Compilers differ in their synthetic fields.
+          if (element instanceof FieldInstruction field
+              && field.opcode() == (name.equals("<init>") ? Opcode.PUTFIELD : Opcode.PUTSTATIC)
+              && !field.name().stringValue().contains("$")
+              && seen.add(field.name().stringValue())) {
+            counts.merge(name, 1, Integer::sum);
+          }
+        }
+      }
+    }
+    return counts;
+  }
+
+  private static String assigns(ClassModel model, String method, int count) {
+    return "assigns " + model.thisClass().asInternalName() + " " + method + " " + count;
+  }
+
+  /// Whether an initializer that the reference also has assigns more fields in this class.
+  boolean initializesFewerFields(ClassModel model) {
+    return initializedFields(model).entrySet().stream()
+        .anyMatch(own ->
+            IntStream.range(0, own.getValue())
+                .anyMatch(fewer -> facts.contains(assigns(model, own.getKey(), fewer))));
   }
 
   private static String use(String user, String owner, String name) {

@@ -14,6 +14,7 @@ import dev.rediscover.lessons.board.RunResult;
 import dev.rediscover.lessons.board.Surroundings;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.source.Marked;
+import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.ReferenceSources;
 import dev.rediscover.lessons.source.Starter;
 import java.io.IOException;
@@ -117,6 +118,25 @@ class LearnerHabitsTest {
 
   private String run(String line) {
     return CoursePages.run(root, 0, line);
+  }
+
+  @Test
+  void codeThatTheGraderRefuses_isNamedOnTheBoardOfBothTracks() throws IOException {
+    assertThat(test(WEEK_1, "1.0")).doesNotContain("grader");
+
+    compileWithExit(WEEK_1, "dev.rediscover.store", "Dict");
+    assertThat(test(WEEK_1, "1.0"))
+        .contains("! The grader refuses", "Dict.stop uses java.lang.System.exit");
+    compileWithExit(ProjectTrack.MODULE, "dev.rediscover.project.raft", "Raft");
+    assertThat(test(ProjectTrack.MODULE, "p1.1")).contains("Raft.stop uses java.lang.System.exit");
+  }
+
+  private void compileWithExit(String module, String home, String type) throws IOException {
+    String path = home.replace('.', '/') + "/" + type + ".java";
+    String text = "package " + home + "; class " + type + " { void stop() { System.exit(1); } }";
+    write(root.resolve(module + "/src/main/java/" + path), text);
+    var compiled = new MemoryCompiler().compile(Map.of(path, text), List.of());
+    MemoryCompiler.write(compiled.classes(), root.resolve(module + "/target/classes"));
   }
 
   @Test

@@ -38,10 +38,10 @@ final class Records {
   private static final String TOLERANT = "debuggingTolerated";
 
   /// What those releases may have held against a correct solution: its output, an API that is now
-  /// allowed, or an I/O error whose translated message they did not recognize.
+  /// allowed, a field added to a given class, or an I/O error with a translated message.
   private static final Pattern OLD_PENALTY =
       Pattern.compile(
-          "MB printed|(?<!System\\.exit), which no solution needs"
+          "MB printed|NoSuchFieldError|(?<!System\\.exit), which no solution needs"
               + "|(IO|FileSystem|FileNotFound|NoSuchFile|Socket)Exception");
 
   private final Path folder;

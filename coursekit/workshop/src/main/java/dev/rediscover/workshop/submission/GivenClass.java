@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.inspection.RecordMembers;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
@@ -23,7 +24,9 @@ final class GivenClass {
     ClassModel handedIn = files.parse(theirs);
     Set<String> known =
         given.methods().stream().map(RecordMembers::key).collect(Collectors.toSet());
-    if (handedIn.methods().stream().allMatch(method -> known.contains(RecordMembers.key(method)))) {
+    if (variables(handedIn) == variables(given)
+        && handedIn.methods().stream()
+            .allMatch(method -> known.contains(RecordMembers.key(method)))) {
       return ours;
     }
     return files.transformClass(
@@ -31,5 +34,12 @@ final class GivenClass {
         ClassTransform.dropping(element ->
                 element instanceof MethodModel method && known.contains(RecordMembers.key(method)))
             .andThen(ClassTransform.endHandler(type -> given.methods().forEach(type::with))));
+  }
+
+  /// The number of fields, without the constants, which the compiler inlines.
+  private static long variables(ClassModel model) {
+    return model.fields().stream()
+        .filter(field -> field.findAttribute(Attributes.constantValue()).isEmpty())
+        .count();
   }
 }

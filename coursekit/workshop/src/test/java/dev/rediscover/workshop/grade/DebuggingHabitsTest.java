@@ -73,6 +73,8 @@ class DebuggingHabitsTest {
         Thread.dumpStack();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> IO.println("statistics")));
         System.gc();
+        // The real standard input carries the secret that signs the results.
+        assert System.in.getClass() == InputStream.nullInputStream().getClass();
       }
       public static void main(String[] args) {
         System.exit(new Scanner(System.in).nextInt());
@@ -99,18 +101,23 @@ class DebuggingHabitsTest {
   @Test
   void correctSolutionsEarnAllPoints(@TempDir Path root, @TempDir Path report) throws IOException {
     var toy = new ToyCourse(root);
+    String given = ToyCourse.COUNTER.replace("Counter", "UsesFiles");
     toy.write(
-        ToyCourse.COUNTER.replace("Counter", "UsesFiles"),
-        "package dev.rediscover.toy; class UsesFiles { Object f = java.nio.file.Path.of(\"\"); }");
+        given,
+        "package dev.rediscover.toy;\nclass UsesFiles {\n  Object f = java.nio.file.Path.of(\"\");\n}");
     String solution = toy.build().read(ToyCourse.COUNTER);
     submit("prints", solution, PRINTS);
     submit("settings", solution, SETTINGS);
     submit("loggers", solution, LOGGERS);
     submit("traces", solution, TRACES);
     submit("files", solution, FILES);
+    submit("counts", solution, "static { UsesFiles.calls++; }");
+    Texts.write(
+        submissions.resolve("counts/src/main/java/dev/rediscover/toy/UsesFiles.java"),
+        toy.read(given).replace("}", "\n  static int calls;\n}"));
 
     assertThat(new ToyGrader(toy.course(), submissions, report).grade())
-        .hasSize(5)
+        .hasSize(6)
         .allSatisfy(one -> assertThat(one.points()).isPositive().isEqualTo(one.pointsMax()));
   }
 

@@ -42,6 +42,8 @@ class GraderPreviewTest {
           Object file() throws IOException { return new java.util.logging.FileHandler("log"); }
           Supplier<Object> handlers() { return java.util.logging.Logger.getGlobal()::getHandlers; }
           Consumer<PrintStream> frames() { return new Error()::printStackTrace; }
+          void filters() { java.util.logging.Logger.getGlobal().setFilter(record -> true); }
+          void bundles() { java.util.logging.Logger.getGlobal().setResourceBundle(null); }
           public boolean equals(Object other) { return true; }
         }
         """;
@@ -51,7 +53,7 @@ class GraderPreviewTest {
     Path file = root.resolve("week01-cache/target/classes/dev/rediscover/store/Dict.class");
     var scanned = new Scan(reference, _ -> false, false).scan(Files.readAllBytes(file));
     assertThat(board)
-        .hasSize(8)
+        .hasSize(10)
         .map(sentence -> sentence + " The grader didn't run it.")
         .isEqualTo(scanned.notes());
   }
@@ -118,6 +120,15 @@ class GraderPreviewTest {
         """;
     assertThat(preview("exercises/project", "dev.rediscover.project.raft.Raft", code))
         .containsExactly("Util.trace uses java.io.FileWriter, which no solution needs.");
+  }
+
+  @Test
+  void aFieldInitializerThatIsAddedToAGivenClassIsReported() throws IOException {
+    String type = "dev.rediscover.consensus.Quiet";
+    Texts.write(root.resolve("week07-raft/src/given/java/dev/rediscover/consensus/Quiet.java"), "");
+    assertThat(preview("week07-raft", type, "class Quiet { int calls; }")).isEmpty();
+    assertThat(preview("week07-raft", type, "class Quiet { Object log = System.out; }"))
+        .containsExactly(type + " is given code, so a field that you add is not initialized.");
   }
 
   @Test
