@@ -3,6 +3,7 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.GradingFolder.Outcome;
 import java.io.IOException;
@@ -64,7 +65,12 @@ class ReleasedGradingTest {
   @Test
   void recordsGiveTheSameGradesAndOnlyANewSubmissionRuns() throws IOException {
     List<Path> released = Texts.walk(records);
-    List<String> expected = Files.readAllLines(folder.expected());
+    // It would be graded again, and run until its time limit.
+    TemporaryFiles.delete(folder.submissions().resolve("flooding"));
+    List<String> expected =
+        Files.readAllLines(folder.expected()).stream()
+            .filter(line -> !line.startsWith("flooding "))
+            .toList();
     folder.submit("late", "Counter", ">= MOST", "> MOST - 1");
 
     Outcome outcome = folder.grade(assignment);
@@ -77,6 +83,14 @@ class ReleasedGradingTest {
     for (Path file : released) {
       assertThat(Files.getLastModifiedTime(file)).as("%s", file).isEqualTo(UNPACKED);
     }
+  }
+
+  @Test
+  void aRecordOfTheOutputLimitIsDiscarded() {
+    Path week = records.resolve(recordsFolder);
+    var json = JsonParser.parseString(Texts.read(week.resolve("flooding.json"))).getAsJsonObject();
+
+    assertThat(new Records(week).judged("flooding", json.get("print").getAsString())).isEmpty();
   }
 
   /// These two affect how later submissions run, but no grade shows them.

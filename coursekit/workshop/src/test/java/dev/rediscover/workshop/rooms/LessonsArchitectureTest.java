@@ -26,6 +26,7 @@ class LessonsArchitectureTest {
           "chart",
           "question",
           "source",
+          "history",
           "build",
           "update",
           "project",
