@@ -179,16 +179,14 @@ final class Attempts {
     }
     try (Contents contents = Contents.of(places)) {
       var finder = new SourceFinder(module, contents);
-      Optional<String> root = finder.root();
-      Map<String, Item> items = finder.find().items();
+      Map<String, Item> items = finder.find();
       Set<Item> sources = new HashSet<>(items.values());
       files.forEach((name, file) -> {
         if (sources.contains(contents.files().get(name))) {
           used.add(file);
         }
       });
-      List<String> notes = root.isPresent() ? Besides.of(contents, root.get(), module) : List.of();
-      return new Sources(SourceFinder.texts(items), Instant.EPOCH, Origin.NONE, "", notes);
+      return new Sources(SourceFinder.texts(items), Instant.EPOCH, Origin.NONE, "", finder.notes());
     }
   }
 }

@@ -64,7 +64,28 @@ final class SourceFinder {
 
   /// The folder that the sources are in, with a slash at its end; nothing if they aren't in one.
   /// It is a `src/main/java` even if only the given files beside it were submitted.
-  Optional<String> root() {
+  private Optional<String> root() {
+    return candidates().stream().findFirst();
+  }
+
+  /// What was submitted but does not count, including a second copy of the module.
+  List<String> notes() throws IOException {
+    List<String> roots = candidates();
+    if (roots.isEmpty()) {
+      return List.of();
+    }
+    var notes = new ArrayList<>(Besides.of(contents, roots.getFirst(), module));
+    roots.stream()
+        .skip(1)
+        .filter(root -> !("/" + root).contains("/kept/"))
+        .findFirst()
+        .ifPresent(
+            copy -> notes.add(copy + ": not read. The grader took " + roots.getFirst() + "."));
+    return notes;
+  }
+
+  /// The possible roots, best first.
+  private List<String> candidates() {
     return contents.files().keySet().stream()
         .map(path -> hasGivenRoot() ? path.replace(GIVEN, MAIN) : path)
         .filter(path -> ("/" + path).contains("/" + MAIN))
@@ -72,10 +93,11 @@ final class SourceFinder {
         .distinct()
         .filter(root -> !NOT_THEIRS.matcher(root).matches())
         .filter(root -> isNamed(root) || ours.stream().anyMatch(path -> has(root, path)))
-        .min(
+        .sorted(
             Comparator.comparing((String root) -> !isNamed(root))
                 .thenComparing(root -> root.split("/").length)
-                .thenComparing(Comparator.naturalOrder()));
+                .thenComparing(Comparator.naturalOrder()))
+        .toList();
   }
 
   private boolean isNamed(String root) {
@@ -96,36 +118,28 @@ final class SourceFinder {
     return hasGivenRoot() ? List.of(root, home + GIVEN) : List.of(root);
   }
 
-  /// The files that count.
-  ///
-  /// @param items by their paths among the sources
-  /// @param folders where they are, each empty or with a slash at its end
-  record Found(Map<String, Item> items, List<String> folders) {}
-
-  /// The module's Java sources, or the project's server in another language.
-  Found find() throws IOException {
+  /// The module's Java sources, or the project's server in another language, by their paths among
+  /// the sources.
+  Map<String, Item> find() throws IOException {
     Optional<String> root = root();
-    var java = root.isPresent() ? in(roots(root.get())) : new Found(loose(), List.of(""));
+    var java = root.isPresent() ? in(roots(root.get())) : loose();
     if (root.isPresent() && isNamed(root.get())) {
-      new UnfinishedUpdate(module, contents, root.get(), java.items()).restore();
+      new UnfinishedUpdate(module, contents, root.get(), java).restore();
     }
     Optional<String> server =
-        module.isProject()
-            ? ServerSources.folder(contents, !java.items().isEmpty())
-            : Optional.empty();
+        module.isProject() ? ServerSources.folder(contents, !java.isEmpty()) : Optional.empty();
     if (server.isEmpty()) {
       return java;
     }
     Map<String, Item> items = ServerSources.items(contents, server.get());
-    if (!ServerSources.needsJava(contents, server.get())) {
-      return new Found(items, List.of(server.get()));
+    if (ServerSources.needsJava(contents, server.get())) {
+      items.putAll(java);
     }
-    items.putAll(java.items());
-    return new Found(items, List.of(server.get(), root.orElse("")));
+    return items;
   }
 
   /// The Java files of these roots. A file replaces one with the same path in a later root.
-  private Found in(List<String> roots) {
+  private Map<String, Item> in(List<String> roots) {
     Map<String, Item> found = new TreeMap<>();
     for (String root : roots) {
       contents
@@ -136,7 +150,7 @@ final class SourceFinder {
             }
           });
     }
-    return new Found(found, roots);
+    return found;
   }
 
   /// Java files that lie in no such folder, by the paths that their packages give them. Nothing if none of them

@@ -239,9 +239,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
 
   private Sources read(Contents contents, CourseModule module) throws IOException {
     var finder = new SourceFinder(module, contents);
-    Optional<String> root = finder.root();
-    SourceFinder.Found found = finder.find();
-    Map<String, Item> items = found.items();
+    Map<String, Item> items = finder.find();
     if (items.isEmpty() && contents.link().isPresent()) {
       return nothing(
           contents.link().get() + " is a link to another folder, and no link is followed");
@@ -254,11 +252,6 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
             .map(file -> file.getValue().time())
             .max(Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
-    return new Sources(
-        texts,
-        newest,
-        origin(contents, items),
-        "",
-        root.isPresent() ? Besides.of(contents, root.get(), module) : List.of());
+    return new Sources(texts, newest, origin(contents, items), "", finder.notes());
   }
 }

@@ -262,6 +262,15 @@ class SubmissionTest {
   }
 
   @Test
+  void notes_nameASecondCopyOfTheModule() {
+    for (String copy : List.of("draft/", "final/", "draft/kept/1/")) {
+      Texts.write(folder.resolve("ann/" + copy + DICT), "class Dict {}");
+    }
+    assertThat(sources("ann").notes())
+        .containsExactly("final/src/main/java/: not read. The grader took draft/src/main/java/.");
+  }
+
+  @Test
   void notes_ignoreTheCourseVersionInThePom() {
     String pom = Texts.read(Path.of("../../week01-cache/pom.xml"));
     Texts.write(folder.resolve("ann/" + DICT), "class Dict {}");
