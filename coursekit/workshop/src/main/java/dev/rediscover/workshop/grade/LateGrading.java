@@ -46,7 +46,7 @@ final class LateGrading {
     }
     var notes = new ArrayList<>(grade.notes());
     lateness.note(submission, module).ifPresent(notes::add);
-    Penalties late = penalties(submission, dates(sources), grade.exercises());
+    Penalties late = penalties(submission, dates(module, tree, sources), grade.exercises());
     return new WeekGrade(
         grade.week(), grade.weight(), grade.exercises(), grade.problem(), List.copyOf(notes), late);
   }
@@ -78,7 +78,7 @@ final class LateGrading {
   }
 
   /// Dates the same files that are compiled.
-  private SubmissionDates dates(Sources sources) {
+  static SubmissionDates dates(CourseModule module, StarterTree tree, Sources sources) {
     if (!module.isProject()) {
       var retired = new RetiredGrading(module, sources.files());
       return new SubmissionDates(

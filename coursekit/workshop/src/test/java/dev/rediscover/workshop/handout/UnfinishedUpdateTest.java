@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.desk.Update;
 import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.grade.DatedWork;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +65,25 @@ class UnfinishedUpdateTest {
     }
   }
 
+  @Test
+  void solvedClone_keepsItsDateBeforeAndAfterTheUpdateIsFinished() throws Exception {
+    cloneAt("5f4f6251");
+    var student = new TestShell(file(""));
+    Path bundle = Path.of(getClass().getResource("/released/1.2.0/solved-clone.bundle").toURI());
+    student.git("pull", "--quiet", "--ff-only", bundle.toString(), "main");
+    String solved = "commit " + student.git("rev-parse", "HEAD").substring(0, 9);
+    updateAndSubmit();
+    assertThat(Update.finish(student.folder())).isNotEmpty();
+
+    for (CourseModule module : Course.at(CourseCopy.ORIGINAL).taught()) {
+      for (String name : List.of("clone", "student")) {
+        assertThat(DatedWork.of(new Submission(name, folder.resolve(name)), module).source())
+            .as("%s in %s", module.name(), name)
+            .isEqualTo(solved);
+      }
+    }
+  }
+
   private void cloneAt(String release) throws Exception {
     TestShell.require("git");
     assumeTrue(
@@ -91,6 +113,7 @@ class UnfinishedUpdateTest {
         .succeed(
             """
             "$JAVA_HOME/bin/java" coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .
+            mkdir -p kept
             "$JAVA_HOME/bin/jar" cMf ../folder.zip kept retired week*
             git clone --quiet --shared . ../clone
             """);
