@@ -100,7 +100,7 @@ public final class Upstream {
                     + newest
                     + ", so nothing was changed.\n"
                     + "Give the URL of your course: ./course update URL\n"
-                    + "If it is a heavily edited copy, name the commit that was copied, then update:\n"
+                    + "For a heavily edited copy, first name the commit that was copied:\n"
                     + "  git merge -s ours --allow-unrelated-histories COMMIT"));
   }
 }

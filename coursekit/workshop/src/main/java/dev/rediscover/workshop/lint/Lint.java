@@ -93,8 +93,8 @@ public final class Lint {
     List<String> findings = new ArrayList<>();
     // An annotation on a package would also apply to the exempt files in it.
     boolean isClass = !name.endsWith("/package-info.java");
-    // This package has no exempt files, and its classes must compile without JSpecify.
-    boolean needsMark = name.contains("/lessons/update/") ? !isClass : isClass;
+    // These packages have no exempt files, and their classes must compile without JSpecify.
+    boolean needsMark = name.matches(".*/lessons/(update|history)/.*") ? !isClass : isClass;
     if (needsMark && name.contains("/src/main/") && !lines.contains("@NullMarked")) {
       findings.add(name + ": a new main source must be @NullMarked");
     }
