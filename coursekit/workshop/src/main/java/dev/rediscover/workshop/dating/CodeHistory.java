@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /// Finds the first version of a submission that has all of some code. Only content is compared, so
 /// merges, moved files and reverted changes need no special treatment.
+@NullMarked
 final class CodeHistory {
   /// A commit or an attempt.
   ///

@@ -23,9 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /// Reads every committed version of some source files. Updates and students move files, so a file
 /// is recognized by the end of its path.
+@NullMarked
 final class CommitReader {
   private static final Pattern NOT_SUBMITTED =
       Pattern.compile("(^|/)(solutions|coursekit|target|kept)/");

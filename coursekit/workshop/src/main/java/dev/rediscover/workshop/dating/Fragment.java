@@ -4,9 +4,11 @@ import dev.rediscover.lessons.progress.MemberTokens;
 import dev.rediscover.lessons.progress.MemberTokens.MemberKey;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /// The unit of code that is dated: a method or field without comments and layout, or a whole file
 /// in another language.
+@NullMarked
 record Fragment(String file, MemberKey key, String code) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("UnsupportedOperationException \\( \"exercise ([\\w.-]+):");

@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /// Selects the code that a student wrote for some exercises: the methods that they ask for, and
 /// what those use. Uses are found by name, because a submission need not compile.
+@NullMarked
 final class GradedCode {
   private static final Pattern STRING_OR_WORD =
       Pattern.compile("\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|'\\\\?.'|[\\w$]++");

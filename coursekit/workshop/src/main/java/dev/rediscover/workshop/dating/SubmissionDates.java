@@ -15,8 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /// Tells when the exercises in one module of a submission last changed.
+@NullMarked
 public final class SubmissionDates {
   /// How long copying or unpacking a submission may take.
   private static final Duration COPY_TIME = Duration.ofMinutes(1);

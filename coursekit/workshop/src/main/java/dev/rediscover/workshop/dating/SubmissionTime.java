@@ -1,12 +1,14 @@
 package dev.rediscover.workshop.dating;
 
 import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
 
 /// When graded code last changed. The evidence may give only a range, and a penalty then rests on
 /// its start.
 ///
 /// @param source where `earliest` comes from, such as `commit 1a2b3c4`
 /// @param doubt why the time is not exact, or the empty string
+@NullMarked
 public record SubmissionTime(Instant earliest, Instant latest, String source, String doubt) {
   public static SubmissionTime at(Instant time, String source) {
     return new SubmissionTime(time, time, source, "");

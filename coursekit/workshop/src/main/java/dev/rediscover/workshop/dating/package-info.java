@@ -2,7 +2,4 @@
 ///
 /// `GradedCode` selects that code, `CodeHistory` finds the first commit or attempt that has all of
 /// it, and `SubmissionDates` turns that or the times of the files into a `SubmissionTime`.
-@NullMarked
 package dev.rediscover.workshop.dating;
-
-import org.jspecify.annotations.NullMarked;
