@@ -12,6 +12,9 @@ import org.jspecify.annotations.NullMarked;
 /// @param module the learner's module
 @NullMarked
 public record RetiredSources(Path module) {
+  /// Where an older updater leaves the student's versions in a handout's module.
+  public static final String CARRIED = "src/update/java/";
+
   public Path home() {
     return module.resolveSibling("retired").resolve(String.valueOf(module.getFileName()));
   }
@@ -33,9 +36,14 @@ public record RetiredSources(Path module) {
     return SourcePaths.javaFiles(List.of(starter()));
   }
 
+  /// The exercise files and the given classes.
+  public Map<String, Path> sources() {
+    return SourcePaths.javaFiles(List.of(given(), starter()));
+  }
+
   /// The classes that a learner's module gets from here, because the week no longer has them.
   public Map<String, Path> removedClasses() {
-    Map<String, Path> files = SourcePaths.javaFiles(List.of(given(), starter()));
+    Map<String, Path> files = sources();
     files.keySet().removeIf(path -> Files.exists(module.resolve(SourcePaths.GIVEN + "/" + path)));
     return files;
   }

@@ -99,7 +99,8 @@ public final class RetiredWork {
         keep.accept(edit.path, edit.mine);
         remove(edit.path);
       } else {
-        boolean needsMerge = !edit.base.equals(edit.retired) && SourceMembers.isWhole(edit.mine);
+        boolean needsMerge =
+            !edit.base.strip().equals(edit.retired.strip()) && SourceMembers.isWhole(edit.mine);
         write(edit.path, needsMerge ? merger.apply(edit) : edit.mine);
       }
     }
@@ -108,7 +109,9 @@ public final class RetiredWork {
         .forEach(path -> write(path, text(merge + "^1", path)));
     if (!edits.isEmpty()) {
       MovedSource.changed(git, "M", merge + "^2", merge)
-          .filter(path -> (path.startsWith("retired/") || isMoved(path)) && isUntouched.test(path))
+          .filter(path ->
+              (path.matches("(retired|week[^/]+/src/update)/.*") || isMoved(path))
+                  && isUntouched.test(path))
           .forEach(path -> {
             must("checkout", merge + "^2", "--", path);
             staged.add(path);

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.handout;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.RetiredPolicy;
+import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.question.HuntPack;
@@ -127,13 +128,27 @@ final class HandoutFiles {
     for (CourseModule module : course.taught()) {
       if (module.firstWeek() <= settings.week() && retired.allows(module.name())) {
         included.add(module.name());
-        copy(module.retired().home(), "src/(given|starter|test)/.*\\.java");
+        copy(module.retired().home(), "src/test/.*\\.java");
+        addRetiredSources(module);
         copy(module.retired().home().resolveSibling("README.md"));
       } else if (module.firstWeek() == 7) {
         files.remove(pathOf(Hunts.of(module).file().resolveSibling(HuntPack.RETIRED)));
       }
     }
     put(RetiredPolicy.FILE, new RetiredPolicy(included).text());
+  }
+
+  /// The updater of 1.2.0 or earlier lets git carry a student's work to the most similar new file.
+  /// That must be the copy in the module, so that a zip of `src` still has the work, and an extra
+  /// line therefore makes the file in `retired` less similar.
+  private void addRetiredSources(CourseModule module) {
+    module
+        .retired()
+        .sources()
+        .forEach((path, file) -> {
+          put(module.name() + "/" + RetiredSources.CARRIED + path, Texts.read(file));
+          put(pathOf(file), Texts.read(file) + "\n");
+        });
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.

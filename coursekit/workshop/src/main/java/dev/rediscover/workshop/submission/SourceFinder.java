@@ -38,7 +38,8 @@ final class SourceFinder {
   /// To find the package's name in.
   private static final int BEGINNING = 1 << 16;
 
-  private static final Pattern IN_A_MODULE = Pattern.compile("(?:.*/)?src/(?:main|given|test)/.*");
+  private static final Pattern IN_A_MODULE =
+      Pattern.compile("(?:.*/)?src/(?:main|given|test|update)/.*");
 
   /// Compiled classes, and the solutions and retired files that come with the course.
   private static final Pattern NOT_THEIRS =
@@ -123,7 +124,7 @@ final class SourceFinder {
   Map<String, Item> find() throws IOException {
     Optional<String> root = root();
     var java = root.isPresent() ? in(roots(root.get())) : loose();
-    if (root.isPresent() && isNamed(root.get())) {
+    if (root.isPresent()) {
       new UnfinishedUpdate(module, contents, root.get(), java).restore();
     }
     Optional<String> server =

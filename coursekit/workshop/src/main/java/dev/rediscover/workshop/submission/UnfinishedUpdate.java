@@ -2,7 +2,7 @@ package dev.rediscover.workshop.submission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.source.Identifiers;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GitObjects;
@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,13 +21,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds the work that the updater of release 1.2.0 or earlier takes out of a module until the
-/// student's next command. Git carries some files to `retired`. The updater drops others, which
-/// remain in `kept` and in the history.
+/// student's next command. Git carries some files to `retired` or `src/update`. The updater drops
+/// others, which remain in `kept` and in the history.
 @NullMarked
 final class UnfinishedUpdate {
   private final CourseModule module;
   private final Contents contents;
   private final String root;
+  private final String home;
   private final String clone;
   private final Map<String, Item> items;
 
@@ -39,7 +39,8 @@ final class UnfinishedUpdate {
     this.contents = contents;
     this.root = root;
     this.items = items;
-    clone = root.substring(0, root.length() - (module.name() + "/" + SourceFinder.MAIN).length());
+    home = root.substring(0, root.length() - SourceFinder.MAIN.length());
+    clone = home.replaceFirst("(?<=^|/)" + Pattern.quote(module.name()) + "/$", "");
   }
 
   void restore() throws IOException {
@@ -47,11 +48,12 @@ final class UnfinishedUpdate {
     readHistory(dropped);
     dropped.keySet().removeIf(this::isInPlace);
 
-    Map<String, Path> retired =
-        new ModuleSources(List.of(module.retired().starter(), module.retired().given())).files();
-    for (Map.Entry<String, Path> file : retired.entrySet()) {
+    for (Map.Entry<String, Path> file : module.retired().sources().entrySet()) {
       String path = file.getKey();
-      Item carried = contents.files().get(clone + module.show(file.getValue()));
+      Item carried = contents.files().get(home + RetiredSources.CARRIED + path);
+      if (!Besides.differs(carried, file.getValue())) {
+        carried = contents.files().get(clone + module.show(file.getValue()));
+      }
       Item conflicting = dropped.remove(path);
       if (!isInPlace(path) && Besides.differs(carried, file.getValue())) {
         items.put(path, carried);
@@ -79,17 +81,19 @@ final class UnfinishedUpdate {
     Pattern place =
         Pattern.compile(
             Pattern.quote(clone)
-                + "kept/[^/]+/(retired/)?"
+                + "kept/[^/]+/(?:retired/)?"
                 + Pattern.quote(module.name())
-                + "/src/(?:main|given|starter)/java/((?U)\\w[\\w/]*\\.java)");
+                + "/src/(main|given|starter|update)/java/((?U)\\w[\\w/]*\\.java)");
     Map<String, Path> starters = module.retired().starters();
     var copies = new TreeMap<String, Item>();
     contents
         .files()
         .forEach((path, item) -> {
           Matcher copy = place.matcher(path);
-          // Outside `retired`, the copy of a retired exercise is one that the student has given up.
-          if (copy.matches() && (copy.group(1) != null || !starters.containsKey(copy.group(2)))) {
+          // Any other copy of a retired exercise is one that the student has given up.
+          if (copy.matches()
+              && (copy.group(1).matches("starter|update")
+                  || !starters.containsKey(copy.group(2)))) {
             copies.put(copy.group(2), item);
           }
         });

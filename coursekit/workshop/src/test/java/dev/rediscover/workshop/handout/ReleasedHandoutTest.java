@@ -8,10 +8,13 @@ import dev.rediscover.lessons.desk.Update;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,6 +124,7 @@ class ReleasedHandoutTest {
         .forEach((path, file) -> Texts.write(sources.resolve(path), Texts.read(file)));
     handout.git("add", "--all");
     handout.git("commit", "--quiet", "--amend", "--no-edit");
+    TestShell student = cloneOf("handout", "student");
 
     new HandoutCommand(course, _ -> {}).run(handout.folder(), "7", "autumn-27", "", "");
 
@@ -132,6 +136,29 @@ class ReleasedHandoutTest {
         .as("what the next upgrade finds")
         .filteredOn(new HandoutRepository(handout.folder())::beganOnRetired)
         .containsExactly(week);
+    checkZipOfAnUnfinishedUpdate(student, week);
+  }
+
+  private void checkZipOfAnUnfinishedUpdate(TestShell student, CourseModule week) throws Exception {
+    Path sources = student.folder().resolve(week.name() + "/src/main/java");
+    var solved = new TreeMap<String, String>();
+    week.retiredSolutions().forEach((path, file) -> solved.put(path, Texts.read(file)));
+    solved.forEach((path, text) -> Texts.write(sources.resolve(path), text));
+
+    student.succeed("\"$JAVA_HOME/bin/java\" " + UPDATE + " .");
+
+    for (String contents :
+        List.of(week.name(), "-C " + week.name() + " src", "-C " + week.name() + "/src .")) {
+      student.succeed("\"$JAVA_HOME/bin/jar\" cMf ../work.zip " + contents);
+      assertThat(new Submission("ann", folder.resolve("work.zip")).sources(week).files())
+          .as(contents)
+          .containsAllEntriesOf(solved);
+    }
+    Update.finish(student.folder());
+    assertThat(solved)
+        .isNotEmpty()
+        .allSatisfy((path, text) -> assertThat(sources.resolve(path)).hasContent(text));
+    assertThat(student.git("diff", "--name-only", "upstream/main").lines()).hasSize(solved.size());
   }
 
   private TestShell handoutOf(String release) throws Exception {
