@@ -40,6 +40,6 @@ public final class GraderNotes {
     if (refused.size() > SHOWN) {
       lines.add("  and " + (refused.size() - SHOWN) + " more");
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

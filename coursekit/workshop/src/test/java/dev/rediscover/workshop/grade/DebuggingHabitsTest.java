@@ -104,7 +104,8 @@ class DebuggingHabitsTest {
     String given = ToyCourse.COUNTER.replace("Counter", "UsesFiles");
     toy.write(
         given,
-        "package dev.rediscover.toy;\nclass UsesFiles {\n  Object f = java.nio.file.Path.of(\"\");\n}");
+        "package dev.rediscover.toy;\n"
+            + "class UsesFiles {\n  Object f = java.nio.file.Path.of(\"\");\n}");
     String solution = toy.build().read(ToyCourse.COUNTER);
     submit("prints", solution, PRINTS);
     submit("settings", solution, SETTINGS);
