@@ -55,7 +55,8 @@ class GradedCodeTest {
   @Test
   void ownHelpers_countOnlyForTheExercisesThatUseThem() {
     String starter =
-        "class A { void run() { throw new UnsupportedOperationException(\"exercise 3.1: run\"); } }";
+        "class A { void run() {"
+            + " throw new UnsupportedOperationException(\"exercise 3.1: run\"); } }";
     var files =
         Map.of(
             "A.java", "class A { void run() { new Own().used(\"unused\"); } void main() {} }",

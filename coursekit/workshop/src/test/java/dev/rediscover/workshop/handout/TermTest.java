@@ -131,7 +131,8 @@ class TermTest {
     assertThat(
             instructor.succeed(
                 grade
-                    + " --submissions link/ --roster link/../roster.csv --report link/../week3-grades/ --stage p3.1 --track ''"))
+                    + " --submissions link/ --roster link/../roster.csv"
+                    + " --report link/../week3-grades/ --stage p3.1 --track ''"))
         .contains("--stage is ignored", "--track is empty");
     assertThat(report("gradebook-blackboard.csv")).contains("\"ben\",\"" + points + "\"");
 

@@ -112,7 +112,8 @@ class UnfinishedUpdateTest {
     new TestShell(file(""))
         .succeed(
             """
-            "$JAVA_HOME/bin/java" coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .
+            "$JAVA_HOME/bin/java" \
+            coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .
             mkdir -p kept
             "$JAVA_HOME/bin/jar" cMf ../folder.zip kept retired week*
             git clone --quiet --shared . ../clone
