@@ -134,6 +134,9 @@ final class OpenLog {
           // The only member has no leader to catch up with.
           locked.caughtUp();
         }
+        if (warns) {
+          RaftAddresses.membershipWarning(self, joined.members()).ifPresent(LOG::warn);
+        }
         transport.electIfNew(joined.division(), shard);
         loop.execute(() -> {
           logs = all;

@@ -14,6 +14,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -103,6 +104,23 @@ final class RaftAddresses {
               self.address()));
     }
     return warnings;
+  }
+
+  /// Explains why a server that its own log does not list stays down. It keeps running, because a
+  /// leader may still add it.
+  static Optional<String> membershipWarning(Member self, List<Member> stored) {
+    if (stored.isEmpty() || stored.contains(self)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "This server is %s, but its Raft log lists only %s, so it answers CLUSTERDOWN until a"
+                + " leader adds it. If its host or port has changed, restart it with the previous"
+                + " one. To move a member, use RAFT ADD and RAFT REMOVE (see"
+                + " docs/raft-operations.md)",
+            self.address(),
+            addresses(stored)));
   }
 
   /// A wildcard covers only its own family, or a name that does not resolve yet.

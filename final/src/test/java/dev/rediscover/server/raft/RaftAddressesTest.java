@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rediscover.config.Config;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.server.raft.shards.ShardSettings;
+import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
@@ -133,6 +134,32 @@ class RaftAddressesTest {
         group.awaitCaughtUp(i, 1);
       }
       assertThat(group.ask(leader, "RAFT", "LEADER")).contains(members.get(leader).address());
+    }
+  }
+
+  @Test
+  void restartOnAnotherPort_namesTheCause_andTheRemedyWorks() throws IOException {
+    try (RaftHosts original = RaftHosts.onLoopback(folder, 1);
+        RaftHosts moved = RaftHosts.onLoopback(folder, 1);
+        var log = new CapturedLog(OpenLog.class)) {
+      original.start(0);
+      original.set("k", "v");
+      original.stop(0);
+
+      moved.start(0);
+      RaftGroup.await(
+          "an open log",
+          () -> moved.ask(0, "RAFT", "NODES").contains(original.member(0).address()));
+      assertThat(moved.ask(0, "GET", "k")).startsWith("-CLUSTERDOWN");
+      moved.stop(0);
+
+      original.start(0);
+      original.set("other", "v");
+      assertThat(original.ask(0, "GET", "k")).isEqualTo("$1\r\nv\r\n");
+      assertThat(log.warnings())
+          .singleElement()
+          .asString()
+          .contains(moved.member(0).address(), original.member(0).address(), "restart it with");
     }
   }
 }
