@@ -9,6 +9,7 @@ import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import java.util.function.Consumer;
 
 /// Tells the gates behind it what the script of a command may do. While another one takes too long, it refuses nearly
 /// everything.
@@ -18,6 +19,7 @@ public final class ScriptGate implements Gate {
   private Scripts scripts;
   private Functions functions;
   private ScriptRunner runner;
+  private Consumer<Call> checkLoaded = _ -> {};
 
   /// The last result of [ScriptKind#as(Command)] and its inputs, which rarely change.
   private Command lastResult;
@@ -32,9 +34,15 @@ public final class ScriptGate implements Gate {
     runner = newRunner;
   }
 
+  /// Sets a check that throws `LOADING`, which takes precedence over `BUSY` as it does in Redis.
+  public void beforeBusy(Consumer<Call> check) {
+    checkLoaded = check;
+  }
+
   @Override
   public boolean pass(Call call, RespWriter reply) {
     if (runner.isBusy() && !call.command().is(CommandFlag.ALLOW_BUSY)) {
+      checkLoaded.accept(call);
       throw new RespError(runner.busy());
     }
     if (call.command().group() == CommandGroup.SCRIPTING) {

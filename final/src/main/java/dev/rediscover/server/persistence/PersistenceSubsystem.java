@@ -57,9 +57,9 @@ public final class PersistenceSubsystem implements Subsystem {
     finalSave = new FinalSave(persistence::isLoading, snapshots, aof);
     aof.slowDown(config.snapshots.rdbKeySaveDelay::get);
     context.engine().databases().whenFlushed(() -> context.loop().nextTurn(this::afterFlushAll));
-    core.gates()
-        .storage()
-        .install(new StorageGate(persistence.loading(), snapshots, aof.output(), config));
+    var gate = new StorageGate(persistence.loading(), snapshots, aof.output(), config);
+    core.gates().storage().install(gate);
+    core.gates().scripts().beforeBusy(gate::checkLoaded);
     LogWiring.connect(
         config,
         aof,

@@ -42,13 +42,17 @@ public final class StorageGate implements FeatureGate.Checks {
 
   @Override
   public boolean pass(Call call, RespWriter reply) {
-    if (loading.isOn() && !call.command().is(CommandFlag.LOADING)) {
-      throw new RespError(loading.error() == null ? LOADING : loading.error());
-    }
+    checkLoaded(call);
     if ((snapshots.history().lastFailed() || log.refusal() != null) && isWrite(call)) {
       refuseIfUnsafe();
     }
     return true;
+  }
+
+  void checkLoaded(Call call) {
+    if (loading.isOn() && !call.command().is(CommandFlag.LOADING)) {
+      throw new RespError(loading.error() == null ? LOADING : loading.error());
+    }
   }
 
   /// Refuses a command of a script that would change something which can't be saved.

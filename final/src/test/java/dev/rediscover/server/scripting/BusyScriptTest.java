@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -193,6 +199,37 @@ final class BusyScriptTest {
         Poll.pause();
       }
       assertThat(server.death()).isEqualTo("exit");
+    }
+  }
+
+  @Test
+  void slowScriptInTheAof_isReportedAsLoading(@TempDir Path dir) throws IOException {
+    int port = FreePorts.next();
+    try (var loading =
+            ServerProcess.start(
+                "--port",
+                "" + port,
+                "--dir",
+                dir.toString(),
+                "--appendonly",
+                "yes",
+                "--busy-reply-threshold",
+                "1",
+                "--enable-debug-command",
+                "yes");
+        Wire admin = loading.connect(loading.port());
+        Wire client = loading.connect(port)) {
+      assertThat(client.ask("PING")).startsWith("+PONG");
+      Files.writeString(
+          dir.resolve("appendonlydir/appendonly.aof.1.incr.aof"),
+          "*3\r\n$4\r\nEVAL\r\n$17\r\nwhile true do end\r\n$1\r\n0\r\n");
+      admin.sendCommand("DEBUG", "LOADAOF");
+      // TIME is allowed during loading, so only the script can refuse it.
+      while (!client.ask("TIME").equals(BUSY)) {
+        Poll.pause();
+      }
+      assertThat(client.ask("GET", "k")).startsWith("-LOADING");
+      assertThat(client.ask("PING")).startsWith("-LOADING");
     }
   }
 }
