@@ -13,6 +13,7 @@ public final class BufferUsage {
 
   long blockedCommandBytes;
   long awaitedKeyBytes;
+  long trackingBytes;
 
   /// The limit for which the client is being disconnected.
   @Nullable ExceededLimit exceeded;

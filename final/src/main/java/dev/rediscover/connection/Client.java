@@ -329,11 +329,17 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
     connection.reserveMemory(bytes);
   }
 
+  @Override
+  public void setTrackingBytes(long bytes) {
+    usage.trackingBytes = bytes;
+  }
+
   /// Estimates the memory that the client retains, without the running command.
   public long heldBytes() {
     return input.heldBytes()
         + usage.blockedCommandBytes
         + usage.awaitedKeyBytes
+        + usage.trackingBytes
         + (state.isHeld() ? state.held().bytes() : 0)
         + (transaction == null ? 0 : transaction.heldBytes())
         + subscriptions.bytes()

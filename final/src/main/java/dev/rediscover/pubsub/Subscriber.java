@@ -17,6 +17,9 @@ public interface Subscriber extends Session {
   /// Admits memory for new subscriptions, or throws the error that refuses them.
   default void reserveMemory(long bytes) {}
 
+  /// Sets the memory of its tracking prefixes, which counts as the client's.
+  default void setTrackingBytes(long bytes) {}
+
   /// Sends it a message, soon. Must not run commands and must not end subscriptions: whoever calls
   /// this walks through them.
   ///

@@ -40,6 +40,7 @@ public final class Tracker {
 
   void options(TrackingOptions wanted) {
     options = wanted;
+    client.setTrackingBytes(wanted.prefixBytes());
     hasLostRedirect = false;
   }
 
@@ -67,6 +68,7 @@ public final class Tracker {
 
   /// It's told nothing more. Whoever still has it among a key's readers needn't look for it there.
   void end() {
+    client.setTrackingBytes(0);
     client = null;
   }
 

@@ -34,8 +34,6 @@ import java.util.function.LongSupplier;
 public final class Tracking {
   private record News(Tracker reader, Slice key) {}
 
-  private static final int PREFIX_BYTES = 350;
-
   private final Map<Session, Tracker> trackers = new LinkedHashMap<>();
   private final ReadKeys readKeys = new ReadKeys();
   private final Prefixes prefixes = new Prefixes();
@@ -88,7 +86,7 @@ public final class Tracking {
   ///
   /// @throws dev.rediscover.resp.RespError if what it wants now doesn't fit to what it wanted before
   public void begin(Subscriber client, TrackingOptions wanted) {
-    client.reserveMemory((long) PREFIX_BYTES * wanted.prefixes().size());
+    client.reserveMemory(wanted.prefixBytes());
     Tracker tracker = trackers.get(client);
     TrackingOptions before = tracker == null ? null : tracker.options();
     wanted.check(before);

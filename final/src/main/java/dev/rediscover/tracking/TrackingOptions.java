@@ -27,6 +27,7 @@ public record TrackingOptions(
     boolean noLoop,
     List<Slice> prefixes) {
   private static final int FIRST = 3;
+  private static final long PREFIX_OVERHEAD_BYTES = 350;
 
   /// @param clients finds a client by its id
   /// @throws RespError if the words make no sense, or not together
@@ -124,6 +125,11 @@ public record TrackingOptions(
             prefix.array(),
             prefix.offset(),
             prefix.offset() + prefix.length());
+  }
+
+  /// Estimates the memory that the server keeps for the prefixes.
+  long prefixBytes() {
+    return prefixes.stream().mapToLong(prefix -> PREFIX_OVERHEAD_BYTES + prefix.length()).sum();
   }
 
   /// The same, and the prefixes of before.

@@ -45,6 +45,10 @@ final class ClientMemoryTest {
         kind("a command that waits", wire -> wire.send("BLPOP " + LONG + " 0\r\n"), ends()),
         kind(
             "what came behind it", wire -> wire.send("BLPOP k 0\r\nECHO " + LONG + "\r\n"), ends()),
+        kind(
+            "a tracking prefix",
+            wire -> asks(wire, "CLIENT TRACKING ON BCAST PREFIX " + LONG),
+            asking("CLIENT TRACKING OFF")),
         kind("a name", wire -> asks(wire, "CLIENT SETNAME " + LONG), asking("RESET")));
   }
 
@@ -270,6 +274,20 @@ final class ClientMemoryTest {
       asks(quiet, "SADD s a");
       quiet.send("CLIENT REPLY OFF\r\nSRANDMEMBER s -100000\r\nCLIENT REPLY ON\r\n");
       assertThat(quiet.reply()).isEqualTo("+OK\r\n");
+    }
+  }
+
+  @Test
+  void trackingPrefixes_addUpUntilTheClientIsEvicted() {
+    try (RunningServer server = RunningServer.started("maxmemory-clients", "" + 7 * BYTES / 2);
+        Wire wire = server.connect()) {
+      asks(
+          wire,
+          "CLIENT TRACKING ON BCAST PREFIX a" + LONG,
+          "CLIENT TRACKING ON BCAST PREFIX b" + LONG);
+      wire.sendCommand("CLIENT", "TRACKING", "ON", "BCAST", "PREFIX", LONG + LONG);
+      server.await("the eviction", () -> server.node().clientMemory.evicted() == 1);
+      server.await("no prefix is left", () -> server.node().engine.tracking().prefixes() == 0);
     }
   }
 }
