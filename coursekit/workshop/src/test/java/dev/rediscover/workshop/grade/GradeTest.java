@@ -74,6 +74,7 @@ class GradeTest {
     submit("gus/notes.txt", "nothing");
     zip("hal.zip", COUNTER, solution);
     zip("ida.zip", "my-solution/week01-toy/" + COUNTER, solution.replace("> MOST", "< MOST"));
+    grader.useDefaultLimits();
     List<Grades> grades = grader.grade();
     assertThat(grades.stream().flatMap(GradeTest::lines))
         .containsExactly(

@@ -22,6 +22,7 @@ final class ToyGrader {
   private final Course course;
   private final Path submissions;
   private final Path report;
+  private Settings settings = settings();
   private String said = "";
 
   ToyGrader(Course course, Path submissions, Path report) {
@@ -35,6 +36,11 @@ final class ToyGrader {
         Map.of(), Map.of(), 0, Optional.empty(), Map.of(), 0, 0, "cs", "toy", LIMITS);
   }
 
+  /// After a hang, a new JVM gets a third of the limit, which must still cover its warm-up.
+  void useDefaultLimits() {
+    settings = Settings.USUAL;
+  }
+
   List<Grades> grade() throws IOException {
     return grade("week01");
   }
@@ -42,7 +48,7 @@ final class ToyGrader {
   List<Grades> grade(String week) throws IOException {
     var out = new ByteArrayOutputStream();
     List<CourseModule> modules = course.only(week).modules();
-    var run = new Grade.Run(course, settings(), "", report);
+    var run = new Grade.Run(course, settings, "", report);
     var print = new PrintStream(out, true, StandardCharsets.UTF_8);
     List<Grades> grades = run.grade(modules, submissions, 2, print, false);
     run.write(grades, modules);
