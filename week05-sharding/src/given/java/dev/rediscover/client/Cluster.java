@@ -30,7 +30,7 @@ final class Cluster implements AutoCloseable {
     nodes = new Nodes(settings);
     discovery = new Discovery(nodes, settings);
     try {
-      SlotMap map = discovery.learn(List.of());
+      SlotMap map = discovery.learnFromSeeds();
       commands = discovery.commands(map);
       routes = new Routes(map, now());
     } catch (ClientException | InterruptedException e) {

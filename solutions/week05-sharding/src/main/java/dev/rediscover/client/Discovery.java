@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /// Asks nodes who has which slot, until one of them knows.
 ///
@@ -18,6 +19,37 @@ final class Discovery {
   Discovery(Nodes nodes, ClientSettings settings) {
     this.nodes = nodes;
     this.settings = settings;
+  }
+
+  /// Learns the first map. Each seed gets the reply timeout, so that a dead one does not hold up the
+  /// others. The seeds that were too slow then share the rest of the client's timeout.
+  ///
+  /// @throws UnavailableException if no seed returns a map
+  /// @throws ErrorReplyException if the password is wrong
+  SlotMap learnFromSeeds() throws InterruptedException {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    long replyMillis = settings.replyTimeout().toMillis();
+    List<String> answers = new ArrayList<>();
+    List<NodeAddress> slow = new ArrayList<>();
+    for (NodeAddress seed : new LinkedHashSet<>(settings.seeds())) {
+      // Socket timeouts are rounded, and can end a little early.
+      Patience prompt = Patience.of(replyMillis / 2);
+      SlotMap map = ask(seed, replyMillis, answers);
+      if (map != null) {
+        return map;
+      }
+      if (prompt.isOver()) {
+        slow.add(seed);
+      }
+    }
+    for (int i = 0; i < slow.size(); i++) {
+      long share = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()) / (slow.size() - i);
+      SlotMap map = share > 0 ? ask(slow.get(i), share, answers) : null;
+      if (map != null) {
+        return map;
+      }
+    }
+    throw unavailable(answers);
   }
 
   /// The map that the cluster has.
@@ -32,19 +64,31 @@ final class Discovery {
     all.addAll(settings.seeds());
     List<String> answers = new ArrayList<>();
     for (NodeAddress node : all) {
-      try {
-        RespValue reply =
-            nodes.ask(node, Request.of("CLUSTER", "SLOTS"), settings.replyTimeout().toMillis());
-        SlotMap map = read(reply, node);
-        if (!map.nodes().isEmpty()) {
-          return map;
-        }
-        answers.add(node + ": knows of no slots");
-      } catch (IOException | LostReplyException | IllegalArgumentException e) {
-        answers.add(node + ": " + e.getMessage());
+      SlotMap map = ask(node, settings.replyTimeout().toMillis(), answers);
+      if (map != null) {
+        return map;
       }
     }
-    throw new UnavailableException("no node tells who has which slot: " + answers);
+    throw unavailable(answers);
+  }
+
+  /// Returns a node's map, or null after adding the reason to `answers`.
+  private SlotMap ask(NodeAddress node, long millis, List<String> answers)
+      throws InterruptedException {
+    try {
+      SlotMap map = read(nodes.ask(node, Request.of("CLUSTER", "SLOTS"), millis), node);
+      if (!map.nodes().isEmpty()) {
+        return map;
+      }
+      answers.add(node + ": knows of no slots");
+    } catch (IOException | LostReplyException | IllegalArgumentException e) {
+      answers.add(node + ": " + e.getMessage());
+    }
+    return null;
+  }
+
+  private static UnavailableException unavailable(List<String> answers) {
+    return new UnavailableException("no node tells who has which slot: " + answers);
   }
 
   /// A server that isn't a member of any cluster has everything. It says `ERR`; one that can't tell at the moment says
