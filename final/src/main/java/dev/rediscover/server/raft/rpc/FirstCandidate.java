@@ -94,7 +94,7 @@ record FirstCandidate(Division division, VoteGuard votes) {
   private static void reconnect(PeerProxyMap<?> proxies, RaftPeerId member) throws IOException {
     Object client = proxies.getProxy(member);
     try {
-      var channel = (ManagedChannel) PrivateFields.of(client.getClass(), "channel").get(client);
+      var channel = (ManagedChannel) PrivateFields.get(client.getClass(), "channel", client);
       channel.resetConnectBackoff();
     } catch (ReflectiveOperationException changed) {
       throw new IOException("unsupported version of Ratis", changed);

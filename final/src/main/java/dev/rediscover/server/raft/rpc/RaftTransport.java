@@ -4,11 +4,7 @@ import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.server.raft.storage.RaftFolder;
-import java.io.IOException;
-import java.lang.reflect.Field;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -18,7 +14,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -28,12 +23,9 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.TimeDuration;
-import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.NullMarked;
 
 /// Ratis' gRPC transport plus authentication, leadership confirmation and vote restrictions. The
@@ -167,7 +159,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
           (GrpcServicesImpl)
               new GrpcFactory(parameters).newRaftServerRpc(DurableReplies.around(policy));
       preventExit(services);
-      beforeFirstGroup = () -> interceptOutbound(services.getProxies(), policy, executors);
+      beforeFirstGroup = () -> interceptOutbound(services, policy, executors);
       return services;
     }
   }
@@ -176,46 +168,21 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   private static void preventExit(GrpcServicesImpl services) {
     try {
       var servers =
-          (Map<String, Server>) PrivateFields.of(GrpcServicesImpl.class, "servers").get(services);
+          (Map<String, Server>) PrivateFields.get(GrpcServicesImpl.class, "servers", services);
       servers.replaceAll((_, server) -> new NonExitingGrpcServer(server));
     } catch (ReflectiveOperationException changed) {
       throw new IllegalStateException("unsupported version of Ratis", changed);
     }
   }
 
-  /// Ratis 3.3.0 has no setting for client interceptors, so this sets private fields. If a later
-  /// version renames them, the member fails instead of running without its checks.
-  @SuppressWarnings("unchecked") // The declared type of createProxy.
   private void interceptOutbound(
-      PeerProxyMap<?> proxies, RaftCallPolicy policy, AppendExecutors executors) {
-    try {
-      Field factory = PrivateFields.of(PeerProxyMap.class, "createProxy");
-      var original = (CheckedFunction<RaftPeer, Object, IOException>) factory.get(proxies);
-      CheckedFunction<RaftPeer, Object, IOException> intercepting =
-          peer -> {
-            addresses.watch(peer, proxies::resetProxy);
-            return intercept(original.apply(peer), new OutboundRaftCalls(policy, peer, executors));
-          };
-      factory.set(proxies, intercepting);
-    } catch (ReflectiveOperationException changed) {
-      throw new IllegalStateException("unsupported version of Ratis", changed);
-    }
-  }
-
-  private static Object intercept(Object client, ClientInterceptor interceptor) throws IOException {
-    try {
-      for (String name : List.of("asyncStub", "hbAsyncStub", "blockingStub")) {
-        Field field = PrivateFields.of(client.getClass(), name);
-        if (name.equals("hbAsyncStub") && field.get(client) == null) {
-          // Heartbeats share the channel of the other calls.
-          continue;
-        }
-        var stub = (AbstractStub<?>) Objects.requireNonNull(field.get(client), name);
-        field.set(client, stub.withInterceptors(interceptor));
-      }
-      return client;
-    } catch (ReflectiveOperationException changed) {
-      throw new IOException("unsupported version of Ratis", changed);
-    }
+      GrpcServicesImpl services, RaftCallPolicy policy, AppendExecutors executors) {
+    PeerChannels.configure(
+        services,
+        (peer, channel) -> {
+          PeerProxyMap<?> proxies = services.getProxies();
+          addresses.watch(peer, proxies::resetProxy);
+          channel.intercept(new OutboundRaftCalls(policy, peer, executors));
+        });
   }
 }

@@ -42,7 +42,7 @@ final class RewindingLogAppender extends GrpcLogAppender {
     try {
       // The only public method that lowers it also overwrites the next index, outside Ratis' lock.
       this.matchIndex =
-          (RaftLogIndex) PrivateFields.of(follower.getClass(), "matchIndex").get(follower);
+          (RaftLogIndex) PrivateFields.get(follower.getClass(), "matchIndex", follower);
     } catch (ReflectiveOperationException changed) {
       throw new IllegalStateException("unsupported version of Ratis", changed);
     }
