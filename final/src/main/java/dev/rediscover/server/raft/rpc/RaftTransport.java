@@ -182,6 +182,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
         (peer, channel) -> {
           PeerProxyMap<?> proxies = services.getProxies();
           addresses.watch(peer, proxies::resetProxy);
+          UnderscoreNames.allow(peer, channel);
           channel.intercept(new OutboundRaftCalls(policy, peer, executors));
         });
   }
