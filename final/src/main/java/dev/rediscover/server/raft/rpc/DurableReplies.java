@@ -49,17 +49,22 @@ final class DurableReplies implements InvocationHandler {
   /// the disk, the flush index still counts the old entries.
   private final Queue<Long> truncations = new ConcurrentLinkedQueue<>();
 
-  private DurableReplies(RaftCallPolicy policy) {
+  DurableReplies(RaftCallPolicy policy) {
     this.policy = policy;
   }
 
-  /// The server of `policy`, as gRPC should call it.
-  static RaftServer around(RaftCallPolicy policy) {
+  /// The policy's server, as gRPC should call it.
+  RaftServer server() {
     return (RaftServer)
         Proxy.newProxyInstance(
-            RaftServer.class.getClassLoader(),
-            new Class<?>[] {RaftServer.class},
-            new DurableReplies(policy));
+            RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, this);
+  }
+
+  /// The commit index if that entry is known to be on this member's disk, or else -1.
+  long storedCommit(Division division) {
+    RaftLog log = division.getRaftLog();
+    long committed = log.getLastCommittedIndex();
+    return isStored(log, committed) && division.getInfo().isAlive() ? committed : -1;
   }
 
   @Override

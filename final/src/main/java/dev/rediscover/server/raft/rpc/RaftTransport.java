@@ -3,10 +3,14 @@ package dev.rediscover.server.raft.rpc;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
+import dev.rediscover.server.raft.storage.CommitMark;
 import dev.rediscover.server.raft.storage.RaftFolder;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -59,6 +63,8 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   private final CatchUpGuard catchUp;
   private final PeerAddressWatch addresses = new PeerAddressWatch();
   private final FirstElection firstElection = new FirstElection(FirstElection.RETRY_MILLIS);
+  private final CommitMark commitMark = new CommitMark();
+  private volatile ToLongFunction<Division> storedCommit = _ -> -1;
   private volatile boolean isAccepting;
   private volatile Runnable beforeFirstGroup = () -> {};
   private volatile Runnable closeExecutors = () -> {};
@@ -109,6 +115,12 @@ public final class RaftTransport implements AgreedLogs.Customizer {
     isAccepting = true;
   }
 
+  /// Starts to maintain the group's [CommitMark].
+  public void markCommits(Division division) throws IOException {
+    Path group = division.getRaftStorage().getStorageDir().getRoot().toPath();
+    commitMark.start(group, () -> storedCommit.applyAsLong(division));
+  }
+
   /// Starts the first election early if the whole group turns out to be new.
   public void electIfNew(Division division, int shard) {
     new FirstCandidate(division, votes).startIfChosen(firstElection, shard);
@@ -125,6 +137,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
     addresses.close();
     closeExecutors.run();
     confirmation.settle();
+    commitMark.close();
     folder.close();
   }
 
@@ -155,9 +168,10 @@ public final class RaftTransport implements AgreedLogs.Customizer {
                       .callExecutor(executors)
                       .intercept(new InboundRaftCalls(policy, () -> isAccepting)),
                   types));
+      var replies = new DurableReplies(policy);
+      storedCommit = replies::storedCommit;
       var services =
-          (GrpcServicesImpl)
-              new GrpcFactory(parameters).newRaftServerRpc(DurableReplies.around(policy));
+          (GrpcServicesImpl) new GrpcFactory(parameters).newRaftServerRpc(replies.server());
       preventExit(services);
       beforeFirstGroup = () -> interceptOutbound(services, policy, executors);
       return services;

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 ///   current/raft-meta.conf     the members
 ///   current/log_0-99           a closed segment
 ///   current/log_inprogress_100 the open segment
+///   commit-mark                an index that the log or the snapshot must reach
 ///   sm/snapshot.3_120[.md5]    a snapshot, named by its last term and index
 /// ```
 ///
@@ -83,6 +84,7 @@ final class RaftRecovery {
     var recovery = new RaftRecovery(group);
     recovery.checkSnapshot();
     recovery.checkLog();
+    recovery.checkCommitMark();
     recovery.checkTermAndVote();
     recovery.checkMembers(isCatchingUp);
     return recovery;
@@ -190,6 +192,21 @@ final class RaftRecovery {
       repairs.add(() -> Files.deleteIfExists(asOpen(segment)));
     }
     lastIndex = Math.max(lastIndex, snapshotIndex);
+  }
+
+  private void checkCommitMark() throws IOException {
+    long committed = CommitMark.read(group);
+    if (lastIndex < committed) {
+      losesState = true;
+      repair(
+          String.format(
+              Locale.ROOT,
+              "The log in %s has lost committed entries: it ends at index %d, but had reached %d",
+              current,
+              lastIndex,
+              committed),
+          () -> Files.delete(CommitMark.file(group)));
+    }
   }
 
   private void truncate(Segment segment, RaftSegmentScan scan) {
