@@ -31,16 +31,7 @@ final class DatabaseStateMachine extends BaseStateMachine {
   public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-    return execute(entry.getStateMachineLogEntry().getLogData());
-  }
-
-  /// Ratis calls this once ReadIndex has shown that the state is current.
-  @Override
-  public synchronized CompletableFuture<Message> query(Message request) {
-    return execute(request.getContent());
-  }
-
-  private CompletableFuture<Message> execute(ByteString request) {
+    ByteString request = entry.getStateMachineLogEntry().getLogData();
     String reply = database.apply(request.toString(StandardCharsets.ISO_8859_1));
     return CompletableFuture.completedFuture(toMessage(reply));
   }

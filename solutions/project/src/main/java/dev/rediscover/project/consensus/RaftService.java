@@ -15,6 +15,7 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.*;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.*;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,6 +26,9 @@ final class RaftService implements RaftEngine {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
   private static final RetryPolicy RETRIES =
       RetryPolicies.retryUpToMaximumCountWithFixedSleep(100, millis(100));
+
+  /// A command that changes nothing, and may therefore be retried.
+  private record Read(ByteString getContent) implements Message {}
 
   private final RaftServer.Division node;
   private final RaftClient client;
@@ -58,7 +62,8 @@ final class RaftService implements RaftEngine {
   /// A leader recognizes a repeated write by its retry cache, which is not part of a snapshot. One
   /// that has loaded a snapshot could therefore apply the write twice.
   private static RetryPolicy.Action retryUnlessWrite(RetryPolicy.Event event) {
-    return ((ClientRetryEvent) event).getRequest().is(TypeCase.WRITE)
+    RaftClientRequest request = ((ClientRetryEvent) event).getRequest();
+    return request.is(TypeCase.WRITE) && !(request.getMessage() instanceof Read)
         ? RetryPolicy.NO_RETRY_ACTION
         : RETRIES.handleAttemptFailure(event);
   }
@@ -71,7 +76,6 @@ final class RaftService implements RaftEngine {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(500));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(1000));
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(1000));
-    RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     // With this option, which is on by default, a follower may acknowledge a repeated AppendEntries
     // request without storing its additional entries, and then never catches up.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
@@ -99,9 +103,12 @@ final class RaftService implements RaftEngine {
     });
   }
 
+  /// A read goes through the log, because `sendReadOnly` can be stale in Ratis 3.3.0: its ReadIndex
+  /// skips the heartbeats while the commit index is unchanged, as it is on a partitioned leader.
   @Override
   public CompletableFuture<String> read(String command) {
-    return submit(() -> client.io().sendReadOnly(DatabaseStateMachine.toMessage(command)));
+    var read = new Read(DatabaseStateMachine.toMessage(command).getContent());
+    return submit(() -> client.io().send(read));
   }
 
   @Override
