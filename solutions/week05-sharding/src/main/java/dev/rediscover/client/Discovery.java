@@ -21,7 +21,7 @@ final class Discovery {
     this.settings = settings;
   }
 
-  /// Learns the first map. Each seed gets the reply timeout, so that a dead one does not hold up the
+  /// Learns the first map. Each seed gets the reply timeout, so that a dead one does not delay the
   /// others. The seeds that were too slow then share the rest of the client's timeout.
   ///
   /// @throws UnavailableException if no seed returns a map

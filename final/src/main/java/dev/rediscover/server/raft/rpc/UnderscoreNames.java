@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Resolves a member with a name like `redis_1`. Docker's DNS serves such names, but gRPC's resolver
+/// Resolves a member named like `redis_1`. Docker's DNS serves such names, but gRPC's resolver
 /// rejects them because [URI] does not accept them as hosts.
 ///
 /// Thread: any.

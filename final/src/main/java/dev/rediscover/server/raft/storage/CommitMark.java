@@ -15,10 +15,10 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records, outside the log, the index of a committed entry that is on this member's disk. Raft never
+/// Records, outside the log, the index of a committed entry on this member's disk. Raft never
 /// truncates such an entry, so a log that ends before the mark has lost data.
 ///
-/// The mark is only a lower bound and needs no fsync: if a crash leaves it outdated, torn or missing,
+/// The mark is a lower bound and needs no fsync: if a crash leaves it outdated, torn or missing,
 /// it causes no alarm. The file holds the index and its complement, which reveals a torn write.
 ///
 /// Thread: any; it writes on a thread of its own.
