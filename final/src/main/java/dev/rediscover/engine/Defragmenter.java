@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Walks over all keys and the elements of large collections in small steps, and moves their cells
-/// out of sparse pages: see [CellEvacuation]. It may only run between commands.
+/// out of sparse pages: see [CellEvacuation]. No caller may hold a slice of a stored value.
 ///
-/// A pass starts when the unused bytes in pages exceed half of the used ones. It leaves at most a
-/// third, so a data set of constant size causes no further passes.
+/// A pass starts when the free cells exceed what the caller tolerates. It leaves one partly used
+/// page of each cell size, so a data set of constant size causes no further passes.
 ///
 /// Thread: engine.
 @NullMarked
@@ -27,10 +27,11 @@ final class Defragmenter {
   private boolean isRunning;
   private boolean hasMoved;
 
-  /// The unused bytes after the last pass if that moved nothing, and otherwise 0. This happens when
+  /// The unused bytes before the last pass if that moved nothing, and otherwise 0. This happens when
   /// the sparse pages hold deleted values that a snapshot still needs.
   private long unreachableBytes;
 
+  private long strandedAtStart;
   private int database;
 
   /// The key that was visited last, and the last visited element of its table.
@@ -43,19 +44,21 @@ final class Defragmenter {
     this.arena = arena;
   }
 
-  /// Visits up to `steps` handles if a pass is running or due, and returns whether it goes on.
-  boolean step(int steps) {
+  /// Visits up to `steps` handles if a pass is running or due, and returns whether one was.
+  boolean step(long steps, long toleratedBytes) {
     if (!isRunning) {
       long stranded = CellEvacuation.strandedBytes(arena);
       isRunning =
-          stranded > arena.usedBytes() / 2 + STRANDED_BYTES_MIN
+          stranded > Math.max(toleratedBytes, STRANDED_BYTES_MIN)
               && Math.abs(stranded - unreachableBytes) > STRANDED_BYTES_MIN;
       hasMoved = false;
+      strandedAtStart = stranded;
     }
-    for (int step = 0; step < steps && isRunning; step++) {
+    boolean wasRunning = isRunning;
+    for (long step = 0; step < steps && isRunning; step++) {
       visitNext(databases.get(database));
     }
-    return isRunning;
+    return wasRunning;
   }
 
   private void visitNext(Keyspace keyspace) {
@@ -76,7 +79,7 @@ final class Defragmenter {
     database = (database + 1) % databases.count();
     if (database == 0) {
       isRunning = false;
-      unreachableBytes = hasMoved ? 0 : CellEvacuation.strandedBytes(arena);
+      unreachableBytes = hasMoved ? 0 : strandedAtStart;
     }
   }
 

@@ -63,6 +63,7 @@ public final class Engine {
 
   private final MemoryBudget budget;
   private final WriteAdmission admission;
+  private final List<Gate> replayGates;
   private final FailStop failStop = new FailStop(log, memory);
 
   /// The gates that were last given to [#executeInside], and the same followed by admission.
@@ -125,6 +126,7 @@ public final class Engine {
     waiters.convertDeadlines(this.clock::toTimeout);
     this.budget = new MemoryBudget(memory, keyspaces, housekeeping);
     this.admission = new WriteAdmission(budget, memory);
+    this.replayGates = List.of(admission::admitReplayed);
     this.readAhead = new ReadAhead(databases, table);
     this.renames = new CommandRenames(table);
     this.transactions = new TransactionCommands(keyspaces.watches(), this::applyQueued);
@@ -529,7 +531,7 @@ public final class Engine {
     long beganNanos = System.nanoTime();
     try {
       keyspaces.releaseFlushed(words);
-      Outcome outcome = dispatcher.apply(renames.fromLog(words), session, reply);
+      Outcome outcome = dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
       observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
       return outcome;
     } catch (RuntimeException | Error fault) {
@@ -543,7 +545,7 @@ public final class Engine {
   public Outcome repeat(Words words, Session session, RespWriter reply) {
     // No client waits, and the next commands may need the memory.
     keyspaces.releaseFlushed();
-    return dispatcher.apply(renames.fromLog(words), session, reply);
+    return dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
   }
 
   /// The `rename-command` directives. Callers of the `execute` methods translate names first.

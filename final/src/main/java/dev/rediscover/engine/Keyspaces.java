@@ -260,6 +260,21 @@ public final class Keyspaces {
     }
   }
 
+  /// Releases some free records, and returns whether there are more. No command may be running.
+  boolean compactSome() {
+    return compaction.step(COMPACT_STEPS);
+  }
+
+  /// See [Defragmenter#step(long, long)].
+  boolean defragment(long steps, long toleratedBytes) {
+    try {
+      return defragmenter.step(steps, toleratedBytes);
+    } catch (RuntimeException | Error fault) {
+      failStop.stop(fault);
+      throw fault;
+    }
+  }
+
   /// Frees deleted values and flushed keys, up to `steps` elements of each database.
   ///
   /// @return whether more can be freed now
@@ -299,7 +314,8 @@ public final class Keyspaces {
     rehash();
     release();
     long end = System.nanoTime() + COMPACT_NANOS_MAX;
-    while ((compaction.step(COMPACT_STEPS) || defragmenter.step(COMPACT_STEPS))
+    long tolerated = memory.arena().usedBytes() / 2;
+    while ((compaction.step(COMPACT_STEPS) || defragmenter.step(COMPACT_STEPS, tolerated))
         && System.nanoTime() < end) {}
   }
 

@@ -55,6 +55,7 @@ public final class MemoryBudget {
   private final Keyspaces keyspaces;
   private final Databases databases;
   private final Housekeeping housekeeping;
+  private final FreeCells freeCells;
   private final LargestValue largestValue;
   private final SnapshotCopies snapshot = new SnapshotCopies();
   private MemoryCeiling ceiling = MemoryCeiling.fixed(Long.MAX_VALUE / 4, 0);
@@ -62,6 +63,7 @@ public final class MemoryBudget {
   private Runnable shedBuffers = () -> {};
   private long reportedBytes;
   private long allowance;
+  private long replayedBytes;
   private boolean isTight;
   private long ceilingBeforeSnapshot;
 
@@ -74,6 +76,7 @@ public final class MemoryBudget {
     this.keyspaces = keyspaces;
     this.databases = keyspaces.databases();
     this.housekeeping = housekeeping;
+    this.freeCells = new FreeCells(memory, keyspaces);
     this.largestValue = new LargestValue(databases);
   }
 
@@ -81,6 +84,7 @@ public final class MemoryBudget {
   public void setCeiling(MemoryCeiling newCeiling) {
     close();
     ceiling = newCeiling;
+    freeCells.setCeiling(newCeiling);
     report(dataBytes());
   }
 
@@ -196,6 +200,21 @@ public final class MemoryBudget {
     return true;
   }
 
+  /// Reclaims free space for a write from a log or a primary, as admission did when the write was
+  /// accepted. It neither evicts nor refuses. No command may be running.
+  void reclaimForReplay(long bytes) {
+    replayedBytes += bytes;
+    if (replayedBytes < SMALL_BYTES) {
+      return;
+    }
+    MemoryDemand demand = MemoryDemand.of(bytes);
+    keyspaces.release(replayedBytes / WriteCost.ELEMENT_BYTES);
+    freeCells.keepPace(replayedBytes, -excess(demand, Limit.CEILING));
+    replayedBytes = 0;
+    while (excess(demand, Limit.CEILING) > 0
+        && (keyspaces.release(RELEASE_STEPS) || keyspaces.compactSome() || freeCells.reclaim())) {}
+  }
+
   /// The collector may waste space that no counter sees, so a cache evicts some more if needed.
   private boolean makeRoomOnHeap(long bytes) {
     for (int round = 0; !canAllocate(bytes); round++) {
@@ -308,11 +327,9 @@ public final class MemoryBudget {
   }
 
   /// Returns the memory of the data and the clients.
-  ///
-  /// Free cells in partly used pages count only beyond a margin, because new values fill them.
   private long dataBytes() {
     long used = memory.limitedBytes() + keyspaces.lazyFreeBytes();
-    return used + Math.max(0, memory.freeCellBytes() - ceiling.reserveBytes() / 4);
+    return used + freeCells.countedBytes();
   }
 
   /// Returns the new bucket arrays that this many keys, and those of one allowance, may cause,

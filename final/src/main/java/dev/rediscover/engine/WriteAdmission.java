@@ -11,6 +11,7 @@ import dev.rediscover.engine.MemoryBudget.Limit;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.resp.RespError;
+import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import dev.rediscover.transaction.Transaction;
 import dev.rediscover.transaction.TransactionClient;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Admission control for writes: refuses a command with `OOM`, before it changes anything, if its
 /// estimated cost does not fit under the memory ceiling.
 ///
-/// Commands from the AOF, a primary or the Raft log do not pass here, because they are already
+/// Commands from the AOF, a primary or the Raft log are never refused, because they are already
 /// acknowledged.
 ///
 /// Thread: engine.
@@ -63,15 +64,10 @@ public final class WriteAdmission {
   ///
   /// @return false if it only reads with these arguments, or leaves the writing to a script
   /// @throws RespError if there is no memory for it
-  @SuppressWarnings("ReferenceEquality") // The cache is keyed by the row's identity.
   boolean admit(Call call) {
     Command command = call.command();
     Words words = call.words();
-    if (command != lastCommand) {
-      lastCommand = command;
-      lastKind = CommandTraits.cost(command);
-    }
-    CostModel kind = lastKind;
+    CostModel kind = costModel(command);
     boolean isSimple =
         kind == CostModel.PLAIN
             || kind == CostModel.REMOVAL
@@ -88,6 +84,24 @@ public final class WriteAdmission {
           || CommandTraits.has(command, Trait.MANAGES_FUNCTIONS);
     }
     return !WriteCost.onlyReads(kind, words);
+  }
+
+  /// The gate for commands from a log or a primary: reclaims free space and lets them all pass.
+  boolean admitReplayed(Call call, RespWriter reply) {
+    CostModel kind = costModel(call.command());
+    long growth =
+        kind == CostModel.INSERT ? 0 : WriteCost.ofGrowth(kind, call.words(), call.keyspace(), 0);
+    budget.reclaimForReplay(WriteCost.ofRequest(call.words(), 0) + growth);
+    return true;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The cache is keyed by the row's identity.
+  private CostModel costModel(Command command) {
+    if (command != lastCommand) {
+      lastCommand = command;
+      lastKind = CommandTraits.cost(command);
+    }
+    return lastKind;
   }
 
   private long growth(CostModel kind, Call call) {

@@ -12,12 +12,12 @@ import org.jspecify.annotations.NullMarked;
 public final class CellEvacuation {
   private CellEvacuation() {}
 
-  /// Returns the unused bytes in pages, apart from the page that each cell size is filling.
+  /// Returns the bytes of the free cells, apart from the page that each cell size is filling.
   public static long strandedBytes(ByteArena arena) {
     return arena.strandedBytes();
   }
 
-  /// Moves a live record's cell if its page is sparse, which invalidates slices that point into it.
+  /// Moves a live record's cell unless its page is full, which invalidates slices that point into it.
   ///
   /// @return whether the cell has moved
   public static boolean evacuate(ByteArena arena, Dict table, int handle) {

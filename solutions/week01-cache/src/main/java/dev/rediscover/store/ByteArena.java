@@ -106,6 +106,9 @@ public final class ByteArena {
   private long usedBytes;
   private long reservedBytes;
 
+  /// The headers of the pages, and their ends that are too short for a cell.
+  private long unusableBytes;
+
   /// An arena by itself.
   public ByteArena() {
     this(ArrayPool.ofFew());
@@ -220,24 +223,22 @@ public final class ByteArena {
     }
   }
 
-  /// Returns the bytes in pages that hold no cell, apart from the page that each size is filling.
+  /// Returns the bytes of the free cells, apart from the page that each size is filling.
   long strandedBytes() {
-    long bytes = reservedBytes - usedBytes;
+    long bytes = reservedBytes - unusableBytes - usedBytes;
     for (Page page : roomy) {
-      bytes -= page == null ? 0 : PAGE_BYTES - page.live * page.cellBytes;
+      bytes -= page == null ? 0 : (PAGE_BYTES / page.cellBytes - page.live) * page.cellBytes;
     }
     return bytes;
   }
 
-  /// Moves a cell to the page that its size is filling, if more than a quarter of its own page is
-  /// unused. This never takes a new page.
+  /// Moves a cell to the page that its size is filling, unless its own page is full. This
+  /// never takes a new page.
   ///
   /// @return the cell's address afterwards
   int evacuate(int address) {
     Page page = address > NOWHERE ? pages[address >>> PAGE_BITS] : null;
-    if (page == null
-        || page.live * page.cellBytes >= PAGE_BYTES / 4 * 3
-        || page == roomy[sizeClass(page.cellBytes)]) {
+    if (page == null || !page.hasRoom() || page == roomy[sizeClass(page.cellBytes)]) {
       return address;
     }
     int moved = allocate(page.cellBytes);
@@ -309,6 +310,7 @@ public final class ByteArena {
     // First what may fail: the heap may be full.
     byte[] array = pool.takeBytes(PAGE_BYTES);
     reservedBytes += ArrayPool.costBytes(array);
+    unusableBytes += unusableBytes(array, cellBytes);
     int number = freePageCount > 0 ? freePages[--freePageCount] : ++highestPage;
     if (number >= pages.length) {
       int length = Math.min(MAX_PAGES, pages.length * 2);
@@ -324,7 +326,12 @@ public final class ByteArena {
     return page;
   }
 
+  private static long unusableBytes(byte[] page, int cellBytes) {
+    return ArrayPool.costBytes(page) - PAGE_BYTES + PAGE_BYTES % cellBytes;
+  }
+
   private void releasePage(Page page) {
+    unusableBytes -= unusableBytes(bytes[page.number], page.cellBytes);
     reservedBytes -= ArrayPool.costBytes(bytes[page.number]);
     pool.give(bytes[page.number]);
     pages[page.number] = null;
