@@ -508,6 +508,7 @@ public final class Engine {
   public void cron() {
     failStop.guard(keyspaces::cron);
     failStop.guard(housekeeping::cron);
+    readAhead.clear();
     budget.cron();
     memory.peakBytes();
   }

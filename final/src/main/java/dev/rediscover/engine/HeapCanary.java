@@ -102,7 +102,14 @@ final class HeapCanary {
     if (occupiedBytes() + wanted < heapBytes / 2) {
       return true;
     }
-    return probe(wanted, (int) Math.clamp(wanted / 2, PIECE_BYTES, PIECE_BYTES_MAX)) >= wanted;
+    // Rounded up, or an odd size would take a third piece.
+    int pieceBytes = (int) Math.clamp(Math.ceilDiv(wanted, 2), PIECE_BYTES, PIECE_BYTES_MAX);
+    if (probe(wanted, pieceBytes) >= wanted) {
+      return true;
+    }
+    // The collector may have cleared the probe although the heap was only full of garbage.
+    System.gc();
+    return isUnused(wanted) && probe(wanted, pieceBytes) >= wanted;
   }
 
   /// Returns whether this many bytes are free even without a garbage collection.

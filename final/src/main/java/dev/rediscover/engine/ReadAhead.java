@@ -9,6 +9,7 @@ import dev.rediscover.command.Databases;
 import dev.rediscover.resp.Words;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
+import java.util.Arrays;
 
 /// Touches what commands that came together will read, so that memory is on its way when they run:
 /// first their keys, then, in large collections, the elements that they name.
@@ -45,6 +46,11 @@ final class ReadAhead {
     }
     touched += keyspace.touch(words, keys);
     touchElements(first, batch, count, keyspace);
+  }
+
+  /// Drops the slices of past requests, which would keep a large request's buffer on the heap.
+  void clear() {
+    Arrays.fill(words, null);
   }
 
   /// Who pipelines sends commands of one kind, often for one collection: the first command tells

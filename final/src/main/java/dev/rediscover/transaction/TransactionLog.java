@@ -98,9 +98,9 @@ public final class TransactionLog implements WriteLog {
 
   private void passFirst() {
     log.append(database, first);
-    first.set(buffer, 0, 0);
     if (buffer.length > KEPT_BYTES_MAX) {
       buffer = new byte[BUFFER_BYTES];
     }
+    first.set(buffer, 0, 0);
   }
 }

@@ -93,6 +93,7 @@ public final class Effects {
     log.append(database, encoded.set(buffer, 0, end));
     if (buffer.length > KEPT_BYTES_MAX) {
       buffer = new byte[BUFFER_BYTES];
+      encoded.set(buffer, 0, 0);
     }
   }
 
