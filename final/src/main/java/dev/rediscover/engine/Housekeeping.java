@@ -189,6 +189,27 @@ public final class Housekeeping {
     return room;
   }
 
+  /// Returns how much eviction is sure to free, but at most `wanted`. Tables are left out, because
+  /// they shrink later.
+  long evictableBytes(long wanted) {
+    if (!evictsByItself() || memory.policy() == EvictionPolicy.NOEVICTION) {
+      return 0;
+    }
+    long sum = 0;
+    for (int i = 0; i < keyspaces.size() && sum < wanted; i++) {
+      Keyspace keyspace = keyspaces.get(i);
+      if (memory.policy().isVolatile()) {
+        Deadlines deadlines = allDeadlines.get(i);
+        for (int at = 0; at < deadlines.size() && sum < wanted; at++) {
+          sum += keyspace.usedBytes(deadlines.at(at)) - keyspace.recordBytes();
+        }
+      } else {
+        sum += keyspace.usedBytes() - keyspace.overheadBytes();
+      }
+    }
+    return Math.min(sum, wanted);
+  }
+
   /// Evicts keys of about this size, whatever `maxmemory` is, in a bounded batch.
   ///
   /// @return whether any key was removed

@@ -37,7 +37,7 @@ public final class MemoryBudget {
   private static final int CELL_BYTES_MIN = 32;
 
   private static final long SPARE_BYTES_KEPT = 1 << 20;
-  private static final int HEAP_ROUNDS = 3;
+  private static final int HEAP_ROUNDS = 4;
   private static final int SCAN_STEPS = 1000;
   private static final int RELEASE_STEPS = 1000;
 
@@ -197,6 +197,9 @@ public final class MemoryBudget {
     long room = Math.min(ceiling.bytes() - total, arenaRoom(Limit.CEILING) - peak);
     allowance = Math.clamp(room / ALLOWANCE_DIVISOR, 0, ALLOWANCE_MAX);
     report(reportedBytes + allowance);
+    if (limit != Limit.HEAP) {
+      freeCells.keepPace(demand.keptBytes() + allowance, ceiling.bytes() - total);
+    }
     return true;
   }
 
@@ -222,15 +225,31 @@ public final class MemoryBudget {
         while (snapshot.relieve()) {}
         continue;
       }
-      long goal = databases.usedBytes() - bytes;
-      if (round >= HEAP_ROUNDS || !housekeeping.evict(bytes)) {
+      if (freeCells.reclaim()) {
+        reclaimAll();
+        continue;
+      }
+      long portion = (bytes / 4) << round;
+      long goal = databases.usedBytes() - portion;
+      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes) || !housekeeping.evict(portion)) {
         return false;
       }
       while (databases.usedBytes() > goal && housekeeping.evict(databases.usedBytes() - goal)) {}
       keyspaces.release(bytes);
-      memory.releaseSpare();
+      reclaimAll();
     }
     return true;
+  }
+
+  private void reclaimAll() {
+    while (freeCells.reclaim()) {}
+    memory.releaseSpare();
+  }
+
+  /// Returns whether there are keys to evict, and enough of them for this allocation.
+  private boolean fitsHeapAfterEviction(long bytes) {
+    long evictable = housekeeping.evictableBytes(Math.max(1, bytes));
+    return evictable > 0 && canAllocate(bytes - evictable - freeCells.reclaimableBytes());
   }
 
   /// Reports the usage with a demand added, and returns by how much the total exceeds the limit.
@@ -263,17 +282,28 @@ public final class MemoryBudget {
     return (arena.cellsMax() - reserve - arena.cells()) * CELL_BYTES_MIN;
   }
 
+  /// Frees garbage first, and evicts only for what defragmentation cannot reclaim. That runs last,
+  /// so that one pass also reclaims the cells of the evicted keys.
   private boolean makeRoom(MemoryDemand demand, Limit limit) {
     excess(MemoryDemand.NONE, limit);
     ceiling.recheckHeap();
     if (bufferedBytes() + memory.clientBytes() > ceiling.bytes() / 4) {
       shedBuffers.run();
     }
-    for (long excess = excess(demand, limit); excess > 0; excess = excess(demand, limit)) {
-      boolean freed =
-          keyspaces.release(RELEASE_STEPS) || relieveSnapshot() || evict(excess(demand, limit));
-      if (!freed) {
-        return isLargestValueGone() && excess(demand, limit) <= 0;
+    boolean isEvicting = false;
+    while (excess(demand, limit) > 0) {
+      if (keyspaces.release(RELEASE_STEPS) || relieveSnapshot()) {
+        continue;
+      }
+      long excess = excess(demand, limit);
+      long missing = excess - freeCells.reclaimableBytes();
+      if (excess <= 0 || (missing <= 0 && freeCells.reclaim())) {
+        continue;
+      }
+      long bytes = missing > 0 ? missing : excess;
+      isEvicting = isEvicting || isWorthEvicting(bytes, demand);
+      if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {
+        return false;
       }
     }
     return true;
@@ -299,15 +329,14 @@ public final class MemoryBudget {
     return savingBytes(largestValue.bytes()) < before;
   }
 
-  /// Evicts nothing for a write that cannot fit anyway, or to make room for a stalled log.
+  /// No key is evicted for a write that cannot fit anyway, or to make room for a stalled log.
+  private boolean isWorthEvicting(long bytes, MemoryDemand demand) {
+    return bufferedBytes() <= ceiling.bytes() / 4
+        && housekeeping.evictableBytes(bytes) >= bytes
+        && (demand.peakBytes() <= SMALL_BYTES || fitsHeapAfterEviction(demand.peakBytes()));
+  }
+
   private boolean evict(long excess) {
-    if (excess <= 0) {
-      return true;
-    }
-    long evictable = Math.max(databases.usedBytes(), memory.reservedBytes());
-    if (excess > evictable || bufferedBytes() > ceiling.bytes() / 4) {
-      return false;
-    }
     long before = bufferBytes.getAsLong();
     boolean evicted = housekeeping.evict(excess);
     noteCopy(excess);

@@ -29,9 +29,13 @@ final class SmallHeapTest {
   }
 
   private static String mset(Wire wire, int first) {
-    String[] words = new String[1 + 2 * KEYS_PER_MSET];
+    return mset(wire, first, KEYS_PER_MSET);
+  }
+
+  private static String mset(Wire wire, int first, int count) {
+    String[] words = new String[1 + 2 * count];
     words[0] = "MSET";
-    for (int i = 0; i < KEYS_PER_MSET; i++) {
+    for (int i = 0; i < count; i++) {
       words[1 + 2 * i] = "k" + (first + i);
       words[2 + 2 * i] = "v".repeat(5000);
     }
@@ -70,6 +74,22 @@ final class SmallHeapTest {
         reply = unread.reply();
       }
       assertThat(reply).startsWith("-OOM ");
+    }
+  }
+
+  @Test
+  void repeatedLargeWrites_areAccepted_andLeaveOlderKeys() {
+    List<String> heap = List.of("env", "_JAVA_OPTIONS=-Xmx128m -Xmn4m");
+    int keys = 1800;
+    try (ServerProcess server =
+            ServerProcess.startBy(
+                heap, "--port", "0", "--dir", folder.toString(), "--appendonly", "yes");
+        Wire wire = server.connect(server.port())) {
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru", "appendfsync", "always");
+      for (int i = 0; i < 6; i++) {
+        assertThat(mset(wire, i * keys, keys)).isEqualTo("+OK\r\n");
+        assertThat(wire.ask("EXISTS", "k" + Math.max(0, i - 1) * keys)).isEqualTo(":1\r\n");
+      }
     }
   }
 
