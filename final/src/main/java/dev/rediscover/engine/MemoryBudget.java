@@ -303,7 +303,9 @@ public final class MemoryBudget {
       long bytes = missing > 0 ? missing : excess;
       isEvicting = isEvicting || isWorthEvicting(bytes, demand);
       if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {
-        return false;
+        // The evicted keys may have left free cells that no pass reclaims. The overdraft covers
+        // them.
+        return isEvicting && excess(demand, Limit.OVERDRAFT) <= 0;
       }
     }
     return true;

@@ -6,6 +6,12 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
+import dev.rediscover.persistence.RdbInfo;
+import dev.rediscover.persistence.RdbLoad;
+import dev.rediscover.persistence.RdbReader;
+import dev.rediscover.persistence.RdbSave;
+import dev.rediscover.persistence.RdbWriter;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks the rules for memory pressure in docs/memory.md after every write, under an injected
-/// ceiling. Each run ends with a replay of its log under the same ceiling.
+/// ceiling. Each run ends with a load of its log and of a snapshot under the same ceiling.
 ///
 /// `-DmemorySeeds=200` runs more seeds, and `-Dseed` sets the first.
 final class MemoryModelTest {
@@ -216,6 +222,26 @@ final class MemoryModelTest {
       restarted.replay(entry);
       assertFits(restarted.engine(), "during the replay");
     }
+    assertSameContents(restarted);
+
+    var file = new ByteArrayOutputStream();
+    var out =
+        new RdbWriter((chunk, length) -> {
+          file.write(chunk, 0, length);
+          return chunk;
+        });
+    new RdbSave(out, server.formats(), RdbSave.Uses.NONE)
+        .writeAll(new RdbInfo("", 0, 0, false, null), engine.databases());
+    // As on a replica, the snapshot replaces other data.
+    restarted.ask("FLUSHALL", "SYNC");
+    var in = new RdbReader(Slice.of(file.toByteArray()));
+    new RdbLoad(in, restarted.engine().databases(), restarted.formats(), RdbLoad.KEEP_ALL)
+        .readAll();
+    assertFits(restarted.engine(), "after loading a snapshot");
+    assertSameContents(restarted);
+  }
+
+  private void assertSameContents(LoggedEngine restarted) {
     Map<String, String> loaded = restarted.contents();
     server.contents().forEach((key, value) -> assertThat(loaded.remove(key)).isEqualTo(value));
     assertThat(loaded.keySet()).isEmpty();
