@@ -100,6 +100,7 @@ public final class Compare {
       case "collections" -> new CollectionsSection();
       case "footprint" -> new FootprintSection(Dataset.values());
       case "pause" -> new PauseSection();
+      case "eviction" -> Trials.EVICTION;
       case "log" -> Trials.LOG;
       case "snapshot" -> Trials.SNAPSHOT;
       case "replication" -> Trials.REPLICATION;

@@ -33,6 +33,7 @@ import picocli.CommandLine.ParseResult;
       "  collections  memory of hashes, sets, lists and sorted sets",
       "  footprint    startup, resident memory, and latency while loading data",
       "  pause        garbage collections and the slowest reply under sustained SET",
+      "  eviction     the hit rate of a full cache while value sizes change",
       "  log          writes with the AOF enabled, and loading an AOF",
       "  snapshot     SAVE, BGSAVE and loading an RDB file",
       "  replication  writes with a replica, full resync and manual failover",
@@ -77,7 +78,8 @@ final class CompareArguments {
   @Option(
       names = "--only",
       paramLabel = "TEXT",
-      description = "in log, snapshot and replication, run only trials with TEXT in their name")
+      description =
+          "in eviction, log, snapshot and replication, run only trials with TEXT in their name")
   private String only = "";
 
   @Option(names = "--seconds", paramLabel = "N", description = "duration of pause (default: 60)")

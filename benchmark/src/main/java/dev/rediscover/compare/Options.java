@@ -39,6 +39,7 @@ record Options(
           "collections",
           "footprint",
           "pause",
+          "eviction",
           "log",
           "snapshot",
           "replication",

@@ -7,6 +7,14 @@ import java.util.stream.Stream;
 final class Trials {
   private Trials() {}
 
+  static final TrialSection EVICTION =
+      new TrialSection(
+          "Eviction",
+          List.of(HitRateTrial.of("allkeys-lru"), HitRateTrial.of("allkeys-lfu")),
+          List.of(
+              "GET, and SET after a miss, on 200,000 keys (Zipf, exponent 0.9) with `maxmemory 32mb`.",
+              "New values have 1,000, 4,000, 300 and 2,000 bytes in turn."));
+
   static final TrialSection LOG =
       new TrialSection(
           "The append-only file",
