@@ -36,7 +36,7 @@ public final class KeyspaceSnapshot implements RecordGuard {
   private int next = 1;
 
   /// Handles that the walk must pass by: written already, or of a record that is newer than the snapshot.
-  private final BitSet done = new BitSet();
+  private final BitSet done;
 
   /// Begins a snapshot of a keyspace: the point in time is now.
   public KeyspaceSnapshot(int database, Keyspace keyspace, RecordSink sink) {
@@ -44,6 +44,8 @@ public final class KeyspaceSnapshot implements RecordGuard {
     this.keyspace = keyspace;
     this.sink = sink;
     this.last = keyspace.highestRecord();
+    // At its full size, because growing it to megabytes would cause garbage collections.
+    this.done = new BitSet(last + 1);
     keyspace.plugIn(this);
   }
 
