@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
@@ -204,26 +203,20 @@ final class BusyScriptTest {
 
   @Test
   void slowScriptInTheAof_isReportedAsLoading(@TempDir Path dir) throws IOException {
-    int port = FreePorts.next();
+    Files.writeString(
+        dir.resolve("appendonly.aof"),
+        "*3\r\n$4\r\nEVAL\r\n$17\r\nwhile true do end\r\n$1\r\n0\r\n");
     try (var loading =
             ServerProcess.start(
                 "--port",
-                "" + port,
+                "0",
                 "--dir",
                 dir.toString(),
                 "--appendonly",
                 "yes",
                 "--busy-reply-threshold",
-                "1",
-                "--enable-debug-command",
-                "yes");
-        Wire admin = loading.connect(loading.port());
-        Wire client = loading.connect(port)) {
-      assertThat(client.ask("PING")).startsWith("+PONG");
-      Files.writeString(
-          dir.resolve("appendonlydir/appendonly.aof.1.incr.aof"),
-          "*3\r\n$4\r\nEVAL\r\n$17\r\nwhile true do end\r\n$1\r\n0\r\n");
-      admin.sendCommand("DEBUG", "LOADAOF");
+                "1");
+        Wire client = loading.connect(loading.earlyPort())) {
       // TIME is allowed during loading, so only the script can refuse it.
       while (!client.ask("TIME").equals(BUSY)) {
         Poll.pause();
