@@ -129,7 +129,7 @@ final class OpenLog {
         address.start(self.host(), listening);
         AgreedLog joined = all.join(0, members);
         long last = joined.last();
-        transport.markCommits(joined.division());
+        transport.joined(joined.division());
         transport.acceptCalls();
         if (joined.members().equals(List.of(self))) {
           // The only member has no leader to catch up with.

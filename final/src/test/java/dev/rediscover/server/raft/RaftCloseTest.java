@@ -9,6 +9,7 @@ import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.Place;
+import dev.rediscover.server.raft.rpc.EvictionStop;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
@@ -26,10 +27,13 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.AwaitToRun;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Closing the Raft log must not deadlock, because a deposed leader closes it to roll back.
 @Timeout(120)
@@ -87,10 +91,13 @@ class RaftCloseTest {
     RaftFolder.lock(folder.resolve("raft")).close();
   }
 
-  @Test
-  void close_whileTheCacheEvictionWantsTheLock_returns(@TempDir Path folder) throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void close_whileTheCacheEvictionWantsTheLock_returns(boolean byRatis, @TempDir Path folder)
+      throws Exception {
     Member self = new Member("127.0.0.1", RaftGroup.freePort());
     Idle idle = new Idle();
+    var stop = new EvictionStop();
     AgreedLogs logs =
         AgreedLogs.open(
             self,
@@ -98,8 +105,11 @@ class RaftCloseTest {
             LogSettings.DEFAULT,
             new Cuts(),
             _ -> new AgreedLogs.Part(idle, idle),
-            List.of(ALWAYS_EVICTS));
-    var log = (SegmentedRaftLog) logs.join(0, List.of()).division().getRaftLog();
+            byRatis ? List.of(ALWAYS_EVICTS, stop) : List.of(ALWAYS_EVICTS));
+    var division = logs.join(0, List.of()).division();
+    var log = (SegmentedRaftLog) division.getRaftLog();
+    stop.protect(log);
+    Runnable close = byRatis ? () -> IOUtils.cleanup(null, division) : () -> OpenLog.close(logs);
     var metadata = MetadataProto.newBuilder().setCommitIndex(0);
     log.appendEntry(LogEntryProto.newBuilder().setTerm(1).setMetadataEntry(metadata).build())
         .join();
@@ -108,7 +118,9 @@ class RaftCloseTest {
 
     CompletableFuture<Void> closed;
     try (AutoCloseableLock _ = log.writeLock()) {
-      closed = CompletableFuture.runAsync(() -> OpenLog.close(logs), Thread::startVirtualThread);
+      closed =
+          CompletableFuture.runAsync(
+              close, Thread.ofPlatform().daemon().name("close_" + self.port())::start);
       RaftGroup.await("the close waits for the lock", () -> isWaitingIn(self, "close"));
       ((AwaitToRun) eviction.get(log)).signal();
       RaftGroup.await(
@@ -121,5 +133,8 @@ class RaftCloseTest {
     }
     RaftGroup.await("the log is closed", closed::isDone);
     assertThat(closed).isCompleted();
+    if (byRatis) {
+      OpenLog.close(logs);
+    }
   }
 }

@@ -63,6 +63,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   private final CatchUpGuard catchUp;
   private final PeerAddressWatch addresses = new PeerAddressWatch();
   private final FirstElection firstElection = new FirstElection(FirstElection.RETRY_MILLIS);
+  private final EvictionStop evictionStop = new EvictionStop();
   private final CommitMark commitMark = new CommitMark();
   private volatile ToLongFunction<Division> storedCommit = _ -> -1;
   private volatile boolean isAccepting;
@@ -101,12 +102,17 @@ public final class RaftTransport implements AgreedLogs.Customizer {
     // If it throws, it stays in place, so no group can start without it.
     beforeFirstGroup.run();
     beforeFirstGroup = () -> {};
-    return original;
+    return evictionStop.stateMachine(original);
   }
 
   @Override
   public CompletableFuture<Void> beforeRead(Division division) {
     return confirmation.confirm(division);
+  }
+
+  @Override
+  public boolean confirmsLeadership() {
+    return true;
   }
 
   /// Starts to accept calls, once the member has joined its group. Ratis listens before that, and a
@@ -115,8 +121,9 @@ public final class RaftTransport implements AgreedLogs.Customizer {
     isAccepting = true;
   }
 
-  /// Starts to maintain the group's [CommitMark].
-  public void markCommits(Division division) throws IOException {
+  /// Starts to maintain the group's [CommitMark], and arms the [EvictionStop].
+  public void joined(Division division) throws IOException {
+    evictionStop.protect(division.getRaftLog());
     Path group = division.getRaftStorage().getStorageDir().getRoot().toPath();
     commitMark.start(group, () -> storedCommit.applyAsLong(division));
   }
