@@ -1,11 +1,13 @@
 package dev.rediscover.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,5 +90,35 @@ class AgreedLogsTest {
     } catch (IOException gone) {
       throw new AssertionError(gone);
     }
+  }
+
+  @Test
+  void idleLeaderWithoutAMajority_confirmsNoRead() throws IOException {
+    try (var three = new ThreeServers(folder, new LogSettings(1_000, false, 2_000, null))) {
+      int leader = idleLeader(three);
+      AgreedLog follower = three.log((leader + 1) % 3, 0);
+      follower.confirm().join();
+      three.mute(leader);
+      assertThatThrownBy(three.log(leader, 0).confirm()::join).hasMessageContaining("no majority");
+    }
+  }
+
+  /// Starts a group, and returns its leader once that has confirmed a read at its last index.
+  private static int idleLeader(ThreeServers three) throws IOException {
+    for (int server = 0; server < 3; server++) {
+      three.start(server);
+      three.log(server, 0);
+    }
+    three.append(0, CLIENT, 1, "grape");
+    for (int server = 0; server < 3; server++) {
+      var text = three.text(server, 0);
+      ThreeServers.await("all have it", () -> text.words().size() == 1);
+    }
+    int leader = three.leader(0);
+    RaftLog entries = three.log(leader, 0).division().getRaftLog();
+    ThreeServers.await(
+        "an idle log", () -> entries.getLastCommittedIndex() == entries.getNextIndex() - 1);
+    three.log(leader, 0).confirm().join();
+    return leader;
   }
 }

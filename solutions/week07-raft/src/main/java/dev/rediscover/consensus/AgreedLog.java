@@ -37,6 +37,7 @@ public final class AgreedLog {
   private final RaftServer server;
   private final RaftGroupId group;
   private final LogSettings settings;
+  private final boolean checksTerm;
   private final ClientId client = ClientId.randomId();
   private final CopyAge age = new CopyAge();
   private final Function<RaftServer.Division, CompletableFuture<Void>> beforeRead;
@@ -48,7 +49,9 @@ public final class AgreedLog {
       RaftServer server,
       RaftGroupId group,
       LogSettings settings,
+      boolean checksTerm,
       Function<RaftServer.Division, CompletableFuture<Void>> beforeRead) {
+    this.checksTerm = checksTerm;
     this.beforeRead = beforeRead;
     this.server = server;
     this.group = group;
@@ -92,14 +95,19 @@ public final class AgreedLog {
   /// @return ends when that's certain; fails if it doesn't
   public CompletableFuture<Void> confirm() {
     try {
-      return beforeRead
-          .apply(division())
+      RaftServer.Division division = division();
+      return checkTerm(division)
+          .thenCompose(_ -> beforeRead.apply(division))
           .thenCompose(
               _ -> ask(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType()))
           .thenAccept(_ -> {});
     } catch (IOException closed) {
       return CompletableFuture.failedFuture(closed);
     }
+  }
+
+  private CompletableFuture<Void> checkTerm(RaftServer.Division division) {
+    return checksTerm ? TermCheck.confirm(division) : CompletableFuture.completedFuture(null);
   }
 
   private CompletableFuture<RaftClientReply> ask(
@@ -227,7 +235,9 @@ public final class AgreedLog {
       long now = System.nanoTime() / 1_000_000;
       if (leader != null && now >= nextReadIndexAt) {
         nextReadIndexAt = now + READ_INDEX_MILLIS;
-        readIndex(division, leader).thenAccept(index -> onReadIndex(division, now, index));
+        checkTerm(division)
+            .thenCompose(_ -> readIndex(division))
+            .thenAccept(index -> onReadIndex(division, now, index));
       }
       age.applied(applied());
       return age.millis(now);
@@ -242,7 +252,11 @@ public final class AgreedLog {
   }
 
   /// Asks the leader for its commitIndex, without waiting until this server has applied it.
-  private CompletableFuture<Long> readIndex(RaftServer.Division division, RaftPeerId leader) {
+  private CompletableFuture<Long> readIndex(RaftServer.Division division) {
+    RaftPeerId leader = division.getInfo().getLeaderId();
+    if (leader == null) {
+      return CompletableFuture.failedFuture(new IOException("no leader is known"));
+    }
     var read = request(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType());
     var request =
         ReadIndexRequestProto.newBuilder()

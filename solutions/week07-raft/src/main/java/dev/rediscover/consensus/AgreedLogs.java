@@ -58,6 +58,12 @@ public final class AgreedLogs implements AutoCloseable {
       return CompletableFuture.completedFuture(null);
     }
 
+    /// Whether the transport makes a leader confirm its leadership for every ReadIndex request.
+    /// Otherwise a member asks a majority for their terms first.
+    default boolean confirmsLeadership() {
+      return false;
+    }
+
     /// Runs after [AgreedLogs#close()].
     default void closed() {}
   }
@@ -198,7 +204,8 @@ public final class AgreedLogs implements AutoCloseable {
   }
 
   private AgreedLog log(RaftGroupId id) {
-    return new AgreedLog(server, id, settings, this::beforeRead);
+    boolean checksTerm = customizers.stream().noneMatch(Customizer::confirmsLeadership);
+    return new AgreedLog(server, id, settings, checksTerm, this::beforeRead);
   }
 
   private CompletableFuture<Void> beforeRead(RaftServer.Division division) {

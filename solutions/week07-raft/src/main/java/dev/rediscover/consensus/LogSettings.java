@@ -4,7 +4,7 @@ package dev.rediscover.consensus;
 ///
 /// @param entriesKept after how many entries a snapshot takes their place
 /// @param hasLease whether a leader answers reads by the clock for a while after a majority was heard, or asks a
-///     majority for each
+///     majority for each. A lease needs [AgreedLogs.Customizer#confirmsLeadership()]
 /// @param patienceMillis how long a follower waits for its leader at least before it stands for election
 /// @param identity what it shows the others if they encrypt what they tell each other; null: they don't
 public record LogSettings(
