@@ -1,6 +1,7 @@
 package dev.rediscover.rdb;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.collection.StreamValue;
 import dev.rediscover.persistence.Crc64;
 import dev.rediscover.persistence.RdbException;
 import dev.rediscover.persistence.RdbReader;
@@ -10,12 +11,14 @@ import dev.rediscover.persistence.ValueFormat;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
+import dev.rediscover.types.stream.StreamParts;
 import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A value by itself, as DUMP gives it and RESTORE takes it:
 ///
@@ -105,14 +108,29 @@ public final class DumpPayload {
 
   /// The code of libraries: what FUNCTION DUMP gives.
   public static byte[] ofLibraries(List<Slice> codes) {
+    return ofContent(RdbType.FUNCTION2, out -> writeLibraries(codes, out));
+  }
+
+  /// The payload of an empty stream with the consumer groups of this one.
+  public byte[] ofGroups(StreamValue stream) {
+    int type = format.typeByte(stream);
+    return ofContent(
+        type,
+        out -> {
+          out.octet(type);
+          StreamParts.writeGroups(stream, out);
+        });
+  }
+
+  private static byte[] ofContent(int type, Consumer<RdbWriter> content) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out =
         new RdbWriter((chunk, length) -> {
           bytes.write(chunk, 0, length);
           return chunk;
         });
-    writeLibraries(codes, out);
-    finish(RdbType.FUNCTION2, out);
+    content.accept(out);
+    finish(type, out);
     return bytes.toByteArray();
   }
 

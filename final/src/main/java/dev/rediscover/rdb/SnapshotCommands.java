@@ -89,9 +89,7 @@ public final class SnapshotCommands {
     }
     out.end();
     if (deadlineMillis != NO_DEADLINE) {
-      out.begin("PEXPIREAT");
-      out.word(Slice.of(Long.toString(deadlineMillis)));
-      out.end();
+      out.expireAt(deadlineMillis);
       deadlineMillis = NO_DEADLINE;
     }
   }

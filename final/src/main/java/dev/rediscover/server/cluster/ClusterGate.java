@@ -17,6 +17,7 @@ import dev.rediscover.resp.RespWriter;
 import dev.rediscover.scripting.ScriptRun;
 import dev.rediscover.sharding.Redirects;
 import dev.rediscover.sharding.Redirects.Request;
+import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.SlotTable;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,6 +35,7 @@ public final class ClusterGate implements FeatureGate.Checks {
   private final SlotTable slots;
   private final PlainPorts plainPorts;
   private final NamedKeys named = new NamedKeys();
+  private final SlotSet inDoubt = new SlotSet();
   private final Redirects commands;
 
   /// For channels of a shard: they have slots as keys have.
@@ -63,6 +65,11 @@ public final class ClusterGate implements FeatureGate.Checks {
   /// Has somebody told of each client that is sent after a key which has just left: before it hears of that.
   public void whenAsked(Consumer<Client> listener) {
     whenAsked = listener;
+  }
+
+  /// The paused slots whose commands get an error instead of waiting. The caller may change the set.
+  public SlotSet slotsInDoubt() {
+    return inDoubt;
   }
 
   /// Says what is served while the cluster is down: commands that only read, channels of a shard.
@@ -105,6 +112,9 @@ public final class ClusterGate implements FeatureGate.Checks {
       return true;
     }
     if (isPaused(slot, call)) {
+      if (inDoubt.has(slot)) {
+        throw new RespError("TRYAGAIN The target of this slot's migration does not answer");
+      }
       client.state().hold(call.words());
       return false;
     }

@@ -58,7 +58,15 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
   /// Receives no writes in CONNECTING, because the snapshot will contain them.
   private final SlotExport<byte[]> machine = SlotExport.begin(this, MAX_LAG, MAX_PAUSE_MILLIS);
 
+  private final WriteThrottle throttle = new WriteThrottle(MAX_PAUSE_MILLIS);
+  private final TargetShard shard;
   private SlotLink link;
+  private boolean isThrottled;
+
+  /// When the handover began, and whether clients get an error because it is overdue.
+  private long givenMillis;
+
+  private boolean isInDoubt;
 
   /// Present only in SNAPSHOT.
   private @Nullable SlotSnapshot snapshot;
@@ -89,21 +97,18 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     this.cleanup = cleanup;
     this.links = links;
     epoch = ownership.map().myself().configEpoch();
+    shard = new TargetShard(ownership, migration.target);
     connect();
   }
 
   private void connect() {
-    ClusterNode target = target();
+    ClusterNode target = shard.primary();
     link = links.apply(this);
     if (target == null) {
       link.close();
     } else {
       link.connect(target.ip(), target.port());
     }
-  }
-
-  private @Nullable ClusterNode target() {
-    return ownership.map().find(migration.target);
   }
 
   boolean holdsSnapshotLock() {
@@ -136,7 +141,21 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     } else if (isIn(State.CONNECTING)) {
       startSnapshotIfReady();
     } else if (!isIn(State.SNAPSHOT) && replies >= awaitedReply) {
+      throttle.onApplied(replies - awaitedReply);
       machine.applied(context.nowMillis(), replies - awaitedReply);
+      applyThrottle();
+    }
+  }
+
+  /// Call it between commands only, because a script cannot wait halfway.
+  private void applyThrottle() {
+    if (machine.state() == SlotExport.State.STREAM && isThrottled != throttle.holdsWrites()) {
+      if (isThrottled) {
+        resume();
+      } else {
+        isThrottled = true;
+        ownership.pause(migration.slots, false);
+      }
     }
   }
 
@@ -150,10 +169,12 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
         link.close();
       }
     } else if (replies == awaitedReply) {
-      if (reply instanceof RespValue.Int(long taken) && taken == 0) {
-        abortHandover(State.FAILED, "the target did not take ownership of the slots");
-      } else {
+      if (!(reply instanceof RespValue.Int(long taken) && taken == 0)) {
         machine.taken();
+      } else if (shard.primaryId().equals(migration.target)) {
+        abortHandover(State.FAILED, "the target did not take ownership of the slots");
+      } else if (!ownership.owned(migration.slots).isEmpty()) {
+        reclaim(State.FAILED, "the target was replaced by a replica that does not own the slots");
       }
     }
   }
@@ -183,7 +204,7 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
       // Writing the last batch broke the link.
       return;
     }
-    awaitedReply += snapshot.keys() + 1;
+    awaitedReply += snapshot.commands() + 1;
     closeSnapshot();
     migration.transitionTo(State.STREAM);
     link.send("CLUSTER", "SYNCSLOTS", "STREAM");
@@ -223,9 +244,10 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
 
   /// Returns the memory of the snapshot and the writes that the target has not received.
   long bufferedBytes() {
+    long unsent = link.unsentBytes() + (snapshot == null ? 0 : snapshot.frozenBytes());
     return migration.isFinished()
         ? 0
-        : migration.deferredBytes + WRITE_OVERHEAD_BYTES * deferredWrites + link.unsentBytes();
+        : migration.deferredBytes + WRITE_OVERHEAD_BYTES * deferredWrites + unsent;
   }
 
   private long bufferLimit() {
@@ -249,6 +271,7 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
 
   @Override
   public void send(byte[] write) {
+    throttle.onSent();
     link.write(Slice.of(write));
   }
 
@@ -261,6 +284,8 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
   @Override
   public void give() {
     migration.transitionTo(State.GIVEN);
+    givenMillis = context.nowMillis();
+    shard.noteReplicas();
     awaitedReply = replies + 1;
     ownership.pause(migration.slots, true);
     link.send("CLUSTER", "SYNCSLOTS", "TAKE");
@@ -268,13 +293,14 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
 
   @Override
   public void resume() {
+    isThrottled = false;
     ownership.resume(migration.slots);
   }
 
   @Override
   public void forget() {
     cleanup.add(migration.slots);
-    ownership.release(migration.slots, migration.target);
+    ownership.release(migration.slots, shard.primaryId());
     resume();
     finish(State.SUCCESS, "");
   }
@@ -282,7 +308,7 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
   /// Handles CANCELSLOTMIGRATIONS. In GIVEN it works only if the target has failed. That takes an
   /// operator's decision, because the target may have accepted writes that no other node has.
   void cancel() {
-    ClusterNode target = target();
+    ClusterNode target = shard.primary();
     if (isIn(State.GIVEN) && (target == null || target.is(Flags.FAILED))) {
       reclaim(State.CANCELLED, "the target has failed");
     } else {
@@ -330,6 +356,9 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     }
     startSnapshotIfReady();
     machine.tick(nowMillis);
+    throttle.tick(nowMillis);
+    applyThrottle();
+    shard.noteReplicas();
     long timeout = context.config().cluster.clusterNodeTimeout.get();
     boolean hasTimedOut = isWaitingForTarget() && migration.millisSinceAcknowledged() > timeout;
     String obstacle = ownership.obstacle(migration.source, migration.slots);
@@ -352,24 +381,38 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
 
   /// Whether this node is now the replica of a node that owns the slots and is not the target.
   private boolean hasSuccessorTakenSlots() {
-    return !ownership.table().primary().equals(migration.target)
+    return !ownership.table().primary().equals(shard.primaryId())
         && !SlotOwnership.filter(migration.slots, ownership.table()::isCopy).isEmpty();
   }
 
   private void pollTarget(boolean hasTimedOut) {
+    boolean isReplaced = shard.followFailover();
     if (hasSuccessorTakenSlots()) {
       abortHandover(State.FAILED, "a replica has replaced this node");
     } else if (ownership.owned(migration.slots).isEmpty()) {
       machine.taken();
-    } else if (target() == null) {
+    } else if (shard.primary() == null) {
       reclaim(State.FAILED, "the target is no longer in the cluster");
     } else {
-      if (link.isOver() || hasTimedOut) {
+      if (link.isOver() || hasTimedOut || isReplaced) {
+        refuseClientsIfOverdue();
         link.close();
         connect();
         migration.acknowledge();
       }
       ownership.releaseClientsIfDown();
+    }
+  }
+
+  private void refuseClientsIfOverdue() {
+    if (!isInDoubt && context.nowMillis() - givenMillis > MAX_PAUSE_MILLIS) {
+      isInDoubt = true;
+      LOG.warn(
+          "Slots {} are unavailable until {} or its successor confirms or denies their handover."
+              + " If it has failed for good, run CLUSTER CANCELSLOTMIGRATIONS",
+          migration.slots,
+          migration.target);
+      ownership.refuse(migration.slots);
     }
   }
 }

@@ -52,7 +52,7 @@ public final class MigrationSubsystem implements Subsystem {
             core.persistence().formats(),
             io.busyDoor(),
             core.encryption());
-    var ownership = new SlotOwnership(cluster, routing.slots(), io.clients());
+    var ownership = new SlotOwnership(cluster, routing.slots(), routing.gate(), io.clients());
     var journal = new ImportJournal(context.engine(), ownership, replication);
     slots =
         new SlotMigrations(

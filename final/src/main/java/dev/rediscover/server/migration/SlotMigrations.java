@@ -231,7 +231,15 @@ final class SlotMigrations implements SlotMigrationHooks {
         return job.resolve();
       }
     }
-    return SlotOwnership.filter(slots, slot -> ownership.isOwnedBy(source, slot)).isEmpty();
+    if (!ownership.isReplica() && journal.recoverAfterPromotion()) {
+      updateJournal();
+    }
+    SlotSet notTaken = SlotOwnership.filter(slots, slot -> ownership.isOwnedBy(source, slot));
+    if (!ownership.isReplica()) {
+      // The target's successor may hold keys of an import that only the target saw succeed.
+      cleanup.add(SlotOwnership.filter(ownership.foreign(notTaken), slot -> !isMigrating(slot)));
+    }
+    return notTaken.isEmpty();
   }
 
   /// Handles SYNCSLOTS COMING from this node's primary.

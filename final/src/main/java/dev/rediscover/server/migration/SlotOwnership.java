@@ -5,6 +5,7 @@ import dev.rediscover.cluster.ClusterNode;
 import dev.rediscover.cluster.Flags;
 import dev.rediscover.connection.Clients;
 import dev.rediscover.server.cluster.ClusterBus;
+import dev.rediscover.server.cluster.ClusterGate;
 import dev.rediscover.sharding.SlotOwner;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.SlotTable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread: engine.
 @NullMarked
-record SlotOwnership(ClusterBus cluster, SlotTable table, Clients clients) {
+record SlotOwnership(ClusterBus cluster, SlotTable table, ClusterGate gate, Clients clients) {
   static SlotSet filter(SlotSet slots, IntPredicate test) {
     SlotSet matching = new SlotSet();
     slots.forEach(slot -> {
@@ -68,7 +69,14 @@ record SlotOwnership(ClusterBus cluster, SlotTable table, Clients clients) {
     slots.forEach(slot -> table.hold(slot, true, includingReads));
   }
 
+  /// Answers commands on paused slots with an error, until [#resume].
+  void refuse(SlotSet slots) {
+    slots.forEach(gate.slotsInDoubt()::add);
+    clients.resumeHeld();
+  }
+
   void resume(SlotSet slots) {
+    slots.forEach(gate.slotsInDoubt()::remove);
     slots.forEach(slot -> table.hold(slot, false, false));
     clients.resumeHeld();
   }

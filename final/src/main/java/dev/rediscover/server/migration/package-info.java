@@ -8,7 +8,8 @@
 /// 1. The registry, [SlotMigrations], validates all requested ranges before it starts any job.
 /// 2. The target records the import in its [ImportJournal], which hides the slots from DBSIZE,
 ///    KEYS, RANDOMKEY and SCAN, and then clears them.
-/// 3. The source sends a [SlotSnapshot], followed by the writes made since ([LeavingWrites]).
+/// 3. The source sends a [SlotSnapshot], followed by the writes made since ([LeavingWrites]),
+///    which it slows if the target does not catch up ([WriteThrottle]).
 /// 4. When the target has nearly caught up, the source pauses writes to the slots, and finally
 ///    reads ([SlotOwnership]).
 /// 5. The target claims the slots with a new config epoch, persists it and broadcasts it.
@@ -23,7 +24,7 @@
 ///
 /// A connection failure before the handover leaves ownership unchanged. After a failure during the
 /// handover only the target knows the outcome, so the source keeps the slots paused and polls the
-/// target until it gets a definite answer.
+/// target, or its successor ([TargetShard]), until it gets a definite answer.
 ///
 /// [RebalanceCommand] computes a plan, and [Rebalancing] sends MIGRATESLOTS to each source.
 package dev.rediscover.server.migration;

@@ -8,7 +8,7 @@ import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.resp.RespWriter;
 import java.io.IOException;
 
-/// Commands that put elements into one key, on their way to a file. However many elements there are, a
+/// Commands that put elements into one key, on their way to a file or a node. However many elements there are, a
 /// command has a few of them only: whoever runs it need not stop for long.
 ///
 /// ```
@@ -20,8 +20,13 @@ public final class ElementCommands {
   private static final int ELEMENTS_MAX = 64;
   private static final long BYTES_MAX = 32 << 10;
 
-  private final DataFile file;
-  private final long syncBytes;
+  /// Receives complete commands. The bytes are valid only during the call.
+  public interface Output {
+    void write(byte[] bytes, int length, int commands) throws IOException;
+  }
+
+  private final Output output;
+  private int commands;
   private long unsafe;
   private final RespWriter out = new RespWriter();
   private final RespWriter key = new RespWriter();
@@ -36,8 +41,19 @@ public final class ElementCommands {
 
   /// @param syncBytes how much is written before it is made safe
   public ElementCommands(DataFile file, long syncBytes) {
-    this.file = file;
-    this.syncBytes = syncBytes;
+    output =
+        (bytes, length, _) -> {
+          ChunkWriter.writeAll(file, bytes, length);
+          unsafe += length;
+          if (unsafe >= syncBytes) {
+            file.sync();
+            unsafe = 0;
+          }
+        };
+  }
+
+  public ElementCommands(Output output) {
+    this.output = output;
   }
 
   /// A command of two words.
@@ -114,19 +130,23 @@ public final class ElementCommands {
     elements = 0;
   }
 
+  /// Sets the key's deadline.
+  public void expireAt(long deadlineMillis) throws IOException {
+    begin("PEXPIREAT");
+    word(Slice.of(Long.toString(deadlineMillis)));
+    end();
+  }
+
   private void flushIfLarge() throws IOException {
+    commands++;
     if (out.size() >= BYTES_MAX) {
       flush();
     }
   }
 
   public void flush() throws IOException {
-    ChunkWriter.writeAll(file, out.array(), out.size());
-    unsafe += out.size();
+    output.write(out.array(), out.size(), commands);
     out.clear();
-    if (unsafe >= syncBytes) {
-      file.sync();
-      unsafe = 0;
-    }
+    commands = 0;
   }
 }

@@ -17,7 +17,7 @@ final class KeptStream implements KeptValue {
   private final byte[] rest;
   private int next;
 
-  KeptStream(StreamValue stream) {
+  KeptStream(StreamValue stream, StreamValue groupsOf) {
     this.stream = stream;
     blocks = stream.keep();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -29,7 +29,7 @@ final class KeptStream implements KeptValue {
             },
             false,
             false);
-    StreamFormat.writeRest(stream, out);
+    StreamFormat.writeRest(stream, groupsOf, out);
     out.give();
     rest = bytes.toByteArray();
   }

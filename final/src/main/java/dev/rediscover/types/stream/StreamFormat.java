@@ -39,7 +39,7 @@ final class StreamFormat {
     for (int i = 0; i < stream.blocks(); i++) {
       writeBlock(stream.block(i), out);
     }
-    writeRest(stream, out);
+    writeRest(stream, stream, out);
   }
 
   static void writeBlock(StreamBlock block, RdbWriter out) {
@@ -47,14 +47,14 @@ final class StreamFormat {
     out.string(block.pack().whole(new Slice()));
   }
 
-  /// Writes what stands behind the blocks.
-  static void writeRest(StreamValue stream, RdbWriter out) {
+  /// Writes what stands behind the blocks, with the consumer groups of `groupsOf`.
+  static void writeRest(StreamValue stream, StreamValue groupsOf, RdbWriter out) {
     out.length(stream.length());
     StreamIdFormat.write(stream.last(), out);
     StreamIdFormat.write(stream.first(), out);
     StreamIdFormat.write(stream.lastDeleted(), out);
     UnsignedLength.write(stream.added(), out);
-    StreamGroupsFormat.write(stream, out);
+    StreamGroupsFormat.write(groupsOf, out);
   }
 
   static StreamValue read(int type, RdbReader in) {

@@ -52,7 +52,7 @@ public final class StreamType extends RedisType<StreamValue> {
 
   @Override
   public KeptValue keep(StreamValue stream, Keyspace home) {
-    return new KeptStream(stream);
+    return new KeptStream(stream, stream);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.rediscover.cluster.BusMessage;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Poll;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,5 +132,44 @@ final class HandoverTest {
 
       assertThat(blocked.reply()).startsWith("-MOVED");
     }
+  }
+
+  @Test
+  void targetThatDiesInTheHandover_causesErrors_untilItsSuccessorAnswers() throws Exception {
+    migrateUntil("TAKE");
+    cluster.awaitElectable(TARGET);
+    cluster.stop(TARGET);
+    cluster.relay(TARGET).disconnect();
+    cluster.advance(2000);
+    assertThat(cluster.ask(SOURCE, "GET", MOVING)).startsWith("TRYAGAIN");
+
+    cluster.ask(partner(TARGET), "CLUSTER", "FAILOVER", "TAKEOVER");
+    cluster.awaitMigrationsEnded();
+    assertThat(cluster.ask(SOURCE, "INCR", MOVING)).isEqualTo("2");
+  }
+
+  @Test
+  void claimThatOnlyTheDeadTargetHasSaved_losesToTheSource() throws Exception {
+    migrateUntil("TAKE");
+    cluster.awaitElectable(TARGET);
+    cluster.stop(TARGET);
+    cluster.relay(TARGET).disconnect();
+    String slot = cluster.ask(SOURCE, "CLUSTER", "KEYSLOT", MOVING);
+    int number = Integer.parseInt(slot);
+    Path file = folder.resolve("node" + TARGET).resolve("nodes.conf");
+    String claimed =
+        Files.readString(file)
+            .replace(" 0-8191", " 0-" + (number - 1) + " " + (number + 1) + "-8191")
+            .replace(" 2 connected 8192-", " 3 connected " + slot + " 8192-")
+            .replace("currentEpoch 2", "currentEpoch 3");
+    assertThat(claimed).contains(" 3 connected " + slot);
+    Files.writeString(file, claimed);
+
+    cluster.ask(partner(TARGET), "CLUSTER", "FAILOVER", "TAKEOVER");
+    cluster.awaitMigrationsEnded();
+    assertThat(cluster.ask(SOURCE, "INCR", MOVING)).isEqualTo("2");
+    cluster.start(TARGET);
+    assertThat(cluster.owner()).isEqualTo(SOURCE);
+    assertThat(cluster.ask(SOURCE, "GET", MOVING)).isEqualTo("2");
   }
 }

@@ -51,7 +51,8 @@ final class MigrationRound {
     /// CLUSTER FAILOVER TAKEOVER while the primary runs.
     SOURCE_REPLACED(Stage.TAKEN),
     TARGET_REPLACED(Stage.TAKEN),
-    /// The primary stops, its replica takes over, and it returns without data.
+    /// The primary stops, and its replica takes over. It returns without data, but only after the
+    /// migration has ended.
     SOURCE_LOST(Stage.TAKEN),
     TARGET_LOST(Stage.TAKEN);
 
@@ -131,6 +132,7 @@ final class MigrationRound {
     checkReportedOutcome(isInterrupted);
     client.unblock(blocked);
     client.checkAllNodes();
+    client.checkEverySlotAnswers();
   }
 
   private Predicate<String> startOf(Stage stage) {
@@ -233,6 +235,9 @@ final class MigrationRound {
     assertThat(cluster.ask(partner(primary), "CLUSTER", "FAILOVER", "TAKEOVER")).isEqualTo("OK");
     writeAfterPromotion(primary);
     if (isLost) {
+      cluster.relay(target).disconnect();
+      cluster.awaitMigrationsEnded();
+      client.checkEverySlotAnswers();
       cluster.start(primary);
     }
   }

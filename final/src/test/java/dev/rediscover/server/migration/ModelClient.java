@@ -3,14 +3,19 @@ package dev.rediscover.server.migration;
 import static dev.rediscover.server.migration.MigrationCluster.MOVING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerContents;
+import dev.rediscover.sharding.Slots;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /// A client of the moving slot. It repeats each acknowledged request on the model, and requires the
 /// same replies and the same data.
@@ -19,6 +24,9 @@ import java.util.List;
 final class ModelClient {
   /// A request that a node holds or blocks, on a connection of its own.
   record Pending(List<String[]> request, Wire wire) {}
+
+  /// A write to each slot, which changes nothing.
+  private static final List<String[]> PROBES = probes();
 
   private final MigrationCluster cluster;
 
@@ -86,6 +94,28 @@ final class ModelClient {
     assertThat(replies)
         .as("the replies to %s", request.stream().map(List::of).toList())
         .isEqualTo(replies(new Pending(request, model)));
+  }
+
+  private static List<String[]> probes() {
+    Map<Integer, String[]> bySlot = new HashMap<>();
+    for (int i = 0; bySlot.size() < Slots.COUNT; i++) {
+      bySlot.putIfAbsent(Slots.of(Slice.of("p" + i)), new String[] {"DEL", "p" + i});
+    }
+    return List.copyOf(bySlot.values());
+  }
+
+  /// Requires that exactly one primary accepts a write to each slot.
+  void checkEverySlotAnswers() {
+    cluster.owner();
+    Poll.soon(
+        "every slot answers",
+        () -> {
+          List<String> first = replies(send(cluster.primaryOf(0), PROBES));
+          List<String> second = replies(send(cluster.primaryOf(1), PROBES));
+          assertThat(first.size() + second.size()).as("replies").isEqualTo(2 * Slots.COUNT);
+          return IntStream.range(0, Slots.COUNT)
+              .allMatch(i -> first.get(i).startsWith(":") != second.get(i).startsWith(":"));
+        });
   }
 
   /// Requires the model's data on both nodes of the owning shard, and no key on the other two.
