@@ -61,7 +61,7 @@ public final class CommandRunner {
     } else {
       run(command, client, null, reply);
     }
-    if (commits.areAwaited()) {
+    if (commits.areAwaited() && client.peer() != Client.Peer.REPLICA) {
       commits.ended(client);
     }
     outbox.end();

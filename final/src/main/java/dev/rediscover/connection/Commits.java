@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Lets clients wait for the disk: with `appendfsync always` nobody is told of a change before it is safe.
+/// Holds replies until the log has their changes: until the fsync with `appendfsync always`, and
+/// until the write with the other policies.
 ///
 /// ```
 ///   one read of a client     GET a    SET b    GET c    │ turn ends   fsync    │ disk has it
@@ -67,6 +68,11 @@ public final class Commits {
     return log.isAwaited();
   }
 
+  /// Whether the wait is so long that the replies before a write should not share it.
+  public boolean areSlow() {
+    return log.isAwaited() && !log.isBrief();
+  }
+
   /// A command of a client has ended. If it has changed something, its replies wait, and all behind them.
   void ended(Client client) {
     if (log.coversReads() || log.appended() != appended) {
@@ -104,6 +110,10 @@ public final class Commits {
   /// Runs a flush in the middle of a turn, as a long script does. The Raft log numbers a turn's
   /// changes only at its end, so the output that waits for them must stay out of this flush.
   public void flushWithinTurn(Runnable flush) {
+    if (log.appended() == appended) {
+      // The script has logged nothing, and earlier writers must be able to send SCRIPT KILL.
+      log.flush();
+    }
     isTurnOpen = log.coversReads();
     try {
       flush.run();

@@ -7,6 +7,14 @@ public interface Durability {
   /// Whether anything that clients are told has to wait.
   boolean isAwaited();
 
+  /// Whether the wait usually ends within the event-loop iteration.
+  default boolean isBrief() {
+    return false;
+  }
+
+  /// Ends a brief wait now, if possible. No command may have logged only a part of its effects.
+  default void flush() {}
+
   /// Whether what they have read has to wait, too, and not only what they have changed.
   boolean coversReads();
 

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 /// acknowledged, and what follows if the disk is slow or fails.
 ///
 /// Thread: engine.
-/// Invariant: [#appended()] and [#acknowledged()] never go back, whichever writers come and go.
+/// Invariant: [#appended()] never goes back, whichever writers come and go.
 public final class LogOutput implements Durability, WriteLog {
   private final Engine engine;
   private final EngineLoop loop;
@@ -50,7 +50,7 @@ public final class LogOutput implements Durability, WriteLog {
     ///
     /// @param writeNanos how long it took to write
     /// @param syncNanos how long it took until that was safe; 0 if that is for later
-    /// @param isAwaited whether clients wait for it: see [#isAwaited()]
+    /// @param isAwaited whether clients wait for the fsync
     void worked(long writeNanos, long syncNanos, boolean isAwaited);
   }
 
@@ -157,13 +157,15 @@ public final class LogOutput implements Durability, WriteLog {
       writer.log().skipSyncs(settings.skipsSyncs() && isBusy.getAsBoolean());
       writer.step();
       look();
+      // Writes that were paused may just have run.
+      flush();
     }
   }
 
   private void workDone() {
     if (!stopIfBroken()) {
       followPolicy();
-      listener.worked(writer.writeNanos(), writer.syncNanos(), isAwaited());
+      listener.worked(writer.writeNanos(), writer.syncNanos(), !isBrief());
       look();
     }
   }
@@ -198,7 +200,19 @@ public final class LogOutput implements Durability, WriteLog {
   /// Whether what is told of a change has to wait until [#acknowledged()] covers it.
   @Override
   public boolean isAwaited() {
-    return writer != null && writer.log().policy() == FsyncPolicy.ALWAYS;
+    return writer != null;
+  }
+
+  @Override
+  public boolean isBrief() {
+    return writer != null && writer.log().policy() != FsyncPolicy.ALWAYS;
+  }
+
+  @Override
+  public void flush() {
+    if (isBrief() && !isClosed && unwritten() > 0) {
+      writer.step();
+    }
   }
 
   /// Bytes of changes so far.
@@ -220,7 +234,7 @@ public final class LogOutput implements Durability, WriteLog {
 
   /// Whether the disk is at work.
   boolean isUnderWay() {
-    return writer != null && writer.log().isUnderWay();
+    return writer != null && writer.isUnderWay();
   }
 
   /// How often clients had to wait because the disk did not follow.

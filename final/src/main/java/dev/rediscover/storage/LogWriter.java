@@ -2,6 +2,7 @@ package dev.rediscover.storage;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.persistence.AppendLog;
+import dev.rediscover.persistence.BackgroundFsync;
 import dev.rediscover.persistence.DiskWork;
 import dev.rediscover.persistence.FsyncPolicy;
 import dev.rediscover.persistence.LogThread;
@@ -10,8 +11,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An append log and the thread that writes it: what the log wants done is given to the thread, and what
-/// came of it is told to the log.
+/// Carries out the batches of an append log. The engine writes a batch itself, unless that could
+/// block: a batch with an fsync, or during one, goes to the disk thread.
 ///
 /// Thread: engine.
 final class LogWriter implements AutoCloseable {
@@ -22,6 +23,8 @@ final class LogWriter implements AutoCloseable {
   private final LongSupplier uptimeMillis;
   private final Runnable workDone;
   private final GroupCommit group = new GroupCommit();
+  private final BackgroundFsync fsync;
+  private boolean isDelayed;
   private LogThread thread;
   private long nowMillis;
   private DiskWork work;
@@ -44,6 +47,7 @@ final class LogWriter implements AutoCloseable {
     this.loop = loop;
     this.uptimeMillis = uptimeMillis;
     this.workDone = workDone;
+    fsync = new BackgroundFsync(log, () -> loop.execute(this::reportFsync));
     startThread();
   }
 
@@ -62,17 +66,37 @@ final class LogWriter implements AutoCloseable {
     entries++;
   }
 
-  /// Gives the thread its next work, if there is any and it has none.
+  /// Starts the next batch, if one is due.
   void step() {
     nowMillis = uptimeMillis.getAsLong();
     if (waitsForOthers()) {
       return;
     }
-    DiskWork next = log.step(nowMillis);
-    if (next != null) {
-      group.begins(entries);
-      work = next;
-      thread.carryOut(next, log.policy() != FsyncPolicy.ALWAYS);
+    DiskWork next = fsync.step(nowMillis);
+    if (next == null) {
+      return;
+    }
+    group.begins(entries);
+    work = next;
+    if (next.isSynced() || fsync.isRunning() || log.policy() == FsyncPolicy.ALWAYS || isDelayed) {
+      thread.carryOut(next, false);
+    } else {
+      next.carryOut();
+      endBatch();
+      workDone.run();
+    }
+  }
+
+  /// Whether a batch or an fsync is in flight.
+  boolean isUnderWay() {
+    return log.isUnderWay() || fsync.isRunning();
+  }
+
+  private void reportFsync() {
+    if (fsync.hasEnded()) {
+      fsync.await(uptimeMillis.getAsLong());
+      writeNanos = 0;
+      workDone.run();
     }
   }
 
@@ -90,14 +114,20 @@ final class LogWriter implements AutoCloseable {
 
   private void report(int itsLife) {
     if (itsLife == life) {
-      log.done(uptimeMillis.getAsLong());
-      writeNanos = work.writeNanos();
-      syncNanos = work.syncNanos();
-      group.ends(entries, System.nanoTime(), writeNanos + syncNanos);
-      isTimed = false;
-      step();
+      endBatch();
+      if (log.policy() == FsyncPolicy.ALWAYS) {
+        step();
+      }
       workDone.run();
     }
+  }
+
+  private void endBatch() {
+    fsync.done(uptimeMillis.getAsLong());
+    writeNanos = work.writeNanos();
+    syncNanos = work.syncNanos();
+    group.ends(entries, System.nanoTime(), writeNanos + syncNanos);
+    isTimed = false;
   }
 
   /// How long the last work took to write.
@@ -112,6 +142,7 @@ final class LogWriter implements AutoCloseable {
 
   /// Lets each work take longer.
   void delayMicros(long micros) {
+    isDelayed = micros > 0;
     thread.delayMicros(micros);
   }
 
@@ -131,8 +162,9 @@ final class LogWriter implements AutoCloseable {
     thread.close();
     life++;
     if (log.isUnderWay()) {
-      log.done(uptimeMillis.getAsLong());
+      fsync.done(uptimeMillis.getAsLong());
     }
+    fsync.await(uptimeMillis.getAsLong());
     DiskWork rest = log.finish(uptimeMillis.getAsLong());
     while (rest != null) {
       rest.carryOut();
@@ -145,6 +177,7 @@ final class LogWriter implements AutoCloseable {
   @Override
   public void close() {
     finish();
+    fsync.close();
     try {
       log.file().close();
     } catch (IOException failed) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,9 +32,10 @@ final class KillTest {
     }
   }
 
-  @Test
-  void always_losesNoAcknowledgedWrite() throws InterruptedException {
-    CrashRounds rounds = run(new KillRounds(folder, "always", SEED), ROUNDS);
+  @ParameterizedTest
+  @CsvSource({"always", "everysec", "no"})
+  void kill_losesNoAcknowledgedWrite(String policy) throws InterruptedException {
+    CrashRounds rounds = run(new KillRounds(folder, policy, SEED), ROUNDS);
     assertThat(rounds.lost()).as(rounds.toString()).isZero();
   }
 
@@ -48,11 +48,5 @@ final class KillTest {
     if (promisedMillis == 0) {
       assertThat(rounds.lost()).as(rounds.toString()).isZero();
     }
-  }
-
-  @Test
-  void everysec_losesTwoSecondsAtMost() throws InterruptedException {
-    CrashRounds rounds = run(new KillRounds(folder, "everysec", SEED), 3);
-    assertThat(rounds.lostMillisMax()).as(rounds.toString()).isLessThanOrEqualTo(PROMISED_MILLIS);
   }
 }

@@ -4,7 +4,6 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.persistence.AppendLog;
 import dev.rediscover.persistence.CommitQueue;
 import dev.rediscover.persistence.DiskWork;
-import dev.rediscover.persistence.FsyncPolicy;
 import dev.rediscover.persistence.LogThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,7 +85,7 @@ final class DurableLog implements NodeLog {
   private void giveWork() {
     DiskWork work = closing ? null : log.step(nowMillis.getAsLong());
     if (work != null) {
-      thread.carryOut(work, log.policy() != FsyncPolicy.ALWAYS);
+      thread.carryOut(work, false);
     }
   }
 

@@ -27,7 +27,7 @@ import java.io.IOException;
 ///
 /// Thread: engine.
 /// Invariant: `durable <= written <= appended`.
-public final class AppendLog implements WriteLog {
+public final class AppendLog extends AbstractAppendLog implements WriteLog {
   /// How often [FsyncPolicy#EVERYSEC] waits for the disk.
   static final long SYNC_MILLIS = GroupCommitter.FSYNC_INTERVAL_MILLIS;
 
@@ -41,26 +41,18 @@ public final class AppendLog implements WriteLog {
   private static final long SUM_BYTES = 64 << 10;
   private static final long SUM_MILLIS = 1000;
 
-  /// So long ago that a difference to it is large and does not overflow.
-  private static final long NEVER = Long.MIN_VALUE / 2;
-
-  private final DiskWork work = new DiskWork();
-  private final AofBuffer buffer = new AofBuffer(work.bytes());
-  private final GroupCommitter committer;
-
   private LogFile file;
   private LogFile next;
   private long switchAt;
 
-  private long unsafeSinceMillis = NEVER;
   private long takenMillis = NEVER;
   private long unsummed;
   private long unsummedSinceMillis = NEVER;
 
   /// A log that goes on at the end of a file.
   public AppendLog(LogFile file, FsyncPolicy policy) {
+    super(policy);
     this.file = file;
-    this.committer = new GroupCommitter(buffer, policy);
   }
 
   /// Changes when it waits for the disk.
@@ -111,9 +103,13 @@ public final class AppendLog implements WriteLog {
   }
 
   /// Up to where entries may be acknowledged: [#durable()] under [FsyncPolicy#ALWAYS], unless waiting
-  /// for the disk is switched off; otherwise all.
+  /// for the disk is switched off; otherwise [#written()]. As in Redis, the other policies do not
+  /// hold replies while the disk fails, which may last for hours: they reject further writes.
   public long acknowledged() {
-    return committer.acknowledged();
+    if (committer.failure != null && committer.policy != FsyncPolicy.ALWAYS) {
+      return buffer.appended;
+    }
+    return Math.min(committer.acknowledged(), buffer.written);
   }
 
   /// What the disk is to do now; null for nothing. Called at the end of each turn, and a few times a

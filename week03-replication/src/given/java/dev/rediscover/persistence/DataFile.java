@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /// A file that is read anywhere and written at its end.
 ///
-/// Thread: any one at a time.
+/// Thread: any one at a time, except that a [#sync()] may overlap writes.
 public interface DataFile extends AutoCloseable {
   /// Writes at the end of the file.
   ///

@@ -350,7 +350,7 @@ public final class CommandReader {
     blockedClients.serveReady(client);
     ReplyBuffer replies = buffers.replies();
     long unsent = replies.size();
-    if (commits.areAwaited()) {
+    if (commits.areSlow()) {
       // One by one: what comes before a change need not wait for the disk.
       client.send(replies);
       unsent = client.unreadBytes();

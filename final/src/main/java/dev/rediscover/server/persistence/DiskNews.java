@@ -10,9 +10,6 @@ import java.util.function.LongSupplier;
 /// What follows from the news of the append only file's disk: writes wait while it's behind, the process ends
 /// if it has broken its promise, and LATENCY tells how long it took.
 ///
-/// Redis' engine writes the log itself, so there each of these times is one in which everybody waits. Here a
-/// thread of its own writes: with `always` those wait who have changed something, else nobody does.
-///
 /// Thread: engine.
 final class DiskNews implements LogOutput.Listener {
   private final Pause pause;

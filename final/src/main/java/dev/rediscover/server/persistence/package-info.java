@@ -3,12 +3,12 @@
 ///
 /// ## Writing the AOF
 ///
-/// 1. Effects accumulate in memory (`LogOutput.append`). With `appendfsync always`, a write's reply
-///    and all later replies to that client are deferred (`Commits.ended`).
-/// 2. At the end of the event-loop iteration, a background thread writes the batch and, if
-///    required, calls fsync (`AppendLog.step`). New effects form the next batch, which waits
-///    briefly for clients that have just received a reply (`GroupCommit`).
-/// 3. After the fsync, the deferred replies are released in order (`CommitQueue.release`).
+/// 1. Effects accumulate in memory (`LogOutput.append`). A write's reply and all later replies to
+///    that client are deferred (`Commits.ended`).
+/// 2. At the end of the event-loop iteration, the engine writes the batch (`LogWriter.step`), and
+///    `BackgroundFsync` syncs it later. With `appendfsync always`, the disk thread does both, and
+///    the next batch waits briefly for clients that have just received a reply (`GroupCommit`).
+/// 3. After the batch, the deferred replies are released in order (`CommitQueue.release`).
 /// 4. When the AOF has grown enough, a rewrite replaces it with a snapshot (`RewriteRun`).
 ///
 /// After a failed write the server retries, and `StorageGate` rejects write commands in the

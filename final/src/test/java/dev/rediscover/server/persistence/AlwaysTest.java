@@ -168,12 +168,16 @@ final class AlwaysTest {
   }
 
   @Test
-  void otherPolicy_letsEverybodyGo() throws InterruptedException {
+  void otherPolicy_appliesAfterTheBatchInFlight() throws InterruptedException {
     hold();
     writer.sendCommand("SET", "k", "v");
     disk.awaitHeldSync();
     assertThat(other.ask("CONFIG", "SET", "appendfsync", "everysec")).isEqualTo("+OK\r\n");
+    disk.holdSyncs(false);
     assertThat(writer.readLine()).isEqualTo("+OK\r\n");
+
+    hold();
+    assertThat(writer.ask("SET", "k", "w")).isEqualTo("+OK\r\n");
   }
 
   @Test

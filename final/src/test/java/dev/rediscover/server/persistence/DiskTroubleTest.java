@@ -201,7 +201,7 @@ final class DiskTroubleTest {
     disk.room(log(), 1 << 20);
     awaitStatus("aof_last_write_status", "ok");
     assertThat(wire.ask("SET", "behind", "1")).isEqualTo("+OK\r\n");
-    assertThat(server.node().log.output().isAwaited()).isTrue();
+    assertThat(server.node().log.output().isBrief()).isFalse();
     assertThat(server.death()).isNull();
     wire.close();
   }

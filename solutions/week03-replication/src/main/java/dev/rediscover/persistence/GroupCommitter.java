@@ -127,7 +127,7 @@ final class GroupCommitter {
   long acknowledged() {
     // exercise 3.1 begin: return the offset up to which replies may be sent
     if (policy != FsyncPolicy.ALWAYS) {
-      return buffer.appended;
+      return buffer.written;
     }
     return fsyncSuspended ? buffer.written : buffer.durable;
     // exercise 3.1 end
