@@ -27,8 +27,8 @@ final class Defragmenter {
   private boolean isRunning;
   private boolean hasMoved;
 
-  /// The unused bytes before the last pass if that moved nothing, and otherwise 0. This happens when
-  /// the sparse pages hold deleted values that a snapshot still needs.
+  /// The unused bytes before the last pass if that moved nothing, and otherwise 0. This happens
+  /// when the sparse pages hold deleted values that a snapshot still needs.
   private long unreachableBytes;
 
   private long strandedAtStart;

@@ -17,7 +17,7 @@ public final class CellEvacuation {
     return arena.strandedBytes();
   }
 
-  /// Moves a live record's cell unless its page is full, which invalidates slices that point into it.
+  /// Moves a live record's cell unless its page is full, which invalidates slices of it.
   ///
   /// @return whether the cell has moved
   public static boolean evacuate(ByteArena arena, Dict table, int handle) {

@@ -10,8 +10,8 @@ import org.apache.ratis.util.AwaitToRun;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Prevents the deadlock that [AgreedLogs#close()] avoids when Ratis stops a member by itself, as it
-/// does after RAFT REMOVE. Ratis closes the state machine before the log, so that is the moment to
+/// Prevents the deadlock that [AgreedLogs#close()] avoids when Ratis stops a member by itself, as
+/// after RAFT REMOVE. Ratis closes the state machine before the log, so that is the moment to
 /// stop the thread that evicts cached segments.
 ///
 /// Thread: any.
