@@ -45,6 +45,10 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
   private LogFile next;
   private long switchAt;
 
+  /// What was written while no fsync was overdue. Acknowledging more would let a power loss take
+  /// more than [#UNSAFE_MILLIS_MAX] of writes.
+  private long writtenInTime;
+
   private long takenMillis = NEVER;
   private long unsummed;
   private long unsummedSinceMillis = NEVER;
@@ -109,13 +113,14 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
     if (committer.failure != null && committer.policy != FsyncPolicy.ALWAYS) {
       return buffer.appended;
     }
-    return Math.min(committer.acknowledged(), buffer.written);
+    return Math.min(committer.acknowledged(), Math.max(writtenInTime, buffer.durable));
   }
 
   /// What the disk is to do now; null for nothing. Called at the end of each turn, and a few times a
   /// second when there is none.
   public DiskWork step(long nowMillis) {
     notice(nowMillis);
+    noteWritten(nowMillis);
     boolean sum = isSumDue(nowMillis);
     Flush forChecksum = sum ? Flush.WRITE : Flush.NONE;
     Flush flush = committer.poll(nowMillis, isSwitching() ? Flush.WRITE_AND_FSYNC : forChecksum);
@@ -171,6 +176,7 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
     if (work.isSafe() && work.failure() == null) {
       unsafeSinceMillis = buffer.durable == buffer.appended ? NEVER : takenMillis;
     }
+    noteWritten(nowMillis);
     if (work.isLast() && work.isWritten()) {
       goOnWith(next);
     }
@@ -220,12 +226,20 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
     if (committer.failure != null) {
       return false;
     }
-    boolean tooLong =
-        committer.policy == FsyncPolicy.EVERYSEC
-            && !committer.fsyncSuspended
-            && unsafeSinceMillis != NEVER
-            && nowMillis - unsafeSinceMillis >= UNSAFE_MILLIS_MAX;
-    return tooLong || buffer.appended - buffer.written > UNWRITTEN_BYTES_MAX;
+    return isFsyncOverdue(nowMillis) || buffer.appended - buffer.written > UNWRITTEN_BYTES_MAX;
+  }
+
+  private boolean isFsyncOverdue(long nowMillis) {
+    return committer.policy == FsyncPolicy.EVERYSEC
+        && !committer.fsyncSuspended
+        && unsafeSinceMillis != NEVER
+        && nowMillis - unsafeSinceMillis >= UNSAFE_MILLIS_MAX;
+  }
+
+  private void noteWritten(long nowMillis) {
+    if (!isFsyncOverdue(nowMillis)) {
+      writtenInTime = buffer.written;
+    }
   }
 
   /// Why the log can't be written at the moment, or null: then clients' writes are refused.
