@@ -30,6 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class KillLab {
   private static final String READY = "Kill it:";
 
+  private static final String CONNECT = "lab connect ";
+
   private KillLab() {}
 
   /// A log with a buffer of 8 KiB in front of its file: the mistake that this lab shows.
@@ -92,7 +94,9 @@ final class KillLab {
       StringBuilder said = new StringBuilder();
       String line = lines.readLine();
       while (line != null && !line.startsWith(READY)) {
-        port = line.contains("-p ") ? Integer.parseInt(line.replaceAll(".*-p ", "")) : port;
+        if (line.contains(CONNECT)) {
+          port = Integer.parseInt(line.replaceAll(".*" + CONNECT + "(\\d+).*", "$1"));
+        }
         said.append(line).append('\n');
         line = lines.readLine();
       }
@@ -151,6 +155,11 @@ final class KillLab {
               }
             });
     while (acknowledged.get() == 0) {
+      if (!writer.isAlive()) {
+        victim.process.destroyForcibly();
+        throw new IllegalStateException(
+            "the node on port " + victim.port + " acknowledged no write");
+      }
       Thread.sleep(1);
     }
     Thread.sleep(millis);
