@@ -88,7 +88,9 @@ final class ImportJournal {
         SlotOwnership.filter(pending, slot -> !map.isClaimed(slot) && map.owner(slot) != null);
     LOG.info("The previous primary's import of slots {} was incomplete", incomplete);
     engine.keyspaces().remove(incomplete);
-    if (!handedOver.isEmpty()) {
+    if (!handedOver.isEmpty() || !incomplete.isEmpty()) {
+      // Even without new slots, this raises the epoch. The old primary may have saved a claim with
+      // the epoch of the election, and could win that collision when it returns.
       ownership.claim(handedOver, map.currentEpoch());
     }
     replicated = null;

@@ -9,6 +9,7 @@ import dev.rediscover.cluster.BusCounts;
 import dev.rediscover.cluster.BusMessage;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Poll;
+import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,6 +169,10 @@ final class HandoverTest {
     cluster.ask(partner(TARGET), "CLUSTER", "FAILOVER", "TAKEOVER");
     cluster.awaitMigrationsEnded();
     assertThat(cluster.ask(SOURCE, "INCR", MOVING)).isEqualTo("2");
+    String info = cluster.ask(partner(TARGET), "CLUSTER", "INFO");
+    assertThat(Long.parseLong(RunningServer.value(info, "cluster_my_epoch")))
+        .as("the successor's epoch, which must not collide with the claim's")
+        .isGreaterThan(3);
     cluster.start(TARGET);
     assertThat(cluster.owner()).isEqualTo(SOURCE);
     assertThat(cluster.ask(SOURCE, "GET", MOVING)).isEqualTo("2");
