@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.dating;
 
 import dev.rediscover.workshop.dating.Fragment.Member;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,15 +67,34 @@ final class CodeHistory {
   }
 
   /// The time of the first version with all of the student's part of this code.
-  Optional<SubmissionTime> firstWith(List<Fragment> code) {
+  ///
+  /// @param shared helpers that may belong only to another exercise and share a name with something
+  ///     in this code, so that a version without them may be complete
+  Optional<SubmissionTime> firstWith(List<Fragment> code, List<Fragment> shared) {
     Set<OwnPart> wanted = ownParts(code);
     if (wanted.isEmpty()) {
       return Optional.of(SubmissionTime.unknown("every graded method still has its placeholder"));
     }
     return versions.stream()
         .filter(version -> ownParts(version.fragments()).containsAll(wanted))
-        .map(Version::time)
-        .findFirst();
+        .findFirst()
+        .map(complete -> timeRange(complete.time(), code, shared));
+  }
+
+  private SubmissionTime timeRange(
+      SubmissionTime complete, List<Fragment> code, List<Fragment> shared) {
+    for (Version version : versions) {
+      var needed = new ArrayList<>(code);
+      var members = version.fragments().stream().map(Fragment::member).toList();
+      needed.removeIf(one -> shared.contains(one) && !members.contains(one.member()));
+      SubmissionTime time = version.time();
+      if (time.latest().isBefore(complete.latest())
+          && ownParts(version.fragments()).containsAll(ownParts(needed))) {
+        String doubt = "it may use a helper that was added later for another exercise";
+        return new SubmissionTime(time.earliest(), complete.latest(), time.source(), doubt);
+      }
+    }
+    return complete;
   }
 
   /// An update merges new given lines into solved methods, so those lines are not compared.
@@ -93,10 +113,10 @@ final class CodeHistory {
   }
 
   private boolean isGiven(Fragment fragment) {
-    return given.getOrDefault(fragment.name(), Set.of()).contains(fragment);
+    return given.getOrDefault(fragment.name(), Set.of()).contains(fragment.withoutAccess());
   }
 
   private void addGiven(Fragment fragment) {
-    given.computeIfAbsent(fragment.name(), _ -> new HashSet<>()).add(fragment);
+    given.computeIfAbsent(fragment.name(), _ -> new HashSet<>()).add(fragment.withoutAccess());
   }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 record Fragment(String file, MemberKey key, String code) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("UnsupportedOperationException \\( \"exercise ([\\w.-]+):");
+  private static final Pattern ACCESS = Pattern.compile("^(public|protected|private) ");
 
   /// Identifies a fragment in both the starter and a submission.
   record Member(String file, MemberKey key) {}
@@ -34,12 +35,17 @@ record Fragment(String file, MemberKey key, String code) {
     return file + "#" + key.type() + "." + key.name() + (key.commas() < 0 ? "" : "()");
   }
 
+  /// A later exercise in a subclass may need wider access to a member, which changes no result.
+  Fragment withoutAccess() {
+    return new Fragment(file, key, ACCESS.matcher(code).replaceFirst(""));
+  }
+
   /// The exercises whose placeholders it contains.
   List<String> placeholders() {
     return PLACEHOLDER.matcher(code).results().map(match -> match.group(1)).toList();
   }
 
   List<String> statements() {
-    return List.of(code.split("(?<=[;{}]) "));
+    return List.of(withoutAccess().code.split("(?<=[;{}]) "));
   }
 }

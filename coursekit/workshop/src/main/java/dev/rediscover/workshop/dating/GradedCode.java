@@ -76,10 +76,23 @@ final class GradedCode {
 
   /// The student's code for all other exercises of the module.
   List<Fragment> solvedApartFrom(List<Fragment> work) {
-    var all = exercisesByFile.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-    Set<Fragment> others = ofExercises(all);
+    Set<Fragment> others = ofExercises(exercisesApartFrom(Set.of()));
     work.forEach(others::remove);
     return changed(others);
+  }
+
+  /// The members that the student has added and that other exercises than these use.
+  List<Fragment> helpersApartFrom(Set<String> ids) {
+    return ofExercises(exercisesApartFrom(ids)).stream()
+        .filter(one -> !starter.containsKey(one.member()))
+        .toList();
+  }
+
+  private Set<String> exercisesApartFrom(Set<String> ids) {
+    return exercisesByFile.values().stream()
+        .flatMap(Set::stream)
+        .filter(id -> !ids.contains(id))
+        .collect(Collectors.toSet());
   }
 
   private List<Fragment> changed(Collection<Fragment> fragments) {

@@ -24,7 +24,7 @@ public final class SubmissionDates {
   private static final Duration COPY_TIME = Duration.ofMinutes(1);
 
   private final GradedCode code;
-  private final Function<List<Fragment>, SubmissionTime> timeOf;
+  private final Function<Set<String>, SubmissionTime> timeOf;
 
   /// Reads the history, and throws a `GraderFailure` if git cannot run.
   ///
@@ -36,19 +36,18 @@ public final class SubmissionDates {
         switch (origin) {
           case Origin.Clone(Path git) -> byCommits(git);
           case Origin.Uploads(var attempts) -> byAttempts(attempts);
-          case Origin.FileTimes(var times) -> work -> byFileTimes(work, times);
+          case Origin.FileTimes(var times) -> ids -> byFileTimes(code.of(ids), times);
         };
   }
 
   /// The time of the last change to any of these exercises or stages.
   public SubmissionTime of(Set<String> ids) {
-    List<Fragment> work = code.of(ids);
-    return work.isEmpty()
+    return code.of(ids).isEmpty()
         ? SubmissionTime.unknown("no graded code differs from the starter")
-        : timeOf.apply(work);
+        : timeOf.apply(ids);
   }
 
-  private Function<List<Fragment>, SubmissionTime> byCommits(Path git) {
+  private Function<Set<String>, SubmissionTime> byCommits(Path git) {
     try {
       return byVersions(CommitReader.read(git, filesOf(code.changed())));
     } catch (Unreadable e) {
@@ -56,7 +55,7 @@ public final class SubmissionDates {
     }
   }
 
-  private Function<List<Fragment>, SubmissionTime> byAttempts(
+  private Function<Set<String>, SubmissionTime> byAttempts(
       Map<Instant, Map<String, String>> attempts) {
     var versions = new ArrayList<Version>();
     attempts.forEach((time, texts) -> {
@@ -66,10 +65,12 @@ public final class SubmissionDates {
     return byVersions(versions);
   }
 
-  private Function<List<Fragment>, SubmissionTime> byVersions(List<Version> versions) {
+  private Function<Set<String>, SubmissionTime> byVersions(List<Version> versions) {
     var history = new CodeHistory(versions, code.starter());
-    return work ->
-        history.firstWith(work).orElse(SubmissionTime.unknown("graded code is not committed"));
+    return ids ->
+        history
+            .firstWith(code.of(ids), code.helpersApartFrom(ids))
+            .orElse(SubmissionTime.unknown("graded code is not committed"));
   }
 
   private SubmissionTime byFileTimes(List<Fragment> work, Map<String, Instant> times) {

@@ -89,6 +89,34 @@ class LateGradingTest {
   }
 
   @Test
+  void laterHelperOfAnotherExercise_thatOnlySharesAName_costsNothing() throws Exception {
+    edit("Ring", "String\\[] copies\\) \\{", "$0 new java.util.HashSet<>().add(hash);", -9);
+    commitPunctualWork();
+    edit("Ring", "public Ring with\\(RingNode node\\) \\{", "void add() {} $0 add();", 2);
+    solve("Ring", "5.4", 2);
+    commit(2);
+
+    assertUnknown("in", "added later for another exercise");
+    WeekGrade grade = grade("in", "5.4");
+    assertThat(grade.exercises()).map(grade::points).containsExactly(10.0, 10.0, 8.0);
+  }
+
+  @Test
+  void sharedHelper_mayChangeItsAccessButNotItsCode() throws Exception {
+    edit("Ring", "(copies|with\\(RingNode node)\\) \\{", "$0 help();", -9);
+    edit("Ring", "public Circle circle", "private void help() { first(); } $0", -9);
+    commitPunctualWork();
+    edit("Ring", "private (void help|final int racks)", "protected $1", 2);
+    edit("FirstShards", "private ", "", 2);
+    commit(2);
+    assertThat(grade("in").late().core().time()).isEqualTo(day(-1));
+
+    edit("Ring", "first\\(", "second(", 3);
+    commit(3);
+    assertThat(grade("in").daysLate()).isEqualTo(3);
+  }
+
+  @Test
   void lateWork_underTheUpdatersSubject_isLate() throws Exception {
     commitPunctualWork();
     edit("Ring", "solved", "corrected", 3);
