@@ -147,7 +147,8 @@ final class Contents implements Closeable {
             if (attributes.isRegularFile()) {
               add(name, attributes.lastModifiedTime(), -1, () -> Files.newInputStream(path));
             } else if (attributes.isSymbolicLink() && Files.isDirectory(path)) {
-              link = link.or(() -> Optional.of(name));
+              String shown = name.isEmpty() ? String.valueOf(folder.getFileName()) : name;
+              link = link.or(() -> Optional.of(shown));
             }
             return FileVisitResult.CONTINUE;
           }

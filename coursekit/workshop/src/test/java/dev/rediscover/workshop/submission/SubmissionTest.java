@@ -80,6 +80,8 @@ class SubmissionTest {
       assertThat(sources(name).files()).as(name).isEmpty();
       assertThat(sources(name).problem()).as(name).contains(" is a link to another folder");
     }
+    link(folder.resolve("eve"), Path.of("ann"));
+    assertThat(sources("eve").problem()).startsWith("eve is a link to another folder");
   }
 
   @Test
