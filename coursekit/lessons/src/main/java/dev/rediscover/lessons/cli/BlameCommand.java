@@ -2,7 +2,7 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.desk.Blame;
+import dev.rediscover.lessons.blame.Blame;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import java.nio.file.Path;
 import java.util.ArrayList;

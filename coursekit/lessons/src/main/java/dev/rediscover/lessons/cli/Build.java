@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.desk.Workspace;
+import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

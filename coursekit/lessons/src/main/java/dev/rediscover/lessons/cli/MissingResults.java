@@ -2,8 +2,8 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.board.ProgressNotes;
-import dev.rediscover.lessons.desk.ModuleTests;
 import dev.rediscover.lessons.project.ServerError;
+import dev.rediscover.lessons.runner.ModuleTests;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.cli;
 
-import dev.rediscover.lessons.desk.Workspace;
+import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.cli;
 
-import dev.rediscover.lessons.desk.SelectedTests;
+import dev.rediscover.lessons.runner.SelectedTests;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

@@ -2,10 +2,10 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.TestSelection;
-import dev.rediscover.lessons.desk.ModuleTests;
-import dev.rediscover.lessons.desk.SelectedTests;
-import dev.rediscover.lessons.desk.Workspace;
 import dev.rediscover.lessons.progress.CurrentCode;
+import dev.rediscover.lessons.runner.ModuleTests;
+import dev.rediscover.lessons.runner.SelectedTests;
+import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

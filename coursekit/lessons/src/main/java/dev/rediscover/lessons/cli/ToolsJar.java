@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.cli;
 
-import dev.rediscover.lessons.desk.Update;
+import dev.rediscover.lessons.update.Update;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

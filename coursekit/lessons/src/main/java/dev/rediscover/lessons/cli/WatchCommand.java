@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.desk.Watch;
+import dev.rediscover.lessons.watch.Watch;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;

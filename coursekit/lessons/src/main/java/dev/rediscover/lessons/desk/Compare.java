@@ -8,6 +8,8 @@ import dev.rediscover.lessons.source.ExerciseCode;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.source.SourceMembers.Member;
+import dev.rediscover.lessons.workspace.DeskError;
+import dev.rediscover.lessons.workspace.Place;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

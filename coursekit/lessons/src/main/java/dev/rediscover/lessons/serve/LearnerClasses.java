@@ -2,7 +2,7 @@ package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.RetiredSources;
-import dev.rediscover.lessons.desk.WeekStack;
+import dev.rediscover.lessons.compile.WeekStack;
 import dev.rediscover.lessons.progress.RetiredCode;
 import dev.rediscover.lessons.project.ServerError;
 import java.io.IOException;

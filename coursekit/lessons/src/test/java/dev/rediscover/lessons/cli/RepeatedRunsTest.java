@@ -2,7 +2,7 @@ package dev.rediscover.lessons.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.desk.Workspace;
+import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

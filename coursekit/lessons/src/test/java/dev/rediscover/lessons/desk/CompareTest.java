@@ -2,6 +2,8 @@ package dev.rediscover.lessons.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.workspace.Place;
+import dev.rediscover.lessons.workspace.ToyRepository;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

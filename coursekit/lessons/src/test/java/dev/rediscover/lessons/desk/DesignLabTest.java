@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Labs;
+import dev.rediscover.lessons.update.Kept;
+import dev.rediscover.lessons.workspace.Place;
+import dev.rediscover.lessons.workspace.ToyRepository;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;

@@ -3,6 +3,10 @@ package dev.rediscover.lessons.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.update.Kept;
+import dev.rediscover.lessons.workspace.DeskError;
+import dev.rediscover.lessons.workspace.Place;
+import dev.rediscover.lessons.workspace.ToyRepository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

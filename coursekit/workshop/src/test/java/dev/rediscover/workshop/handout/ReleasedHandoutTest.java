@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.RetiredPolicy;
-import dev.rediscover.lessons.desk.Update;
+import dev.rediscover.lessons.update.Update;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;

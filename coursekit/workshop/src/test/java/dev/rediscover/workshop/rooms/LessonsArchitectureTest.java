@@ -35,6 +35,12 @@ class LessonsArchitectureTest {
           "inspection",
           "board",
           "worker",
+          "workspace",
+          "compile",
+          "runner",
+          "watch",
+          "blame",
+          "mock",
           "desk",
           "serve",
           "cli");

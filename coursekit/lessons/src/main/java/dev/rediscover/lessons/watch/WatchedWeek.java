@@ -1,0 +1,333 @@
+package dev.rediscover.lessons.watch;
+
+import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.EditTarget;
+import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.Hints;
+import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.LearnerPosition;
+import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.board.ReplacedExercises;
+import dev.rediscover.lessons.project.OptionalStages;
+import dev.rediscover.lessons.runner.EarlierStages;
+import dev.rediscover.lessons.workspace.Place;
+import dev.rediscover.lessons.workspace.Workspace;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What happens while a week is watched: which exercise is tested, what a key means, when it goes on.
+///
+/// Thread: one, that of the watch. It knows no terminal, no file that changes and no process.
+final class WatchedWeek {
+  /// What it can have done.
+  interface Hands {
+    /// An empty screen.
+    void clear();
+
+    /// A line on the screen.
+    void say(String line);
+
+    /// Compiles, then runs the tests of an exercise; whatever runs still is ended first. Afterwards
+    /// [WatchedWeek#ended(boolean)] or [WatchedWeek#notCompiled()] is called.
+    void test(String exercise);
+
+    /// Runs stages in the background and prints a summary, unless [#test] ends the run first.
+    void retest(List<String> stages);
+  }
+
+  private static final String KEYS =
+      "Save a file to test again.  h hint   n next exercise   b board   q quit";
+
+  private static final Pattern HINT_COMMAND =
+      Pattern.compile(".*course hint (\\S+)(?: (\\d{1,4}))?");
+
+  private final Workspace workspace;
+  private final Path module;
+  private final Lesson lesson;
+  private final Syllabus syllabus;
+  private final List<String> ids;
+  private final Predicate<String> isDone;
+  private final Hands hands;
+  private String id;
+  private final Set<String> hintsShown = new HashSet<>();
+
+  /// The hints that the failures on the screen point to.
+  private final List<String> hintsNamed = new ArrayList<>();
+
+  /// It was done when the learner came to it: who works on it once more wants to stay.
+  private boolean stays;
+
+  private boolean over;
+
+  /// @param isDone whether all checks of an exercise passed, the last time that it was tested
+  /// @param id the exercise or step to begin with
+  WatchedWeek(Workspace workspace, Predicate<String> isDone, Hands hands, String id) {
+    this.workspace = workspace;
+    module = workspace.module();
+    this.isDone = isDone;
+    this.hands = hands;
+    lesson = Lesson.read(module);
+    syllabus = new Syllabus(module);
+    ids = ids(lesson);
+    go(id);
+  }
+
+  /// The exercises that have tests, in order.
+  private static List<String> ids(Lesson lesson) {
+    return lesson.sections().keySet().stream()
+        .filter(id -> !lesson.of(id).test().isEmpty())
+        .sorted(ExerciseId.IN_ORDER)
+        .toList();
+  }
+
+  /// The next open exercise from where the learner last worked; the last one where all are done.
+  static String firstOpen(Path module, Predicate<String> isDone) {
+    List<String> ids = ids(Lesson.read(module));
+    String position = LearnerPosition.read(module).filter(ids::contains).orElse(ids.getFirst());
+    List<String> open = ids.stream().filter(isDone.negate()).toList();
+    return new Syllabus(module)
+        .next(position, open)
+        .map(next -> ReplacedExercises.startFor(module, next))
+        .orElse(ids.getLast());
+  }
+
+  /// Tests the exercise: at the beginning, and whenever a file was saved.
+  void test() {
+    hands.clear();
+    hands.say(title(id));
+    begin();
+  }
+
+  /// Names the page and the files of the exercise, and runs its tests.
+  private void begin() {
+    Lesson.Section section = lesson.of(id);
+    hands.say(Layout.row("read", moduleName() + "/" + section.place()));
+    linkedSources().forEach(file -> hands.say(Layout.row("edit", file)));
+    hands.say("");
+    hintsNamed.clear();
+    // The finished steps run again, so that a later step cannot break them unnoticed.
+    Stream<String> finished =
+        steps().stream()
+            .filter(isDone.or(workspace.progress()::isStale))
+            .filter(step -> !step.equals(id));
+    hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")));
+  }
+
+  /// The steps of the current exercise.
+  private List<String> steps() {
+    return lesson.stepsOf(ExerciseId.exercise(id));
+  }
+
+  /// Shows a line of the tests' output.
+  void printed(String line) {
+    hands.say(line);
+    Matcher command = HINT_COMMAND.matcher(line);
+    if (command.matches() && lesson.has(command.group(1))) {
+      hintsNamed.addAll(
+          command.group(2) == null
+              ? Hints.of(module, lesson, command.group(1))
+              : Hints.numbered(module, lesson, command.group(1), Integer.parseInt(command.group(2)))
+                  .stream()
+                  .toList());
+    }
+  }
+
+  /// The files to edit, each at its first method to write. A stage has none.
+  private List<String> linkedSources() {
+    var links = new LinkedHashMap<String, String>();
+    EditTarget.of(module, lesson, id).stream()
+        .filter(target -> !target.file().isEmpty())
+        .forEach(target -> links.putIfAbsent(target.file(), target.link(moduleName())));
+    return links.isEmpty() ? List.of(sourceFolder()) : List.copyOf(links.values());
+  }
+
+  private String sourceFolder() {
+    return ProjectTrack.isModule(module)
+        ? SourcePaths.pathIn(workspace.root(), workspace.server().directory())
+        : moduleName() + "/src/main/java";
+  }
+
+  private String moduleName() {
+    return workspace.name();
+  }
+
+  /// The options that repeat this run's layers and server in a command.
+  private String layers() {
+    String server = ProjectTrack.isModule(module) ? workspace.server().flags() : "";
+    return CourseCommand.options(workspace.property("rediscover.layers") + server);
+  }
+
+  /// The command for the first week of the next module, if the repository has one.
+  private Optional<String> nextWeek() {
+    List<Path> modules = Place.modules(workspace.root());
+    return modules.stream()
+        .dropWhile(other -> !other.equals(module))
+        .skip(1)
+        .map(other -> String.valueOf(other.getFileName()))
+        .filter(name -> name.startsWith("week"))
+        .findFirst()
+        .map(name -> name.replaceFirst("week0?(\\d+)-.*", "week$1"))
+        .map(week -> CourseCommand.of("watch", week) + layers());
+  }
+
+  private String title(String exercise) {
+    return exercise + " " + lesson.of(exercise).title();
+  }
+
+  /// The run is over, and what it had to say is on the screen.
+  ///
+  /// @param green whether all that it was asked to run passed
+  void ended(boolean green) {
+    if (!green || stays) {
+      idle();
+      return;
+    }
+    Optional<String> nextStep =
+        steps().stream().filter(isDone.negate()).filter(step -> !step.equals(id)).findFirst();
+    if (nextStep.isPresent()) {
+      advance(nextStep.get(), "✓ " + title(id) + " is done.");
+      return;
+    }
+    String done = ExerciseId.exercise(id);
+    List<String> open = ids.stream().filter(this::isOpen).filter(e -> !e.equals(done)).toList();
+    Optional<String> next =
+        syllabus.next(done, open).map(later -> ReplacedExercises.startFor(module, later));
+    if (next.equals(Optional.of(done))) {
+      hands.say("Your old " + done + " passes, but the later exercises need its new version.");
+      idle();
+      return;
+    }
+    if (next.isEmpty()) {
+      hands.say("All exercises of " + moduleName() + " are done.");
+      nextWeek().ifPresent(command -> hands.say(Layout.row("next week", command)));
+      idle();
+      return;
+    }
+    String advice =
+        ProjectTrack.isStage(done) || HandoutLayout.isHandout(workspace.root())
+            ? "Remember to commit it."
+            : "Compare with the reference: " + CourseCommand.of("compare", done);
+    advance(next.get(), "✓ " + title(done) + " is done. " + advice);
+  }
+
+  private void advance(String next, String message) {
+    hands.clear();
+    hands.say(message);
+    if (ExerciseId.isStep(id)) {
+      hands.say(
+          Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
+    }
+    go(next);
+    hands.say("");
+    hands.say("Next is " + title(id));
+    begin();
+  }
+
+  /// The compiler's errors are on the screen, and no test ran.
+  void notCompiled() {
+    hands.say(KEYS);
+  }
+
+  /// The earlier stages run only now, so that they do not delay the result of the current one.
+  private void idle() {
+    hands.say(KEYS);
+    List<String> earlier = EarlierStages.of(id, ids);
+    if (!earlier.isEmpty()) {
+      hands.say("Retesting " + EarlierStages.range(earlier) + " until the next save ...");
+      hands.retest(earlier);
+    }
+  }
+
+  /// Watch mode never advances to an optional stage.
+  private boolean isOpen(String exercise) {
+    return !isDone.test(exercise) && !OptionalStages.contains(exercise);
+  }
+
+  /// The next exercise that isn't done, from here to the end and then from the beginning.
+  private Optional<String> after(String exercise) {
+    int here = ids.indexOf(exercise);
+    var order = new ArrayList<>(ids.subList(here + 1, ids.size()));
+    order.addAll(ids.subList(0, here));
+    return order.stream().filter(this::isOpen).findFirst();
+  }
+
+  private void go(String exercise) {
+    List<String> steps = lesson.stepsOf(exercise);
+    id =
+        steps.isEmpty()
+            ? exercise
+            : steps.stream().filter(isDone.negate()).findFirst().orElse(steps.getLast());
+    hintsShown.clear();
+    stays = isDone.test(id);
+  }
+
+  /// A key was pressed; one without a meaning does nothing.
+  void key(int key) {
+    switch (Character.toLowerCase(key)) {
+      case 'h' -> hint();
+      case 'n' -> {
+        after(ExerciseId.exercise(id)).ifPresent(this::go);
+        test();
+      }
+      case 'b' -> board();
+      case 'q', -1 -> over = true;
+      default -> {}
+    }
+  }
+
+  private void hint() {
+    Optional<String> next =
+        Stream.concat(hintsNamed.stream(), Hints.of(module, lesson, id).stream())
+            .filter(hint -> !hintsShown.contains(hint))
+            .findFirst();
+    if (next.isPresent()) {
+      hintsShown.add(next.get());
+      hands.say("");
+      next.get().lines().forEach(hands::say);
+    } else {
+      String place = moduleName() + "/" + lesson.of(id).place();
+      hands.say("That was the last hint. The lesson has more: " + place);
+    }
+  }
+
+  private void board() {
+    hands.clear();
+    hands.say(moduleName());
+    for (String each : ids) {
+      hands.say(boardRow(each, syllabus.isOptional(each) ? " (optional)" : ""));
+      lesson.stepsOf(each).forEach(step -> hands.say("  " + boardRow(step, "")));
+    }
+    hands.say("");
+    String all = ProjectTrack.isModule(module) ? "project" : moduleName();
+    hands.say(Layout.row("test all", CourseCommand.of("test", all) + layers()));
+    hands.say(KEYS);
+  }
+
+  private String boardRow(String each, String note) {
+    String mark = isDone.test(each) ? "✓ " : "· ";
+    return mark
+        + title(each)
+        + note
+        + workspace.progress().note(each)
+        + (each.equals(id) ? "   <- you are here" : "");
+  }
+
+  /// Whether the learner has had enough.
+  boolean isOver() {
+    return over;
+  }
+}

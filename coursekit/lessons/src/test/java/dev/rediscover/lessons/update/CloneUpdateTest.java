@@ -1,0 +1,261 @@
+package dev.rediscover.lessons.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.source.Marked;
+import dev.rediscover.lessons.source.SourceMembers;
+import dev.rediscover.lessons.workspace.Place;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Updates fully solved clones of earlier versions of this repository to its HEAD.
+@Timeout(300)
+class CloneUpdateTest {
+  private static final Path COURSE = Path.of("../..").toAbsolutePath().normalize();
+  private static final String PROGRAM =
+      "coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java";
+
+  @TempDir private Path folder;
+
+  /// @param hasCommand whether that version has `-Dupdate`, and so runs its own code for it
+  /// @param named the members that need the learner's attention, which the update must name
+  @ParameterizedTest
+  @CsvSource({
+    "6a8ef4a, false, Dispatcher.run RespWriter.rollback RespWriter.room SampledLfu.rank"
+        + " SampledLru.rank",
+    "8cabfdcc, true, ''",
+    "43442734, true, ''",
+    "5f4f6251, true, ''"
+  })
+  void solvedCloneKeepsItsCodeAndGetsAllGivenLines(String version, boolean hasCommand, String named)
+      throws Exception {
+    Path clone = cloneAt(version);
+    List<String> solved = solveEverything(clone);
+    if (!hasCommand) {
+      git(clone, "checkout", "origin/HEAD", "--", "coursekit/lessons");
+    } else {
+      GivenFileEdits.make(clone);
+    }
+
+    String output = update(clone);
+    String learner = git(clone, "rev-list", "-1", "--merges", "HEAD").strip() + "^1";
+    List<String> finished = Update.finish(clone);
+
+    if (hasCommand) {
+      GivenFileEdits.assertCarriedOver(clone);
+      assertThat(finished)
+          .anyMatch(line -> line.contains("! Records.allocate was changed by both"))
+          .noneMatch(line -> line.contains("does not compile"));
+    }
+    assertThat(Update.finish(clone)).isEmpty();
+    assertThat(git(clone, "status", "--porcelain")).isEmpty();
+
+    assertThat(git(clone, "diff", "origin/HEAD", "--", "retired")).isEmpty();
+    assertThat(solved).hasSizeGreaterThan(20);
+    var warnings =
+        Pattern.compile(
+            "(\\S+) (?:has a new sig|was changed by both|is called other|does not comp)");
+    assertThat(
+            warnings.matcher(output).results().map(warning -> warning.group(1)).distinct().sorted())
+        .as(output)
+        .containsExactly(named.isEmpty() ? new String[0] : named.split(" "));
+    if (named.isEmpty()) {
+      assertWeeksCompile(clone);
+    }
+    for (String path : solved) {
+      String mine = Files.readString(clone.resolve(path));
+      String retired = "retired/" + path.replace("/main/", "/starter/");
+      String starter =
+          git(
+              clone,
+              "show",
+              "origin/HEAD:" + (Files.exists(clone.resolve(retired)) ? retired : path));
+      assertThat(SourceMembers.isWhole(mine)).as(path).isTrue();
+      if (!named.contains(path.replaceAll(".*/|java$", ""))) {
+        assertThat(givenLines(starter)).as(path).isSubsetOf(lines(mine));
+      }
+      String before = git(clone, "show", learner + ":" + path);
+      String old = git(clone, "show", version + ":" + path);
+      List<String> written = new ArrayList<>(lines(before));
+      written.removeAll(lines(old));
+      written.removeIf(line -> line.startsWith("import "));
+      assertThat(lines(mine)).as(path).containsAll(written);
+    }
+    assertThat(clone.resolve("week01-cache/src/main/java/dev/rediscover/store/Keyspace.java"))
+        .content()
+        .containsIgnoringWhitespaces("Removal why) { changing(handle); index.removed(handle);");
+  }
+
+  @Test
+  void unfinishedWorkOnReplacedExercises_isNotLost() throws Exception {
+    Path clone = cloneAt("5f4f6251");
+    String election = "week07-raft/src/main/java/dev/rediscover/raft/Election.java";
+    String log = "week03-replication/src/main/java/dev/rediscover/persistence/AppendLog.java";
+    for (String path : List.of(election, log)) {
+      String starter = Files.readString(clone.resolve(path));
+      Files.writeString(
+          clone.resolve(path), starter.replaceFirst("throw new Unsup", "int mine; $0"));
+    }
+    Path ownTest = clone.resolve("week07-raft/src/test/java/dev/rediscover/raft/OwnTest.java");
+    Files.writeString(ownTest, "package dev.rediscover.raft; class OwnTest {}");
+
+    update(clone);
+
+    assertThat(Update.finish(clone)).anyMatch(line -> line.contains("retired/README.md"));
+    assertThat(git(clone, "diff", "--name-only", "origin/HEAD").lines().map(clone::resolve))
+        .containsExactly(clone.resolve(election), ownTest);
+    assertThat(clone.resolve(election)).content().contains("int mine;");
+    assertThat(Fingerprint.files(clone.resolve("kept")))
+        .anyMatch(file -> file.endsWith(log) && Place.read(file).contains("int mine;"));
+    assertThat(Update.finish(clone)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"43442734, RaftEnvironment.java", "5f4f6251, host/HostNode.java"})
+  void projectKeepsItsEditsToTheGivenRaftFiles(String version, String changedByBoth)
+      throws Exception {
+    Path clone = cloneAt(version);
+    Path raft = clone.resolve("exercises/project/src/main/java/dev/rediscover/project/raft");
+    List<Path> edited = List.of(raft.resolve("LogEntry.java"), raft.resolve(changedByBoth));
+    for (Path file : edited) {
+      String member = "\n  static int mine() { return Own.ONE; }\n}\n";
+      Files.writeString(file, Files.readString(file).replaceFirst("}\\s*$", member));
+      String header = Files.readAllLines(file).getFirst();
+      Files.writeString(
+          file.resolveSibling("Own.java"),
+          header
+              + "\nclass Own {\n  static int ONE = 1;\n"
+              + "  dev.rediscover.project.raft.Rpc rpc;\n}\n");
+    }
+
+    update(clone);
+
+    assertThat(Update.finish(clone))
+        .isNotEmpty()
+        .noneMatch(line -> line.contains("!") || line.contains("retired"));
+    for (Path file : edited) {
+      assertThat(file).content().contains("mine()");
+      assertThat(file.resolveSibling("Own.java")).exists();
+    }
+    assertThat(edited.getLast()).content().containsAnyOf("long term()", "MAX_NODES = 32");
+    assertThat(git(clone, "diff", "origin/HEAD", "--", "coursekit")).isEmpty();
+    assertThat(git(clone, "status", "--porcelain")).isEmpty();
+  }
+
+  @Test
+  void templateCopyThatItsOwnUpdaterHasDamaged_isRepaired() throws Exception {
+    Path clone = cloneAt("5f4f6251");
+    git(clone, "checkout", "--quiet", "--orphan", "copy");
+    git(clone, "-c", "user.name=A", "-c", "user.email=a@localhost", "commit", "-qm", "Copy");
+    List<String> solved = solveEverything(clone);
+    String latest = git(clone, "rev-parse", "origin/HEAD").strip();
+    git(folder.resolve("origin"), "update-ref", "HEAD", "f7e1e1f0f");
+    update(clone);
+    assertThat(git(clone, "diff", "--name-only", "origin/HEAD").lines()).hasSizeGreaterThan(900);
+
+    git(folder.resolve("origin"), "update-ref", "HEAD", latest);
+    git(clone, "checkout", latest, "--", "coursekit/lessons");
+    assertThat(update(clone)).contains("Repaired").doesNotContain(" ! ");
+
+    assertThat(git(clone, "diff", "--name-only", latest).lines()).hasSameElementsAs(solved);
+    assertThat(Update.finish(clone)).isEmpty();
+    assertWeeksCompile(clone);
+  }
+
+  private Path cloneAt(String version) {
+    assumeTrue(
+        new Git(COURSE).run("cat-file", "-e", version + "^{commit}").isGood(),
+        "the repository's history is not available");
+    // HEAD may be detached here, so the clone's origin is a copy with a branch.
+    Path origin = folder.resolve("origin");
+    git(folder, "clone", "--quiet", "--shared", "--bare", COURSE.toString(), "origin");
+    git(origin, "branch", "latest", git(COURSE, "rev-parse", "HEAD").strip());
+    git(origin, "symbolic-ref", "HEAD", "refs/heads/latest");
+    git(folder, "clone", "--quiet", "--shared", "--no-checkout", origin.toString(), "clone");
+    Path clone = folder.resolve("clone");
+    git(clone, "reset", "--quiet", "--hard", version);
+    return clone;
+  }
+
+  /// Replaces each starter that has an exercise with the reference solution of the same version.
+  private static List<String> solveEverything(Path clone) throws IOException {
+    var solved = new ArrayList<String>();
+    for (String path : git(clone, "ls-files", "solutions/*/src/main/*.java").lines().toList()) {
+      List<String> solution = Files.readAllLines(clone.resolve(path));
+      if (solution.stream().anyMatch(Marked::isMark)) {
+        solved.add(path.substring("solutions/".length()));
+        List<String> code = solution.stream().filter(line -> !Marked.isMark(line)).toList();
+        Files.writeString(clone.resolve(solved.getLast()), String.join("\n", code) + "\n");
+      }
+    }
+    return solved;
+  }
+
+  /// Weeks 7 and 8 are left out because they need Ratis.
+  private void assertWeeksCompile(Path clone) {
+    var arguments = new ArrayList<>(List.of("-d", folder.resolve("classes").toString()));
+    git(
+            clone,
+            "ls-files",
+            "week0[1-5]*/src/main/*.java",
+            "week0[1-5]*/src/given/*.java",
+            "exercises/src/main/*.java")
+        .lines()
+        .filter(path ->
+            !path.contains("/given/")
+                || !Files.exists(clone.resolve(MovedSource.replacement(path))))
+        .forEach(path -> arguments.add(clone.resolve(path).toString()));
+    var errors = new ByteArrayOutputStream();
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, errors, arguments.toArray(String[]::new));
+    assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+  }
+
+  private static String update(Path clone) throws IOException, InterruptedException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process update =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", PROGRAM, ".")
+            .directory(clone.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(update.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(update.waitFor()).as(output).isZero();
+    return output;
+  }
+
+  private static List<String> givenLines(String starter) {
+    return lines(
+        starter.replaceAll("throw new Unsupported\\w+\\(\\s*\"exercise (?s:.*?)\"\\);", ""));
+  }
+
+  /// The lines of code, without comments and indentation.
+  private static List<String> lines(String source) {
+    return source
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("//"))
+        .toList();
+  }
+
+  private static String git(Path where, String... arguments) {
+    Git.Answer answer = new Git(where).run(arguments);
+    assertThat(answer.code()).as("git %s: %s", List.of(arguments), answer.text()).isZero();
+    return answer.text();
+  }
+}

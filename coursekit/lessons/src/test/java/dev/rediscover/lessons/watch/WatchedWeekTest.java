@@ -1,0 +1,249 @@
+package dev.rediscover.lessons.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.board.StepPages;
+import dev.rediscover.lessons.runner.EarlierStages;
+import dev.rediscover.lessons.workspace.ToyRepository;
+import dev.rediscover.lessons.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WatchedWeekTest {
+  /// The screen, and the runs that were asked for.
+  private static final class Screen implements WatchedWeek.Hands {
+    final List<String> lines = new ArrayList<>();
+    final List<String> runs = new ArrayList<>();
+
+    @Override
+    public void clear() {
+      lines.clear();
+    }
+
+    @Override
+    public void say(String line) {
+      lines.add(line);
+    }
+
+    @Override
+    public void test(String exercise) {
+      runs.add(exercise);
+    }
+
+    @Override
+    public void retest(List<String> stages) {
+      runs.add("again " + stages);
+    }
+  }
+
+  private final Set<String> done = new HashSet<>();
+  private final Screen screen = new Screen();
+  private Path root;
+  private Path module;
+
+  @BeforeEach
+  void makeCourse(@TempDir Path folder) {
+    root = folder;
+    module = new ToyRepository(folder).module;
+  }
+
+  private WatchedWeek watched(String id) {
+    var week =
+        new WatchedWeek(
+            new Workspace(root, module, List.of(), Map.of("rediscover.layers", " -Dlayers=mine")),
+            done::contains,
+            screen,
+            id);
+    week.test();
+    return week;
+  }
+
+  private void writeStages(String... stages) {
+    module = root.resolve("exercises/project");
+    for (String stage : stages) {
+      ToyRepository.write(
+          module.resolve("week1/" + stage + "-page.md"),
+          String.format(
+              Locale.ROOT,
+              """
+              # %s Title
+
+              Test: `mvn test -pl exercises/project -Dstage=%s`
+
+              <details><summary>Hint 1</summary>
+              Accept in a loop.
+              </details>
+              """,
+              stage,
+              stage));
+    }
+  }
+
+  @Test
+  void earlierStages_rerunAfterTheCurrentOne_butNotAfterACompileError() {
+    writeStages("p1.1", "p1.2", "p7.1", "p8.1", "p9.1");
+    WatchedWeek week = watched("p8.1");
+    week.notCompiled();
+    assertThat(screen.runs).containsExactly("p8.1");
+    week.ended(false);
+    assertThat(screen.runs).containsExactly("p8.1", "again [p1.1, p1.2]");
+
+    done.addAll(List.of("p1.1", "p1.2", "p7.1", "p8.1"));
+    week.ended(true);
+    assertThat(screen.runs).last().isEqualTo("again [p1.1, p1.2]");
+    assertThat(screen.lines).contains("All exercises of exercises/project are done.");
+    assertThat(EarlierStages.of("p9.2", List.of("p2.1", "p3.1", "p9.1"))).containsExactly("p2.1");
+  }
+
+  @Test
+  void steps_areWatchedInTurn_togetherWithTheFinishedOnes() throws IOException {
+    module = StepPages.writeTo(root);
+    WatchedWeek week = watched("7.2");
+    assertThat(String.join("\n", screen.lines))
+        .contains("7.2.1 Send", "#step-1-send", "week07-raft/Leader.java")
+        .doesNotContain("Commit.java");
+
+    done.add("7.2.1");
+    week.ended(true);
+    assertThat(String.join("\n", screen.lines))
+        .containsSubsequence("✓ 7.2.1 Send is done.", "Next is 7.2.2 Commit", "Commit.java");
+
+    done.addAll(List.of("7.2.2", "7.2"));
+    week.ended(true);
+    assertThat(screen.lines.getFirst()).startsWith("✓ 7.2 Replication is done.");
+    assertThat(screen.runs).containsExactly("7.2.1", "7.2.1,7.2.2", "7.1");
+  }
+
+  @Test
+  void hintKey_beginsWithTheHintThatTheFailureNames() throws IOException {
+    module = StepPages.writeTo(root);
+    WatchedWeek week = watched("7.2.2");
+    week.printed("            " + CourseCommand.of("hint", "7.2", "4"));
+    "hhh".chars().forEach(week::key);
+    assertThat(screen.lines.stream().filter(line -> line.startsWith("Hint")))
+        .containsExactly("Hint 4: step 2, the majority", "Hint 3: debugging");
+  }
+
+  @Test
+  void regression_isNamedWithItsReplayCommand() {
+    writeStages("p1.1", "p1.2");
+    ToyRepository.write(module.resolve("target/progress.txt"), "p1.1 done 1 a\np1.2 open 0 a\n");
+    var workspace = new Workspace(root, module, List.of(), Map.of());
+    List<String> output = List.of("  got       nothing", "  replay    again --seed 7");
+    assertThat(EarlierStages.summary(workspace, List.of("p1.1", "p1.2"), false, output))
+        .containsExactly("✗ An earlier stage fails: p1.2 Title", output.getLast());
+  }
+
+  @Test
+  void stage_runsAlone_showsItsHints_andAdvances() {
+    writeStages("p1.1", "p1.2");
+    WatchedWeek week = watched("p1.1");
+    week.key('h');
+    assertThat(screen.lines).contains("p1.1 Title", "Accept in a loop.");
+    done.add("p1.1");
+    week.ended(true);
+    assertThat(screen.runs).containsExactly("p1.1", "p1.2");
+    assertThat(screen.lines).noneMatch(line -> line.contains("compare"));
+  }
+
+  @Test
+  void red_staysWhereItIs_untilASaveMakesItGreen() {
+    WatchedWeek week = watched("1.1");
+    week.ended(false);
+    assertThat(screen.lines).first().isEqualTo("1.1 Count a word");
+    week.test();
+    done.add("1.1");
+    week.ended(true);
+    assertThat(screen.runs).containsExactly("1.1", "1.1", "1.2");
+    assertThat(screen.lines)
+        .contains("Next is 1.2 List the words")
+        .first()
+        .asString()
+        .startsWith("✓ 1.1 Count a word is done");
+  }
+
+  @Test
+  void green_ofTheLastOpenExercise_isTheEndOfTheWeek() {
+    done.add("1.1");
+    WatchedWeek week = watched("1.2");
+    done.add("1.2");
+    week.ended(true);
+    assertThat(screen.lines).contains("All exercises of week01-toy are done.");
+    assertThat(screen.runs).hasSize(1);
+  }
+
+  @Test
+  void green_ofTheLastOpenExercise_namesTheNextWeek() {
+    ToyRepository.write(root.resolve("week02-toy/README.md"), "# Week 2\n");
+    done.add("1.1");
+    WatchedWeek week = watched("1.2");
+    done.add("1.2");
+    week.ended(true);
+    assertThat(screen.lines)
+        .contains("  next week " + CourseCommand.PROGRAM + " watch week2 --layers mine");
+  }
+
+  @Test
+  void test_namesThePageAndTheFile() {
+    watched("1.1");
+    assertThat(screen.lines)
+        .contains(
+            "  read      week01-toy/README.md#11-count-a-word",
+            "  edit      week01-toy/src/main/java/toy/Counter.java:14");
+  }
+
+  @Test
+  void green_ofOneThatWasDoneBefore_staysThere() {
+    done.add("1.1");
+    watched("1.1").ended(true);
+    assertThat(screen.runs).containsExactly("1.1");
+  }
+
+  @Test
+  void hints_comeOneByOne_andNotThoseOfTheNextExercise() {
+    WatchedWeek week = watched("1.1");
+    week.key('h');
+    assertThat(screen.lines)
+        .endsWith("Hint 1: where to begin", "", "What is in the map before the first word?");
+    week.key('h');
+    assertThat(screen.lines).last().isEqualTo("Map.merge does it in one call.");
+    week.key('h');
+    assertThat(screen.lines)
+        .last()
+        .asString()
+        .startsWith("That was the last hint.")
+        .endsWith("week01-toy/README.md#11-count-a-word");
+  }
+
+  @Test
+  void keys_goOnShowTheBoardAndEnd() {
+    WatchedWeek week = watched("1.1");
+    week.key('n');
+    assertThat(screen.runs).last().isEqualTo("1.2");
+    done.add("1.1");
+    week.key('b');
+    assertThat(screen.lines)
+        .contains("✓ 1.1 Count a word", "· 1.2 List the words   <- you are here");
+    week.key('x');
+    assertThat(week.isOver()).isFalse();
+    week.key('q');
+    assertThat(week.isOver()).isTrue();
+  }
+
+  @Test
+  void firstOpen_isTheFirstThatIsNotDone() {
+    assertThat(WatchedWeek.firstOpen(module, done::contains)).isEqualTo("1.1");
+    done.add("1.1");
+    assertThat(WatchedWeek.firstOpen(module, done::contains)).isEqualTo("1.2");
+  }
+}
