@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /// Compiles the learner's weeks on top of each other, incrementally, into each week's
 /// `target/serve`. Sharing the tests' classes would recompile them whenever the layers differ.
 @NullMarked
-public final class WeekStack {
+public class WeekStack {
   private final Path root;
   private final List<Path> classPath;
   private String context;

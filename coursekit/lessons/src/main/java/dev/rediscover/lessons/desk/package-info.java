@@ -1,6 +1,3 @@
-/// What a learner asks for beside the tests: watch an exercise while it is written, find the week that a
-/// failure comes from, start an exercise over, compare it with the reference, take a newer course.
-///
-/// `./course` and `mvn -Dwatch` and the like call the programs here. What a learner wrote
-/// is never deleted: whatever one of them replaces is in [dev.rediscover.lessons.update.Kept] first.
+/// `./course reset` and `./course compare`. The other classes are released names that forward to
+/// their feature's package. Add nothing here.
 package dev.rediscover.lessons.desk;

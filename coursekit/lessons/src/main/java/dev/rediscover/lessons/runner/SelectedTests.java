@@ -10,10 +10,11 @@ import org.jspecify.annotations.NullMarked;
 
 /// The tests that a workspace selects, and the options that they read. They must be compiled.
 @NullMarked
-public final class SelectedTests {
+public class SelectedTests {
   private final Workspace workspace;
   private final List<TestBytecode> tests;
 
+  @SuppressWarnings("this-escape") // The only subclass has no state.
   public SelectedTests(Workspace workspace) {
     this.workspace = workspace;
     var classes = new TestClasses(workspace.testClasses());

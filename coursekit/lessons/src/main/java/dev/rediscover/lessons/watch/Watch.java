@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 ///
 /// Thread: the main one holds the state and prints. Others read keys, compile and run tests, and
 /// report through [#events].
-public final class Watch implements WatchedWeek.Hands {
+public class Watch implements WatchedWeek.Hands {
   /// How often the sources are looked at. Asking the system for news of them takes ten seconds on macOS.
   private static final int LOOK_MILLIS = 150;
 
@@ -52,7 +52,8 @@ public final class Watch implements WatchedWeek.Hands {
   private BoardRun spare;
   private BoardRun running;
 
-  private Watch(Workspace workspace, String asked, WatchTerminal terminal) {
+  @SuppressWarnings("this-escape") // The only subclass has no state.
+  protected Watch(Workspace workspace, String asked, WatchTerminal terminal) {
     this.workspace = workspace;
     module = workspace.module();
     this.terminal = terminal;

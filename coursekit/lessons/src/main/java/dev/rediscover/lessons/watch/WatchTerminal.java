@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Thread: any. Each signal handler runs on its own thread.
 @NullMarked
-final class WatchTerminal implements AutoCloseable {
+public final class WatchTerminal implements AutoCloseable {
   private static final int CTRL_D = 4;
   private static final int INTERRUPTED_STATUS = 130;
 
