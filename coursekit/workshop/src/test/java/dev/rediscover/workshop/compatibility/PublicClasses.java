@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /// Selects the class files of a built checkout that other code may be written against.
 final class PublicClasses {
-  /// The modules whose public classes are supported.
+  /// The modules with supported classes. [OfferedTools] selects those of the tools to record.
   private static final List<String> LIBRARIES =
       List.of(
           "solutions/week01-cache",

@@ -27,7 +27,8 @@ final class ReleaseLists {
   public static void main(String[] args) throws IOException {
     Path root = Repository.root();
     SourceTree tree = SourceTree.of(root);
-    write(root, "api", ApiSignatures.of(PublicClasses.ofLibraries(root)));
+    Set<String> released = read(root, "api").get(RELEASES.get(RELEASES.size() - 2));
+    write(root, "api", api(tree, released));
     write(root, "test-helpers", ApiSignatures.of(PublicClasses.ofTestHelpers(root)));
     write(root, "main-classes", MainClasses.offered(tree));
     Set<String> options = new TreeSet<>(MavenOptions.offered(tree));
@@ -37,6 +38,12 @@ final class ReleaseLists {
     try (CommandLines programs = new CommandLines(root)) {
       write(root, "flags", programs.offered());
     }
+  }
+
+  /// The API to record after a release that had the `released` lines.
+  static Set<String> api(SourceTree tree, Set<String> released) throws IOException {
+    Set<String> current = ApiSignatures.of(PublicClasses.ofLibraries(tree.root()));
+    return OfferedTools.recorded(current, OfferedTools.named(tree), released);
   }
 
   /// The complete list of each release that has a file for it, oldest first.
