@@ -1,7 +1,7 @@
 package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.progress.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

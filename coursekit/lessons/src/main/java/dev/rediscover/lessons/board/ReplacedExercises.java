@@ -3,7 +3,7 @@ package dev.rediscover.lessons.board;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.Syllabus;
-import dev.rediscover.lessons.progress.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredCode;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 

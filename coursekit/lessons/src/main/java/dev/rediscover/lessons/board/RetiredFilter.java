@@ -7,7 +7,7 @@ import dev.rediscover.lessons.SelectionFilter;
 import dev.rediscover.lessons.TestMarks;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.progress.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredCode;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;

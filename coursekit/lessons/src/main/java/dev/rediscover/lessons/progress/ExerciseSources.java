@@ -149,7 +149,7 @@ public final class ExerciseSources implements LearnerCode {
     return step == null ? List.of() : List.of(step.edit().split(", ", -1));
   }
 
-  List<Path> files(String id) {
+  public List<Path> files(String id) {
     if (DesignTrack.isModule(module)) {
       return DesignTrack.pages(root).stream()
           .filter(page -> DesignTrack.idOf(page).equals(id))

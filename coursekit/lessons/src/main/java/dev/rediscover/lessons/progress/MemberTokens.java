@@ -74,7 +74,7 @@ public final class MemberTokens {
   }
 
   /// Whether the code names a type that it does not declare itself.
-  static boolean usesType(String text, String type) {
+  public static boolean usesType(String text, String type) {
     List<String> tokens = tokens(text);
     return tokens.contains(type)
         && TYPES.stream()

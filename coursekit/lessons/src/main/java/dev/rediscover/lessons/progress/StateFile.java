@@ -94,7 +94,7 @@ public enum StateFile {
   }
 
   /// A file's text with malformed bytes replaced; empty if the file does not exist.
-  static String text(Path file) {
+  public static String text(Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
           .replace("\uFEFF", "")

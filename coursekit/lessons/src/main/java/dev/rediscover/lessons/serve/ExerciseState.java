@@ -4,7 +4,7 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.progress.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Labs;
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.compile.ModuleCompiler;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.Starter;

@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.ExercisePages;
-import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.worker.WorkerPool;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.progress.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredCode;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.update.Placeholders;

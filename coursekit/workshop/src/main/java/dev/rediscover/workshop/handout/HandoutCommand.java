@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;

@@ -2,11 +2,11 @@ package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.question.HuntPack;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;

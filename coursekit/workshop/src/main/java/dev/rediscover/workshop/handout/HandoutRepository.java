@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.RetiredPolicy;
 import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.CourseModule;
 import java.io.IOException;

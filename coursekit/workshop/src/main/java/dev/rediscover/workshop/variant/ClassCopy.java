@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.variant;
 
 import dev.rediscover.lessons.Cohort;
-import dev.rediscover.lessons.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Problem;

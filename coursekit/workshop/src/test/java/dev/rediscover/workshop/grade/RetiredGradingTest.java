@@ -3,7 +3,7 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;

@@ -3,7 +3,7 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.update.Update;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;

@@ -1,4 +1,4 @@
-package dev.rediscover.lessons;
+package dev.rediscover.lessons.retired;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

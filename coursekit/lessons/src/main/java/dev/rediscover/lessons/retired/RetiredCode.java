@@ -1,9 +1,12 @@
-package dev.rediscover.lessons.progress;
+package dev.rediscover.lessons.retired;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.progress.ExerciseSources;
+import dev.rediscover.lessons.progress.MemberTokens;
+import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.update.Placeholders;
 import java.nio.file.Files;
 import java.nio.file.Path;
