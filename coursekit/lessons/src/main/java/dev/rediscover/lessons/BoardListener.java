@@ -16,6 +16,7 @@ import dev.rediscover.lessons.limits.Debugger;
 import dev.rediscover.lessons.limits.ExitWatch;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.SignOfLife;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -104,7 +105,7 @@ public final class BoardListener implements TestExecutionListener {
 
   private void collect(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
-      boolean isRetired = new RetiredSources(folder).hasTest(source.getClassName());
+      boolean isRetired = new RetiredExercises(folder).hasTest(source.getClassName());
       checks.put(test.getUniqueId(), new CheckResult(source, test.getDisplayName(), isRetired));
       return;
     }

@@ -1,7 +1,6 @@
 package dev.rediscover.lessons;
 
-import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.retired.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -52,11 +51,10 @@ public final class Labs {
     modules.add(root.resolve("coursekit/simulator"));
     var labs = new TreeMap<String, Lab>();
     for (Path module : modules) {
-      var retired = new RetiredSources(module);
       for (var sources : List.of(ModuleSources.of(module), ModuleSources.testsOf(module))) {
         in(module, sources)
             .forEach((lab, file) -> {
-              if (!file.startsWith(retired.home())) {
+              if (file.startsWith(module)) {
                 Optional<String> design =
                     DesignTrack.isModule(module) ? exerciseBeside(file) : Optional.empty();
                 String name = design.orElseGet(() -> name(lab));
@@ -65,11 +63,7 @@ public final class Labs {
               }
             });
       }
-      if (retired.isInUse() && hasOnlyRetiredCode(module)) {
-        in(module, new ModuleSources(List.of(retired.tests())))
-            .keySet()
-            .forEach(lab -> labs.put(name(lab), lab));
-      }
+      in(module, new RetiredExercises(module).labs()).forEach((lab, _) -> labs.put(name(lab), lab));
     }
     return labs;
   }
@@ -88,13 +82,6 @@ public final class Labs {
           }
         });
     return labs;
-  }
-
-  /// The current labs would stop at a placeholder for such a learner.
-  private static boolean hasOnlyRetiredCode(Path module) {
-    RetiredCode code = RetiredCode.of(module);
-    return !code.started().isEmpty()
-        && code.exercises().stream().allMatch(ExerciseSources.of(module)::isUntouched);
   }
 
   private static String name(Lab lab) {

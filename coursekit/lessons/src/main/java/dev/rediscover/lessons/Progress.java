@@ -8,6 +8,7 @@ import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.retired.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,7 +84,7 @@ public record Progress(
         && current.values().stream().map(Result::code).noneMatch(LearnerCode::isLegacy)) {
       return new Progress(current);
     }
-    RetiredCode code = RetiredCode.of(module);
+    RetiredCode code = new RetiredExercises(module).code();
     List<String> written = code.written();
     String fingerprint = code.fingerprint();
     var results = new HashMap<>(current);
@@ -107,7 +108,7 @@ public record Progress(
       return;
     }
     Progress before = read(module);
-    String fingerprint = RetiredCode.of(module).fingerprint();
+    String fingerprint = new RetiredExercises(module).code().fingerprint();
     var retired = new HashMap<>(before.retired());
     for (ExerciseResult exercise : tested) {
       if (exercise.state() != ExerciseResult.State.NOT_RUN) {

@@ -1,6 +1,5 @@
 package dev.rediscover.lessons;
 
-import dev.rediscover.lessons.retired.RetiredPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,14 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /// A week's folder in `retired`, which holds the released versions of its replaced exercises. See
-/// `retired/README.md`. Most modules have no such folder.
+/// `retired/README.md`. Most modules have no such folder. New code uses `RetiredExercises`.
 ///
 /// @param module the learner's module
 @NullMarked
 public record RetiredSources(Path module) {
-  /// Where an older updater leaves the student's versions in a handout's module.
-  public static final String CARRIED = "src/update/java/";
-
   public Path home() {
     return module.resolveSibling("retired").resolve(String.valueOf(module.getFileName()));
   }
@@ -47,13 +43,6 @@ public record RetiredSources(Path module) {
     Map<String, Path> files = sources();
     files.keySet().removeIf(path -> Files.exists(module.resolve(SourcePaths.GIVEN + "/" + path)));
     return files;
-  }
-
-  /// Whether the module has retired exercises that the [RetiredPolicy] denies to this class.
-  public boolean isWithheld() {
-    return Files.isDirectory(home())
-        && !RetiredPolicy.read(module.resolveSibling(""))
-            .allows(String.valueOf(module.getFileName()));
   }
 
   /// Whether the learner has one of the exercise files.

@@ -9,7 +9,7 @@ import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.retired.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,8 @@ public final class ProgressNotes {
     }
     LearnerCode code = CurrentCode.of(module, options);
     Stream<String> retired =
-        RetiredCode.of(module).written().stream().filter(id -> !progress.retired().containsKey(id));
+        new RetiredExercises(module)
+            .code().written().stream().filter(id -> !progress.retired().containsKey(id));
     Stream<String> current =
         lesson.sections().keySet().stream()
             .filter(id -> !lesson.of(id).test().isEmpty() && !OptionalStages.contains(id))
@@ -64,7 +65,8 @@ public final class ProgressNotes {
 
   /// Explains the exercises among `ids` that the learner has begun only in their retired version.
   public static List<String> retired(Path module, Predicate<String> ids) {
-    List<String> begun = RetiredCode.of(module).onlyRetired().stream().filter(ids).toList();
+    List<String> begun =
+        new RetiredExercises(module).code().onlyRetired().stream().filter(ids).toList();
     if (begun.isEmpty()) {
       return List.of();
     }
@@ -72,7 +74,7 @@ public final class ProgressNotes {
         "retired: you have older code for " + list(begun),
         Layout.row("points", "count if the old version passes its tests"),
         Layout.row("new", "tests take over once you edit the new exercise"),
-        Layout.row("read", "retired/README.md, which says how to continue"));
+        Layout.row("read", RetiredExercises.GUIDE + ", which says how to continue"));
   }
 
   /// The first few IDs, and the number of the others.

@@ -1,9 +1,9 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.retired.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,10 +15,11 @@ public final class ReplacedExercises {
   /// The exercise to suggest for `id`. That is an earlier one if only its retired version is
   /// solved, because the new exercises cannot build on retired classes that are not given code.
   public static String startFor(Path module, String id) {
-    if (!new RetiredSources(module).isInUse()) {
+    var retired = new RetiredExercises(module);
+    if (!retired.isInUse()) {
       return id;
     }
-    RetiredCode code = RetiredCode.of(module);
+    RetiredCode code = retired.code();
     boolean runsOldTests = code.written().contains(id) && code.onlyRetired().contains(id);
     if (!code.exercises().contains(id) || runsOldTests) {
       return id;
@@ -37,7 +38,9 @@ public final class ReplacedExercises {
   public static boolean isOpen(Path module, Progress progress, String id) {
     return !progress.isDone(id)
         || (progress.hasRetiredPass(id)
-            && RetiredCode.of(module).exercises().stream()
-                .anyMatch(later -> !progress.isDone(later) && startFor(module, later).equals(id)));
+            && new RetiredExercises(module)
+                .code().exercises().stream()
+                    .anyMatch(
+                        later -> !progress.isDone(later) && startFor(module, later).equals(id)));
   }
 }

@@ -2,12 +2,11 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SelectionFilter;
 import dev.rediscover.lessons.TestMarks;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.retired.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,7 +20,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 /// describes. Tests that are named, or started by an IDE, always run. JUnit loads it as a service.
 @NullMarked
 public final class RetiredFilter implements PostDiscoveryFilter {
-  private final RetiredSources sources;
+  private final RetiredExercises retired;
   private final boolean keepsAll;
   private final Set<String> withRetired = new HashSet<>();
   private final Set<String> withoutCurrent = new HashSet<>();
@@ -32,12 +31,12 @@ public final class RetiredFilter implements PostDiscoveryFilter {
     String artifact = System.getProperty("rediscover.module", "");
     boolean isLearners = artifact.startsWith("mine-");
     TestSelection selection = SelectionFilter.selectionHere();
-    sources = new RetiredSources(isLearners ? here : here.resolve("../../" + here.getFileName()));
+    retired = new RetiredExercises(isLearners ? here : here.resolve("../../" + here.getFileName()));
     keepsAll =
         artifact.isEmpty()
             || !System.getProperty("test", "").isEmpty()
             || (!isLearners && selection.isAll());
-    if (isLearners && !keepsAll && sources.isInUse()) {
+    if (isLearners && !keepsAll && retired.isInUse()) {
       choose(here, selection);
     }
   }
@@ -45,7 +44,7 @@ public final class RetiredFilter implements PostDiscoveryFilter {
   private void choose(Path module, TestSelection selection) {
     Set<String> recorded = Progress.read(module).retired().keySet();
     ExerciseSources current = ExerciseSources.of(module);
-    for (String id : RetiredCode.of(module).written()) {
+    for (String id : retired.code().written()) {
       if (selection.includes(id) && current.isUntouched(id)) {
         withRetired.add(id);
         withoutCurrent.add(id);
@@ -62,7 +61,7 @@ public final class RetiredFilter implements PostDiscoveryFilter {
     }
     String id = TestMarks.exercise(source).map(Exercise::value).orElse("");
     return FilterResult.includedIf(
-        sources.hasTest(source.getClassName())
+        retired.hasTest(source.getClassName())
             ? withRetired.contains(id)
             : !withoutCurrent.contains(id));
   }

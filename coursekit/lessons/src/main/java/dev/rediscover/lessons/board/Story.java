@@ -7,6 +7,7 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Message;
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ public final class Story {
     }
     lines.add(Layout.row("check", place(thrown, check)));
     if (check.isRetired) {
-      lines.add(Layout.row("read", "retired/README.md"));
+      lines.add(Layout.row("read", RetiredExercises.GUIDE));
     } else if (run.learners() && !exercise.id().isEmpty()) {
       lines.addAll(signpost.ownerRow());
       lines.add(Layout.row("read", run.module() + "/" + lesson.of(signpost.target()).place()));

@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.TestMarks;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -64,10 +64,10 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
         System.getProperty("java.class.path").matches("(?s).*target.ide.test-classes.*");
     Path classes = module.resolve(isEclipse ? "target/ide/test-classes" : "target/test-classes");
     return new WholeModule(
-        ExtentCache.get(classes, () -> discover(classes, new RetiredSources(module))));
+        ExtentCache.get(classes, () -> discover(classes, new RetiredExercises(module))));
   }
 
-  private static Map<String, Extent> discover(Path classes, RetiredSources retired) {
+  private static Map<String, Extent> discover(Path classes, RetiredExercises retired) {
     var found = new TreeMap<String, Extent>(ExerciseId.IN_ORDER);
     if (Files.isDirectory(classes)) {
       LauncherDiscoveryRequest request =
@@ -88,7 +88,7 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
   }
 
   private static void collect(
-      TestPlan plan, TestIdentifier test, RetiredSources retired, Map<String, Extent> found) {
+      TestPlan plan, TestIdentifier test, RetiredExercises retired, Map<String, Extent> found) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
       TestMarks.exercise(source)
           .filter(_ -> !retired.hasTest(source.getClassName()))

@@ -4,9 +4,9 @@ import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
@@ -47,7 +47,7 @@ public final class GraderPreview {
     boolean isCohort = !isProject && !System.getProperty(Cohort.PROPERTY, "").isBlank();
     var inspector = new Inspector(reference, isGiven.or(own::containsKey), isCohort);
     Set<String> given = sources(module.resolve(SourcePaths.GIVEN));
-    given.removeAll(new RetiredSources(module).starters().keySet());
+    given.removeAll(new RetiredExercises(module).starters().keySet());
     Set<String> edited = sources(module.resolve(SourcePaths.MAIN));
     var reachable =
         new ReachableCode(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /// What a learner has written for the retired versions of a module's exercises. The board and the
 /// grader both decide by it whether the retired tests apply.
 @NullMarked
-public final class RetiredCode {
+public class RetiredCode {
   /// How the fingerprint of a retired exercise's result begins.
   public static final String PREFIX = "retired:";
 
@@ -33,7 +33,7 @@ public final class RetiredCode {
   private final Map<String, String> mine = new TreeMap<>();
 
   /// @param source the learner's text for a path under the source root, or an empty string
-  public RetiredCode(Path module, UnaryOperator<String> source) {
+  protected RetiredCode(Path module, UnaryOperator<String> source) {
     this.module = module;
     this.source = source;
     for (Map.Entry<String, Path> starter : new RetiredSources(module).starters().entrySet()) {
@@ -46,12 +46,11 @@ public final class RetiredCode {
   }
 
   /// The code in a learner's module, or none if it cannot earn points in the learner's class.
-  public static RetiredCode of(Path module) {
-    if (new RetiredSources(module).isWithheld()) {
-      return new RetiredCode(module, _ -> "");
-    }
+  protected RetiredCode(Path module) {
     Path sources = module.resolve(SourcePaths.MAIN);
-    return new RetiredCode(module, path -> StateFile.text(sources.resolve(path)));
+    this(
+        module,
+        RetiredPolicy.withholds(module) ? _ -> "" : path -> StateFile.text(sources.resolve(path)));
   }
 
   /// The exercises that have a retired version, in order.
@@ -88,6 +87,12 @@ public final class RetiredCode {
     return started().stream()
         .filter(id -> files(id).stream().allMatch(path -> remaining(path, id) == 0))
         .toList();
+  }
+
+  /// Whether one is started, while all their current versions are untouched.
+  boolean isOnlyCode() {
+    return !started().isEmpty()
+        && exercises().stream().allMatch(ExerciseSources.of(module)::isUntouched);
   }
 
   /// Covers all retired files, because their exercises depend on each other.

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.retired;
 
+import dev.rediscover.lessons.RetiredSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +41,11 @@ public record RetiredPolicy(Set<String> entries) {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file + " as UTF-8", e);
     }
+  }
+
+  static boolean withholds(Path module) {
+    return Files.isDirectory(new RetiredSources(module).home())
+        && !read(module.resolveSibling("")).allows(String.valueOf(module.getFileName()));
   }
 
   public static RetiredPolicy parse(String text) {

@@ -4,7 +4,6 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.retired.RetiredCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,19 +28,6 @@ enum ExerciseState {
         Progress.Result last = progress.results().get(id);
         boolean isTested = last != null && code.isCurrent(id, last.code());
         states.put(id, progress.hasPassed(id) ? PASSED : isTested ? FAILED : UNTESTED);
-      }
-    }
-    return states;
-  }
-
-  /// The written retired exercises whose files replace given classes.
-  static Map<String, ExerciseState> ofRetired(Path module, RetiredCode code) {
-    var states = new TreeMap<String, ExerciseState>(ExerciseId.IN_ORDER);
-    Map<String, Progress.Result> results = Progress.read(module, Map.of()).retired();
-    for (String id : code.written()) {
-      if (!code.givenFiles(id).isEmpty()) {
-        Progress.Result last = results.get(id);
-        states.put(id, last == null ? UNTESTED : last.done() ? PASSED : FAILED);
       }
     }
     return states;

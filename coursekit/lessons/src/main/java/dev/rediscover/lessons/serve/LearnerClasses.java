@@ -1,10 +1,11 @@
 package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.RetiredSources;
+import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.compile.WeekStack;
 import dev.rediscover.lessons.project.ServerError;
 import dev.rediscover.lessons.retired.RetiredCode;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.constantpool.StringEntry;
@@ -50,8 +51,8 @@ public final class LearnerClasses {
     for (Path week : weeks.stream().filter(program::runsCodeOf).toList()) {
       Map<String, ExerciseState> written = ExerciseState.of(week);
       states.putAll(written);
-      RetiredCode old = RetiredCode.of(week);
-      ExerciseState.ofRetired(week, old).forEach(this::addRetired);
+      RetiredCode old = new RetiredExercises(week).code();
+      addRetired(week, old);
       boolean runsRetired = old.exercises().stream().anyMatch(retired::containsKey);
       if (!runsRetired
           && parts.stream()
@@ -77,11 +78,16 @@ public final class LearnerClasses {
     }
   }
 
-  private void addRetired(String id, ExerciseState state) {
-    if (state == ExerciseState.FAILED) {
-      failedRetired.add(id);
-    } else {
-      retired.put(id, state);
+  /// Notes the written retired exercises whose files replace given classes.
+  private void addRetired(Path week, RetiredCode old) {
+    Map<String, Progress.Result> results = Progress.read(week, Map.of()).retired();
+    for (String id : old.written().stream().filter(id -> !old.givenFiles(id).isEmpty()).toList()) {
+      Progress.Result last = results.get(id);
+      if (last != null && !last.done()) {
+        failedRetired.add(id);
+      } else {
+        retired.put(id, last == null ? ExerciseState.UNTESTED : ExerciseState.PASSED);
+      }
     }
   }
 
@@ -116,7 +122,7 @@ public final class LearnerClasses {
   /// Drops the retired classes that no server uses, and those of unfinished or failed exercises.
   /// Their placeholders have the IDs of current exercises.
   private ClassSet withoutRetired(ClassSet mine, Path week, RetiredCode old) {
-    var unused = new HashSet<>(new RetiredSources(week).removedClasses().keySet());
+    var unused = new HashSet<>(new RetiredExercises(week).removedClasses().keySet());
     old.started().stream()
         .filter(id -> !retired.containsKey(id))
         .map(old::givenFiles)

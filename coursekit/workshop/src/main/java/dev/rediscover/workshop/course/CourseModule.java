@@ -5,8 +5,8 @@ import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,8 +104,8 @@ public record CourseModule(
   }
 
   /// The released versions of the exercises that were replaced.
-  public RetiredSources retired() {
-    return new RetiredSources(home());
+  public RetiredExercises retired() {
+    return new RetiredExercises(home());
   }
 
   /// The released reference of the replaced exercises, by the path of the learner's file.

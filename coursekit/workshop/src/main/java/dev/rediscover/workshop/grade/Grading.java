@@ -315,13 +315,7 @@ final class Grading {
     if (!server.files().isEmpty()) {
       return StageGrading.judge(court, piece, server, byExercise.keySet(), print);
     }
-    var retired = new RetiredGrading(module, sources.files());
-    List<String> omitted =
-        retiredTests.values().stream()
-            .flatMap(List::stream)
-            .filter(test -> !retired.appliesTo(test.exercise()))
-            .map(Listed::test)
-            .toList();
+    List<String> omitted = new RetiredGrading(module, sources.files()).omitted(retiredTests);
     Map<String, TestResult> results = court.judge(piece.classes(), piece.server(), omitted);
     return new Judged(print, List.copyOf(results.values()), "", piece.notes(), piece.broken());
   }
@@ -334,7 +328,7 @@ final class Grading {
                 .collect(Collectors.toMap(TestResult::test, result -> result));
     boolean isThere = !sources.files().isEmpty() || !sources.problem().isEmpty();
     var exercises = new ArrayList<ExerciseGrade>();
-    var gradedAsRetired = new ArrayList<String>();
+    var retired = new RetiredGrading(module, sources.files());
     byExercise.forEach((id, ofIt) -> {
       List<String> counting =
           ofIt.stream().map(Listed::test).filter(test -> !faults.containsKey(test)).toList();
@@ -347,21 +341,14 @@ final class Grading {
         List<TestResult> own = counting.stream().map(results::get).toList();
         own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
         var grade = ExerciseGrade.of(id, points, own, settings.partialPercent());
-        Optional<ExerciseGrade> retired = betterRetiredGrade(grade, results);
-        retired.ifPresent(_ -> gradedAsRetired.add(id));
-        exercises.add(CompileErrors.explain(retired.orElse(grade), judged.broken()));
+        List<Listed> old = retiredTests.getOrDefault(id, List.of());
+        grade = retired.better(grade, old, results, settings.partialPercent());
+        exercises.add(CompileErrors.explain(grade, judged.broken()));
       }
     });
     var notes = new ArrayList<>(sources.notes());
     notes.addAll(judged.notes());
-    var oldWork = new RetiredGrading(module, sources.files());
-    oldWork.withheldNote(exercises).ifPresent(notes::add);
-    oldWork.missingWorkNote(exercises, sources.origin()).ifPresent(notes::add);
-    if (!gradedAsRetired.isEmpty()) {
-      notes.add(
-          String.join(", ", gradedAsRetired)
-              + ": graded in the retired version, from release 1.2.0 or earlier.");
-    }
+    notes.addAll(retired.notes(exercises, sources.origin()));
     judged.broken().forEach(file -> notes.add(file.note()));
     return new WeekGrade(
         assignment.title(module),
@@ -370,27 +357,6 @@ final class Grading {
         judged.problem(),
         List.copyOf(notes),
         Penalties.NONE);
-  }
-
-  /// The grade by the retired tests, if they ran and either earn more or judge the only attempt.
-  private Optional<ExerciseGrade> betterRetiredGrade(
-      ExerciseGrade current, Map<String, TestResult> results) {
-    String id = current.exercise();
-    List<TestResult> ran =
-        retiredTests.getOrDefault(id, List.of()).stream()
-            .map(Listed::test)
-            .filter(results::containsKey)
-            .map(results::get)
-            .toList();
-    if (ran.isEmpty()) {
-      return Optional.empty();
-    }
-    var retired = ExerciseGrade.of(id, current.pointsMax(), ran, settings.partialPercent());
-    boolean isOnlyAttempt =
-        current.points() == 0 && current.state() == ExerciseGrade.State.NOT_STARTED;
-    return isOnlyAttempt || retired.points() > current.points()
-        ? Optional.of(retired)
-        : Optional.empty();
   }
 
   private static int points(List<Listed> ofIt) {

@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.CourseModule;
@@ -83,8 +82,10 @@ final class Resemblance {
       SharedRaft.givenSources(module.root())
           .forEach((path, file) -> base.put(path, Texts.read(file)));
     }
-    var retired = new ModuleSources(List.of(module.retired().given(), module.retired().starter()));
-    retired.files().forEach((path, file) -> base.put("retired/" + path, Texts.read(file)));
+    module
+        .retired()
+        .sources()
+        .forEach((path, file) -> base.put("retired/" + path, Texts.read(file)));
     base.replaceAll((_, text) -> comparable(text));
     return base;
   }

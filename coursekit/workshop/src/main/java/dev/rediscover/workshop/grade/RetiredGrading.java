@@ -1,9 +1,10 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.retired.RetiredCode;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.update.Placeholders;
+import dev.rediscover.lessons.worker.Listed;
+import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.ExerciseGrade;
@@ -11,6 +12,7 @@ import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.Origin;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +20,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// Prepares a submission that may contain the retired versions of a module's exercises.
+/// Prepares and grades a submission that may contain the retired versions of a module's exercises.
 @NullMarked
 final class RetiredGrading {
   private final CourseModule module;
   private final List<String> replaced;
   private final List<String> started;
   private final Map<String, String> submitted;
+  private final List<String> gradedAsRetired = new ArrayList<>();
 
   /// The retired files that the submission is compiled with.
   private final Map<String, Path> needed;
@@ -32,7 +35,7 @@ final class RetiredGrading {
   /// @param files the submission's texts by their path under the source root
   RetiredGrading(CourseModule module, Map<String, String> files) {
     this.module = module;
-    var code = new RetiredCode(module.home(), path -> files.getOrDefault(path, ""));
+    var code = module.retired().code(files);
     replaced = code.exercises();
     started = code.started();
     submitted = new TreeMap<>(files);
@@ -54,8 +57,48 @@ final class RetiredGrading {
     return started.contains(exercise);
   }
 
+  /// The names of the retired tests, given by exercise, that do not apply.
+  List<String> omitted(Map<String, List<Listed>> tests) {
+    return tests.values().stream()
+        .flatMap(List::stream)
+        .filter(test -> !appliesTo(test.exercise()))
+        .map(Listed::test)
+        .toList();
+  }
+
+  /// The grade by the retired tests, if they ran and either earn more or judge the only attempt.
+  ExerciseGrade better(
+      ExerciseGrade current, List<Listed> tests, Map<String, TestResult> results, double partial) {
+    List<TestResult> ran =
+        tests.stream().map(Listed::test).filter(results::containsKey).map(results::get).toList();
+    if (ran.isEmpty()) {
+      return current;
+    }
+    var retired = ExerciseGrade.of(current.exercise(), current.pointsMax(), ran, partial);
+    boolean isOnlyAttempt =
+        current.points() == 0 && current.state() == ExerciseGrade.State.NOT_STARTED;
+    if (isOnlyAttempt || retired.points() > current.points()) {
+      gradedAsRetired.add(current.exercise());
+      return retired;
+    }
+    return current;
+  }
+
+  /// The report's notes, once every grade has passed through [#better].
+  List<String> notes(List<ExerciseGrade> grades, Origin origin) {
+    var notes = new ArrayList<String>();
+    withheldNote(grades).ifPresent(notes::add);
+    missingWorkNote(grades, origin).ifPresent(notes::add);
+    if (!gradedAsRetired.isEmpty()) {
+      notes.add(
+          String.join(", ", gradedAsRetired)
+              + ": graded in the retired version, from release 1.2.0 or earlier.");
+    }
+    return notes;
+  }
+
   /// Explains the points that work on retired exercises has not earned.
-  Optional<String> withheldNote(List<ExerciseGrade> grades) {
+  private Optional<String> withheldNote(List<ExerciseGrade> grades) {
     List<String> ids =
         grades.stream().map(ExerciseGrade::exercise).filter(started::contains).toList();
     if (ids.isEmpty() || !module.retired().isWithheld()) {
@@ -69,7 +112,7 @@ final class RetiredGrading {
 
   /// An older updater moves solved exercises to `retired`, which a zip of the module lacks. Such a
   /// submission looks as if the student had not started them.
-  Optional<String> missingWorkNote(List<ExerciseGrade> grades, Origin origin) {
+  private Optional<String> missingWorkNote(List<ExerciseGrade> grades, Origin origin) {
     List<String> ids =
         grades.stream().map(ExerciseGrade::exercise).filter(replaced::contains).toList();
     if (ids.isEmpty()

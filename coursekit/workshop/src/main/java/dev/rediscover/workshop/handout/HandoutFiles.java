@@ -2,10 +2,10 @@ package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.question.HuntPack;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
@@ -146,7 +146,7 @@ final class HandoutFiles {
         .retired()
         .sources()
         .forEach((path, file) -> {
-          put(module.name() + "/" + RetiredSources.CARRIED + path, Texts.read(file));
+          put(module.name() + "/" + RetiredExercises.CARRIED + path, Texts.read(file));
           put(pathOf(file), Texts.read(file) + "\n");
         });
   }

@@ -2,7 +2,7 @@ package dev.rediscover.workshop.submission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rediscover.lessons.RetiredSources;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.source.Identifiers;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GitObjects;
@@ -50,7 +50,7 @@ final class UnfinishedUpdate {
 
     for (Map.Entry<String, Path> file : module.retired().sources().entrySet()) {
       String path = file.getKey();
-      Item carried = contents.files().get(home + RetiredSources.CARRIED + path);
+      Item carried = contents.files().get(home + RetiredExercises.CARRIED + path);
       if (!Besides.differs(carried, file.getValue())) {
         carried = contents.files().get(clone + module.show(file.getValue()));
       }

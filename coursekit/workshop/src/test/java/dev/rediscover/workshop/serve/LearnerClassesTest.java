@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.progress.ExerciseSources;
+import dev.rediscover.lessons.progress.RetiredCode;
 import dev.rediscover.lessons.project.ServerError;
-import dev.rediscover.lessons.retired.RetiredCode;
 import dev.rediscover.lessons.serve.LearnerClasses;
 import dev.rediscover.net.LocalClient;
 import java.io.IOException;
