@@ -1,8 +1,7 @@
 package dev.rediscover.lessons;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /// What differs from one class of learners to the next, so that a published solution spoils no grade.
 ///
@@ -67,16 +66,7 @@ public final class Cohort {
     if (cohort.isBlank()) {
       return 0;
     }
-    try {
-      byte[] text = (cohort.strip() + '\n' + exercise).getBytes(StandardCharsets.UTF_8);
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(text);
-      long number = 0;
-      for (int i = 0; i < Long.BYTES; i++) {
-        number = number << 8 | digest[i] & 0xff;
-      }
-      return number;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    byte[] text = (cohort.strip() + '\n' + exercise).getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.wrap(Fingerprint.sha256().digest(text)).getLong();
   }
 }

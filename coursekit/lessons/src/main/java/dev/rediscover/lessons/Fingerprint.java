@@ -105,18 +105,14 @@ public final class Fingerprint {
   }
 
   private static void add(MessageDigest digest, Path file) {
-    try {
-      for (byte b : Files.readAllBytes(file)) {
-        if (b != '\r') {
-          digest.update(b);
-        }
+    for (byte b : FileBytes.read(file)) {
+      if (b != '\r') {
+        digest.update(b);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
-  private static MessageDigest sha256() {
+  public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -1,10 +1,7 @@
 package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.retired.RetiredExercises;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,11 +109,7 @@ public final class Labs {
   }
 
   private static String read(Path file) {
-    try {
-      // This charset accepts any bytes, and the patterns are ASCII.
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    // This charset accepts any bytes, and the patterns are ASCII.
+    return new String(FileBytes.read(file), StandardCharsets.ISO_8859_1);
   }
 }

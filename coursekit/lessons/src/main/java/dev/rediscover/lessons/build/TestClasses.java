@@ -1,15 +1,13 @@
 package dev.rediscover.lessons.build;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.constant.ClassDesc;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +36,9 @@ public final class TestClasses {
   /// Reads all class files below a folder.
   public TestClasses(Path folder) {
     List<Path> files = Fingerprint.files(folder);
-    try {
-      for (Path file : files.stream().filter(each -> each.toString().endsWith(".class")).toList()) {
-        ClassModel model = ClassFile.of().parse(Files.readAllBytes(file));
-        classes.put(model.thisClass().asInternalName(), model);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (Path file : files.stream().filter(each -> each.toString().endsWith(".class")).toList()) {
+      ClassModel model = ClassFile.of().parse(FileBytes.read(file));
+      classes.put(model.thisClass().asInternalName(), model);
     }
   }
 

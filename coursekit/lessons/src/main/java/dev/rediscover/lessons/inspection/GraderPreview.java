@@ -1,20 +1,18 @@
 package dev.rediscover.lessons.inspection;
 
 import dev.rediscover.lessons.Cohort;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.retired.RetiredExercises;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -101,7 +99,7 @@ public final class GraderPreview {
     var own = new TreeMap<String, ClassModel>();
     for (Path file : Fingerprint.files(module.resolve("target/classes"))) {
       if (file.toString().endsWith(".class")) {
-        ClassModel model = parse(file);
+        ClassModel model = ClassFile.of().parse(FileBytes.read(file));
         if (sources.contains(source(model))) {
           own.put(model.thisClass().asInternalName(), CallSubstitution.apply(model));
         }
@@ -122,13 +120,5 @@ public final class GraderPreview {
         .findAttribute(Attributes.sourceFile())
         .map(file -> folder + file.sourceFile().stringValue())
         .orElse(name + ".java");
-  }
-
-  private static ClassModel parse(Path file) {
-    try {
-      return ClassFile.of().parse(Files.readAllBytes(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.inspection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.lessons.Fingerprint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,8 +14,6 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -106,13 +105,9 @@ public final class ReferenceProfile {
   /// Hashed, because the components of a private record are part of a solution.
   private static String components(ClassModel model) {
     byte[] components = RecordMembers.components(model).toString().getBytes(UTF_8);
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(components);
-      String name = model.thisClass().asInternalName();
-      return "components " + name + " " + HexFormat.of().formatHex(hash, 0, 16);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    byte[] hash = Fingerprint.sha256().digest(components);
+    String name = model.thisClass().asInternalName();
+    return "components " + name + " " + HexFormat.of().formatHex(hash, 0, 16);
   }
 
   /// How many fields the constructors and the static initializer assign, by their method name.

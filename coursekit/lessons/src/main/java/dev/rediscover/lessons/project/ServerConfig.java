@@ -1,8 +1,7 @@
 package dev.rediscover.lessons.project;
 
 import dev.rediscover.lessons.CourseCommand;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.FileBytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,10 +66,6 @@ public record ServerConfig(Path directory, String build, String run, boolean isR
 
   /// Reads a small text file. Windows editors may put a byte order mark in front.
   static String readText(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new String(FileBytes.read(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
   }
 }

@@ -2,9 +2,8 @@ package dev.rediscover.lessons.question;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Explanations;
+import dev.rediscover.lessons.Fingerprint;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -136,12 +135,8 @@ public final class Prediction {
 
   /// The hash of an answer; the exercise is its salt.
   public static String hash(String exercise, String answer) {
-    try {
-      byte[] text = (exercise + " " + plain(answer)).getBytes(StandardCharsets.UTF_8);
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(text);
-      return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    byte[] text = (exercise + " " + plain(answer)).getBytes(StandardCharsets.UTF_8);
+    byte[] digest = Fingerprint.sha256().digest(text);
+    return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
   }
 }

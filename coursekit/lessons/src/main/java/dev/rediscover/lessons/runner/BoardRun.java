@@ -13,7 +13,6 @@ import dev.rediscover.lessons.workspace.Place;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +70,7 @@ public final class BoardRun implements AutoCloseable {
   private static List<Path> jarsFirst(Workspace workspace) {
     var path = new ArrayList<>(workspace.classPath());
     Path lessons = workspace.root().resolve("coursekit/lessons/target/classes");
-    Path tools = ownLocation();
+    Path tools = JavaCommand.locationOf(BoardRun.class);
     if (Files.isDirectory(workspace.testClasses().resolve("META-INF/services"))) {
       // The module's JUnit extensions must precede those of the tools, so both must be folders.
       if (!path.contains(lessons)) {
@@ -87,14 +86,6 @@ public final class BoardRun implements AutoCloseable {
 
   private static boolean isJar(Path entry) {
     return entry.toString().endsWith(".jar");
-  }
-
-  private static Path ownLocation() {
-    try {
-      return Path.of(BoardRun.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /// Deletes the board of the last run, which says nothing about the next one.

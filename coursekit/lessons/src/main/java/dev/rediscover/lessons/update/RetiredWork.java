@@ -2,8 +2,6 @@ package dev.rediscover.lessons.update;
 
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.source.SourceMembers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +33,7 @@ public final class RetiredWork {
 
   private final Path root;
   private final Git git;
+  private final WorkingCopy clone;
   private final String merge;
   private final String base;
   private final List<Edit> edits = new ArrayList<>();
@@ -48,6 +47,7 @@ public final class RetiredWork {
     this.root = root;
     this.merge = merge;
     git = new Git(root);
+    clone = new WorkingCopy(root);
     base = git.run("merge-base", merge + "^1", merge + "^2").text().strip();
     MovedSource.changed(git, "A", base, merge + "^2")
         .filter(RetiredWork::isMoved)
@@ -113,7 +113,7 @@ public final class RetiredWork {
               (path.matches("(retired|week[^/]+/src/update)/.*") || isMoved(path))
                   && isUntouched.test(path))
           .forEach(path -> {
-            must("checkout", merge + "^2", "--", path);
+            clone.must("checkout", merge + "^2", "--", path);
             staged.add(path);
           });
     }
@@ -163,13 +163,8 @@ public final class RetiredWork {
   }
 
   private void write(String path, String text) {
-    try {
-      Files.createDirectories(root.resolve(path).resolveSibling(""));
-      Files.writeString(root.resolve(path), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    must("add", "--", path);
+    clone.write(path, text);
+    clone.must("add", "--", path);
     staged.add(path);
     report.add("  " + path + " keeps your code.");
   }
@@ -181,12 +176,5 @@ public final class RetiredWork {
       file = git.run("show", commit + ":" + MovedSource.given(path));
     }
     return file.isGood() ? file.text().replace("\r\n", "\n") : "";
-  }
-
-  private void must(String... arguments) {
-    Git.Answer answer = git.run(arguments);
-    if (!answer.isGood()) {
-      throw new UncheckedIOException(new IOException(answer.text().strip()));
-    }
   }
 }

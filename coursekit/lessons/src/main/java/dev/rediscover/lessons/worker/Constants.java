@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.worker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.FileBytes;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.FieldModel;
@@ -46,11 +45,7 @@ final class Constants {
     for (Path folder : classpath) {
       Path file = folder.resolve(path);
       if (Files.exists(file)) {
-        try {
-          return Files.readAllBytes(file);
-        } catch (IOException e) {
-          throw new UncheckedIOException("can't read " + file, e);
-        }
+        return FileBytes.read(file);
       }
     }
     return null;

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.worker;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,5 +72,14 @@ public final class JavaCommand {
       out.finish();
     }
     return jar;
+  }
+
+  /// The jar or folder that a class was loaded from.
+  public static Path locationOf(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
   }
 }

@@ -60,91 +60,40 @@ public record Job(
 
   /// The same job in a process of its own.
   public Job inOwnProcess() {
-    return new Job(
-        name,
-        folder,
-        classpath,
-        testClasses,
-        sources,
-        allSources,
-        tests,
-        listOnly,
-        true,
-        limitSeconds,
-        properties,
-        board);
+    return withMode(listOnly, true, board);
   }
 
   /// The same job, to name its tests and run none.
   public Job toList() {
-    return new Job(
-        name,
-        folder,
-        classpath,
-        testClasses,
-        sources,
-        allSources,
-        tests,
-        true,
-        ownProcess,
-        limitSeconds,
-        properties,
-        board);
+    return withMode(true, ownProcess, board);
   }
 
   /// The same job with other tests.
   public Job withTests(List<String> others) {
-    return new Job(
-        name,
-        folder,
-        classpath,
-        testClasses,
-        sources,
-        allSources,
-        List.copyOf(others),
-        listOnly,
-        ownProcess,
-        limitSeconds,
-        properties,
-        board);
+    return withWork(name, sources, List.copyOf(others), limitSeconds, properties);
   }
 
   /// The same job with a time limit for each test of its own.
   public Job within(double seconds) {
-    return new Job(
-        name,
-        folder,
-        classpath,
-        testClasses,
-        sources,
-        allSources,
-        tests,
-        listOnly,
-        ownProcess,
-        seconds,
-        properties,
-        board);
+    return withWork(name, sources, tests, seconds, properties);
   }
 
   /// The same job under another name on changed sources.
   public Job withSources(String newName, Map<String, String> changed) {
-    return new Job(
-        newName,
-        folder,
-        classpath,
-        testClasses,
-        Map.copyOf(changed),
-        allSources,
-        tests,
-        listOnly,
-        ownProcess,
-        limitSeconds,
-        properties,
-        board);
+    return withWork(newName, Map.copyOf(changed), tests, limitSeconds, properties);
   }
 
   /// The same job with other system properties.
   public Job withProperties(Map<String, String> others) {
+    return withWork(name, sources, tests, limitSeconds, Map.copyOf(others));
+  }
+
+  /// The same job with the board, in a process of its own.
+  public Job withBoard() {
+    return withMode(listOnly, true, true);
+  }
+
+  private Job withMode(boolean listOnly, boolean ownProcess, boolean board) {
     return new Job(
         name,
         folder,
@@ -156,12 +105,16 @@ public record Job(
         listOnly,
         ownProcess,
         limitSeconds,
-        Map.copyOf(others),
+        properties,
         board);
   }
 
-  /// The same job with the board, in a process of its own.
-  public Job withBoard() {
+  private Job withWork(
+      String name,
+      Map<String, String> sources,
+      List<String> tests,
+      double limitSeconds,
+      Map<String, String> properties) {
     return new Job(
         name,
         folder,
@@ -171,9 +124,9 @@ public record Job(
         allSources,
         tests,
         listOnly,
-        true,
+        ownProcess,
         limitSeconds,
         properties,
-        true);
+        board);
   }
 }

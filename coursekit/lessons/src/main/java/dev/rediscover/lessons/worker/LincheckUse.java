@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.worker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.FileBytes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
@@ -31,7 +30,7 @@ public final class LincheckUse {
       }
       Path file = testClasses.resolve(name + ".class");
       if (seen.add(name) && Files.exists(file)) {
-        for (PoolEntry entry : ClassFile.of().parse(bytes(file)).constantPool()) {
+        for (PoolEntry entry : ClassFile.of().parse(FileBytes.read(file)).constantPool()) {
           if (entry instanceof ClassEntry type) {
             open.add(type.asInternalName());
           }
@@ -39,13 +38,5 @@ public final class LincheckUse {
       }
     }
     return false;
-  }
-
-  private static byte[] bytes(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
   }
 }

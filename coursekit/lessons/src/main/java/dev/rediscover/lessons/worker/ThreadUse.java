@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.worker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.FileBytes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
@@ -39,11 +38,7 @@ public final class ThreadUse {
     if (!Files.exists(file)) {
       return false;
     }
-    try {
-      return by(test.substring(hash + 1), ClassFile.of().parse(Files.readAllBytes(file)));
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
+    return by(test.substring(hash + 1), ClassFile.of().parse(FileBytes.read(file)));
   }
 
   private static boolean by(String test, ClassModel type) {

@@ -126,7 +126,7 @@ public final class Wire {
     return new String(in.readNBytes(length), StandardCharsets.UTF_8);
   }
 
-  private static void map(DataOutputStream out, Map<String, String> map) throws IOException {
+  public static void map(DataOutputStream out, Map<String, String> map) throws IOException {
     out.writeInt(map.size());
     for (Map.Entry<String, String> entry : map.entrySet()) {
       text(out, entry.getKey());
@@ -134,7 +134,7 @@ public final class Wire {
     }
   }
 
-  private static Map<String, String> map(DataInputStream in) throws IOException {
+  public static Map<String, String> map(DataInputStream in) throws IOException {
     var map = new LinkedHashMap<String, String>();
     for (int left = in.readInt(); left > 0; left--) {
       String key = text(in);
@@ -143,14 +143,14 @@ public final class Wire {
     return map;
   }
 
-  private static void texts(DataOutputStream out, List<String> texts) throws IOException {
+  public static void texts(DataOutputStream out, List<String> texts) throws IOException {
     out.writeInt(texts.size());
     for (String text : texts) {
       text(out, text);
     }
   }
 
-  private static List<String> texts(DataInputStream in) throws IOException {
+  public static List<String> texts(DataInputStream in) throws IOException {
     var texts = new ArrayList<String>();
     for (int left = in.readInt(); left > 0; left--) {
       texts.add(text(in));

@@ -3,11 +3,10 @@ package dev.rediscover.lessons.workspace;
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.ReferenceSources;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,14 +120,9 @@ public record Place(Path root, Path module, String id, Lesson.Section section) {
 
   /// A text with plain line ends. Some editors on Windows don't write UTF-8: then an ü is one byte.
   public static String read(Path file) {
-    try {
-      byte[] bytes = Files.readAllBytes(file);
-      String text = new String(bytes, StandardCharsets.UTF_8);
-      boolean isWhole = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes);
-      return (isWhole ? text : new String(bytes, StandardCharsets.ISO_8859_1))
-          .replace("\r\n", "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] bytes = FileBytes.read(file);
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    boolean isWhole = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes);
+    return (isWhole ? text : new String(bytes, StandardCharsets.ISO_8859_1)).replace("\r\n", "\n");
   }
 }

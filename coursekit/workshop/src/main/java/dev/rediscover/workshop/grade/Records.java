@@ -3,6 +3,7 @@ package dev.rediscover.workshop.grade;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.judge.FaultSymptoms;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -98,15 +98,11 @@ final class Records {
 
   /// A print of all that a result depends on.
   static String print(Object... parts) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (Object part : parts) {
-        digest.update((part + "\0").getBytes(StandardCharsets.UTF_8));
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+    MessageDigest digest = Fingerprint.sha256();
+    for (Object part : parts) {
+      digest.update((part + "\0").getBytes(StandardCharsets.UTF_8));
     }
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   Optional<Judged> judged(String name, String print) {

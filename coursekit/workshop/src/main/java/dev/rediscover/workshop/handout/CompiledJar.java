@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -16,7 +17,6 @@ import java.lang.classfile.MethodElement;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.attribute.MethodParametersAttribute;
 import java.lang.classfile.attribute.StackMapTableAttribute;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -80,12 +80,8 @@ final class CompiledJar {
 
   private static Map<String, byte[]> built(Path module) {
     var entries = new TreeMap<String, byte[]>();
-    try {
-      for (var file : CourseModule.files(module.resolve("target/classes")).entrySet()) {
-        entries.put(file.getKey(), Files.readAllBytes(file.getValue()));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (var file : CourseModule.files(module.resolve("target/classes")).entrySet()) {
+      entries.put(file.getKey(), FileBytes.read(file.getValue()));
     }
     if (entries.isEmpty()) {
       throw new IllegalArgumentException(module + " is not built: run mvn compile first");

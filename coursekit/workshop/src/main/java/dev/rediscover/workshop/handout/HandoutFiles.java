@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
@@ -12,10 +13,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
 import dev.rediscover.workshop.starter.StarterTree;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -276,11 +274,7 @@ final class HandoutFiles {
   }
 
   private void copy(Path file) {
-    try {
-      files.put(pathOf(file), Files.readAllBytes(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file, e);
-    }
+    files.put(pathOf(file), FileBytes.read(file));
   }
 
   private void put(String path, String text) {

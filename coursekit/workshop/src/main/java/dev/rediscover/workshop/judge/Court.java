@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.LincheckUse;
 import dev.rediscover.lessons.worker.Listed;
@@ -139,7 +140,7 @@ public final class Court implements AutoCloseable {
         .referenceClasses()
         .forEach((path, file) -> {
           if (path.endsWith(".class")) {
-            classes.put(path.replaceFirst("\\.class$", "").replace('/', '.'), read(file));
+            classes.put(path.replaceFirst("\\.class$", "").replace('/', '.'), FileBytes.read(file));
           }
         });
     return run(launch, classes, module.isProject() ? classes : Map.of(), isWanted);
@@ -286,14 +287,6 @@ public final class Court implements AutoCloseable {
             ? List.of()
             : ofIt.stream().filter(test -> ThreadUse.by(test, testClasses)).toList();
     return new Order.Part(exercise, ofIt, again, launch.limits().runs());
-  }
-
-  private static byte[] read(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.TestRun;
 import dev.rediscover.project.raft.ConsensusModule;
 import dev.rediscover.workshop.course.CourseModule;
@@ -7,7 +8,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ public final class Kit implements AutoCloseable {
     referee = folder.resolve("referee.jar");
     archive = new Archive(folder);
     isProject = module.isProject();
-    Path workshop = placeOf(Kit.class);
+    Path workshop = JavaCommand.locationOf(Kit.class);
     Jars.packModule(
         MODULE,
         referee,
@@ -54,7 +54,7 @@ public final class Kit implements AutoCloseable {
             "dev/rediscover/workshop/referee",
             workshop,
             "dev/rediscover/lessons/worker",
-            placeOf(TestRun.class)));
+            JavaCommand.locationOf(TestRun.class)));
     Path tests = folder.resolve("tests.jar");
     Jars.packFolders(tests, testClasses, module.home().resolve("src/test/resources"));
     classpath.add(tests);
@@ -92,7 +92,8 @@ public final class Kit implements AutoCloseable {
   /// Whether an entry of the class path is the module with the given Raft types and the host.
   public static boolean isGivenRaft(Path entry) {
     try {
-      return Files.exists(entry) && Files.isSameFile(entry, placeOf(ConsensusModule.class));
+      return Files.exists(entry)
+          && Files.isSameFile(entry, JavaCommand.locationOf(ConsensusModule.class));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -114,14 +115,6 @@ public final class Kit implements AutoCloseable {
 
   private static boolean isJar(Path path) {
     return path.toString().endsWith(".jar");
-  }
-
-  private static Path placeOf(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static URLClassLoader loader(List<Path> jars) {

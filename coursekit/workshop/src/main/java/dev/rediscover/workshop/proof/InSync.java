@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.proof;
 
 import dev.rediscover.lessons.CourseTests;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.workshop.course.CourseModule;
@@ -10,8 +11,6 @@ import dev.rediscover.workshop.hunt.Hunts;
 import dev.rediscover.workshop.starter.GeneratedProfile;
 import dev.rediscover.workshop.starter.StarterTree;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +73,7 @@ final class InSync implements Proof {
         .forEach((file, wanted) -> {
           if (!surplus.remove(file)) {
             untrue.add(Problem.at(module.show(file), "is missing"));
-          } else if (!Arrays.equals(wanted, bytes(file))) {
+          } else if (!Arrays.equals(wanted, FileBytes.read(file))) {
             untrue.add(Problem.at(module.show(file), "is not what its solution makes it"));
           }
         });
@@ -107,7 +106,8 @@ final class InSync implements Proof {
       return;
     }
     Path list = module.testList();
-    String there = Files.exists(list) ? new String(bytes(list), StandardCharsets.UTF_8) : "";
+    String there =
+        Files.exists(list) ? new String(FileBytes.read(list), StandardCharsets.UTF_8) : "";
     if (!there.equals(CourseTests.list(module.home()))) {
       problems.add(Problem.at(module.show(list), "does not list the tests as they are; " + REPAIR));
     }
@@ -164,15 +164,7 @@ final class InSync implements Proof {
     }
     return Texts.walk(module.classes()).stream()
         .filter(file -> file.toString().endsWith(".class"))
-        .map(InSync::bytes)
+        .map(FileBytes::read)
         .toList();
-  }
-
-  private static byte[] bytes(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
   }
 }

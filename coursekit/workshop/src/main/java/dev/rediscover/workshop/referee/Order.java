@@ -36,16 +36,12 @@ public record Order(
     out.write(secret);
     out.writeInt(waitSeconds);
     out.writeInt(threadsMax);
-    out.writeInt(settings.size());
-    for (Map.Entry<String, String> setting : settings.entrySet()) {
-      Wire.text(out, setting.getKey());
-      Wire.text(out, setting.getValue());
-    }
+    Wire.map(out, settings);
     out.writeInt(parts.size());
     for (Part part : parts) {
       Wire.text(out, part.name());
-      writeTexts(out, part.tests());
-      writeTexts(out, part.again());
+      Wire.texts(out, part.tests());
+      Wire.texts(out, part.again());
       out.writeInt(part.runs());
     }
     out.flush();
@@ -57,29 +53,11 @@ public record Order(
     in.readFully(secret);
     int waitSeconds = in.readInt();
     int threadsMax = in.readInt();
-    Map<String, String> settings = new TreeMap<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      settings.put(Wire.text(in), Wire.text(in));
-    }
+    Map<String, String> settings = new TreeMap<>(Wire.map(in));
     var parts = new ArrayList<Part>();
     for (int left = in.readInt(); left > 0; left--) {
-      parts.add(new Part(Wire.text(in), readTexts(in), readTexts(in), in.readInt()));
+      parts.add(new Part(Wire.text(in), Wire.texts(in), Wire.texts(in), in.readInt()));
     }
     return new Order(secret, waitSeconds, threadsMax, settings, parts);
-  }
-
-  private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      Wire.text(out, text);
-    }
-  }
-
-  private static List<String> readTexts(DataInputStream in) throws IOException {
-    var texts = new ArrayList<String>();
-    for (int left = in.readInt(); left > 0; left--) {
-      texts.add(Wire.text(in));
-    }
-    return texts;
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.starter;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.inspection.Inspector;
 import dev.rediscover.lessons.inspection.ReferenceProfile;
 import dev.rediscover.workshop.course.CourseModule;
@@ -42,7 +43,7 @@ public record GeneratedProfile(CourseModule module) {
     return Inspector.profileText(
         Texts.walk(classes()).stream()
             .filter(file -> file.toString().endsWith(".class"))
-            .map(file -> ClassFile.of().parse(WorkGuard.bytes(file)))
+            .map(file -> ClassFile.of().parse(FileBytes.read(file)))
             .toList());
   }
 }

@@ -1,16 +1,14 @@
 package dev.rediscover.workshop.starter;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +34,7 @@ public record StarterTree(
     CourseModule.files(module.solutionMain())
         .forEach((path, file) -> {
           if (!path.endsWith(".java")) {
-            files.put(path, bytes(file));
+            files.put(path, FileBytes.read(file));
             return;
           }
           Marked marked = Marked.read(module.show(file), Texts.read(file));
@@ -130,13 +128,5 @@ public record StarterTree(
 
   private static String underJava(String path) {
     return path.startsWith("java/") ? path.substring("java/".length()) : path;
-  }
-
-  private static byte[] bytes(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
   }
 }

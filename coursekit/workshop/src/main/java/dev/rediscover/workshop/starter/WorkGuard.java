@@ -1,13 +1,12 @@
 package dev.rediscover.workshop.starter;
 
+import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
@@ -30,7 +29,7 @@ final class WorkGuard {
 
   /// True if overwriting the file would lose what nothing else remembers.
   boolean holdsWork(Path file) {
-    if (own.contains(fingerprint(file, bytes(file)))) {
+    if (own.contains(fingerprint(file, FileBytes.read(file)))) {
       return false;
     }
     String path = path(file);
@@ -54,20 +53,8 @@ final class WorkGuard {
   }
 
   private String fingerprint(Path file, byte[] bytes) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-      return HexFormat.of().formatHex(hash) + " " + path(file);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  static byte[] bytes(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
+    byte[] hash = Fingerprint.sha256().digest(bytes);
+    return HexFormat.of().formatHex(hash) + " " + path(file);
   }
 
   /// The paths that git calls changed or new. Without git nothing is known, and nothing refused.

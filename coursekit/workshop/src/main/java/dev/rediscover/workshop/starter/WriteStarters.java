@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.starter;
 
 import dev.rediscover.lessons.CourseTests;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
@@ -9,6 +10,7 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,16 +95,12 @@ public final class WriteStarters {
     }
     Path list = module.testList();
     String wanted = CourseTests.list(module.home());
-    try {
-      if (Files.exists(list) && Files.readString(list).equals(wanted)) {
-        return 0;
-      }
-      Files.createDirectories(list.getParent());
-      Files.writeString(list, wanted);
-      return 1;
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't write the list of the tests of " + module.name(), e);
+    if (Files.exists(list)
+        && Arrays.equals(FileBytes.read(list), wanted.getBytes(StandardCharsets.UTF_8))) {
+      return 0;
     }
+    Texts.write(list, wanted);
+    return 1;
   }
 
   /// What is to be written into one module.
@@ -111,7 +109,7 @@ public final class WriteStarters {
     List<Path> changed() {
       var changed = new ArrayList<Path>();
       for (Path file : module.starterFiles()) {
-        if (!Arrays.equals(files.get(file), WorkGuard.bytes(file))) {
+        if (!Arrays.equals(files.get(file), FileBytes.read(file))) {
           changed.add(file);
         }
       }

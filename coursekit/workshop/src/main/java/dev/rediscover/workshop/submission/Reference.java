@@ -1,14 +1,12 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.inspection.RecordMembers;
 import dev.rediscover.lessons.inspection.ReferenceProfile;
 import dev.rediscover.workshop.course.Texts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,12 +32,7 @@ final class Reference {
   }
 
   private ClassModel read(Path file) {
-    byte[] bytes;
-    try {
-      bytes = Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file, e);
-    }
+    byte[] bytes = FileBytes.read(file);
     ClassModel model = ClassFile.of().parse(bytes);
     files.put(model.thisClass().asInternalName(), bytes);
     return model;
