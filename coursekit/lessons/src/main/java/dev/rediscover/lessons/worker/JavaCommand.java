@@ -2,7 +2,9 @@ package dev.rediscover.lessons.worker;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +46,19 @@ public final class JavaCommand {
   /// A class path as one string.
   public static String join(List<Path> classPath) {
     return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /// A class path for a class loader.
+  public static URL[] urls(List<Path> classPath) {
+    return classPath.stream().map(JavaCommand::url).toArray(URL[]::new);
+  }
+
+  private static URL url(Path path) {
+    try {
+      return path.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new IllegalArgumentException(path + " is no place for classes", e);
+    }
   }
 
   /// Whether an argument reaches the child unchanged.

@@ -3,7 +3,6 @@ package dev.rediscover.lessons.worker;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -23,9 +22,7 @@ final class JobLoader extends URLClassLoader {
   private final String reloadedPackage;
 
   JobLoader(List<Path> classpath, Map<String, byte[]> changed, String reloadedPackage) {
-    super(
-        classpath.stream().map(JobLoader::url).toArray(URL[]::new),
-        JobLoader.class.getClassLoader());
+    super(JavaCommand.urls(classpath), JobLoader.class.getClassLoader());
     this.changed = changed;
     this.reloadedPackage = reloadedPackage;
   }
@@ -79,13 +76,5 @@ final class JobLoader extends URLClassLoader {
   private boolean isGivenRaftType(String name) {
     return name.startsWith("dev.rediscover.project.raft.")
         && getParent().getResource(name.replace('.', '/') + ".class") != null;
-  }
-
-  private static URL url(Path path) {
-    try {
-      return path.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new IllegalArgumentException(path + " is no place for classes", e);
-    }
   }
 }

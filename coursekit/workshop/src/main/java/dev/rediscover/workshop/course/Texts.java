@@ -2,9 +2,14 @@ package dev.rediscover.workshop.course;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Files as texts and trees, with the exceptions that the workshop wants: unchecked ones.
@@ -37,6 +42,35 @@ public final class Texts {
     } catch (IOException e) {
       throw new UncheckedIOException("can't list " + tree, e);
     }
+  }
+
+  /// The files with a suffix in the accepted folders of a tree, sorted.
+  public static List<Path> find(Path tree, Predicate<Path> isEntered, String suffix) {
+    var files = new ArrayList<Path>();
+    try {
+      Files.walkFileTree(
+          tree,
+          new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes about) {
+              return isEntered.test(folder)
+                  ? FileVisitResult.CONTINUE
+                  : FileVisitResult.SKIP_SUBTREE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes about) {
+              if (file.toString().endsWith(suffix)) {
+                files.add(file);
+              }
+              return FileVisitResult.CONTINUE;
+            }
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException("can't list " + tree, e);
+    }
+    files.sort(null);
+    return files;
   }
 
   /// When the newest file of a tree was written, in milliseconds; 0 if there is none.

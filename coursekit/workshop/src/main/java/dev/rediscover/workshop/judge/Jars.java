@@ -1,5 +1,8 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
@@ -62,24 +65,14 @@ final class Jars {
 
   private static Map<String, byte[]> read(Path... folders) {
     Map<String, byte[]> files = new TreeMap<>();
-    try {
-      for (Path folder : folders) {
-        if (!Files.isDirectory(folder)) {
-          continue;
-        }
-        try (var all = Files.walk(folder)) {
-          for (Path file : (Iterable<Path>) all.filter(Files::isRegularFile)::iterator) {
-            String path = folder.relativize(file).toString().replace('\\', '/');
-            if (!files.containsKey(path)) {
-              files.put(path, Files.readAllBytes(file));
-            }
-          }
+    for (Path folder : folders) {
+      if (Files.isDirectory(folder)) {
+        for (Path file : Texts.walk(folder)) {
+          files.computeIfAbsent(SourcePaths.pathIn(folder, file), _ -> FileBytes.read(file));
         }
       }
-      return files;
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read the classes to grade with", e);
     }
+    return files;
   }
 
   private static void write(Map<String, byte[]> files, Path jar) {

@@ -7,8 +7,6 @@ import dev.rediscover.workshop.course.CourseModule;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,16 +116,7 @@ public final class Kit implements AutoCloseable {
   }
 
   private static URLClassLoader loader(List<Path> jars) {
-    return new URLClassLoader(
-        jars.stream().map(Kit::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-  }
-
-  private static URL url(Path path) {
-    try {
-      return path.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return new URLClassLoader(JavaCommand.urls(jars), ClassLoader.getPlatformClassLoader());
   }
 
   /// True if the tests, a library or the JDK has a class of this name, `org/junit/jupiter/api/Test`.

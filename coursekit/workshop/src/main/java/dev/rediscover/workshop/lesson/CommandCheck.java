@@ -4,16 +4,12 @@ import dev.rediscover.lessons.Labs;
 import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks that the commands in the pages work in bash, zsh, PowerShell and cmd, and that the labs
@@ -87,20 +83,9 @@ public final class CommandCheck {
     return faults;
   }
 
-  private static List<Path> pagesIn(Path path) {
-    String name = String.valueOf(path.getFileName());
-    if (!Files.isDirectory(path)) {
-      return name.endsWith(".md") ? List.of(path) : List.of();
-    }
-    try (Stream<Path> entries = Files.list(path)) {
-      return entries
-          .filter(
-              each -> !String.valueOf(each.getFileName()).matches("\\..*|target|node_modules|kept"))
-          .sorted()
-          .flatMap(each -> pagesIn(each).stream())
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static List<Path> pagesIn(Path root) {
+    String skipped = "\\..*|target|node_modules|kept";
+    return Texts.find(
+        root, each -> each.equals(root) || !("" + each.getFileName()).matches(skipped), ".md");
   }
 }

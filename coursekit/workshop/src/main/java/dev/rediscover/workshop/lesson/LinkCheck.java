@@ -3,21 +3,15 @@ package dev.rediscover.workshop.lesson;
 import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /// Follows every relative link and every anchor in the Markdown files of the repository.
 public final class LinkCheck {
@@ -42,38 +36,15 @@ public final class LinkCheck {
   /// Checks all pages under `root`.
   public static Found check(Path root) {
     var check = new LinkCheck(root.toAbsolutePath().normalize());
-    Set<Path> files = markdownFiles(check.root);
+    List<Path> files = Texts.find(check.root, LinkCheck::isChecked, ".md");
     files.forEach(check::follow);
     return new Found(files.size(), check.links, List.copyOf(check.problems));
   }
 
-  private static Set<Path> markdownFiles(Path root) {
-    var files = new TreeSet<Path>();
-    try {
-      Files.walkFileTree(
-          root,
-          new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-              // The links of the archive's pages work only in the assembled archive.
-              return NOT_OURS.contains(folder.getFileName().toString())
-                      || folder.endsWith("distribution/src/archive")
-                  ? FileVisitResult.SKIP_SUBTREE
-                  : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-              if (file.toString().endsWith(".md")) {
-                files.add(file);
-              }
-              return FileVisitResult.CONTINUE;
-            }
-          });
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't list " + root, e);
-    }
-    return files;
+  /// The links of the archive's pages work only in the assembled archive.
+  private static boolean isChecked(Path folder) {
+    return !NOT_OURS.contains(folder.getFileName().toString())
+        && !folder.endsWith("distribution/src/archive");
   }
 
   private Markdown page(Path file) {

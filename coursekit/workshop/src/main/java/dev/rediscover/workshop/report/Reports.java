@@ -1,10 +1,8 @@
 package dev.rediscover.workshop.report;
 
 import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.Settings;
-import dev.rediscover.workshop.submission.Submission;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -30,21 +28,6 @@ public final class Reports {
   ///
   /// @param held what submissions were kept from, in a sentence
   /// @param alike pairs that resemble each other
-  public static void write(
-      Path folder,
-      List<Grades> grades,
-      Settings settings,
-      Mistakes mistakes,
-      String held,
-      List<Alike> alike) {
-    List<Submission> submissions =
-        grades.stream().map(one -> new Submission(one.submission(), folder)).toList();
-    var none = new ClassFindings(Roster.of(submissions), Map.of(), List.of(), List.of(), List.of());
-    write(folder, grades, settings, mistakes, held, alike, none, new TestCode(List.of()));
-  }
-
-  /// The same with the roster and the other findings of a run.
-  ///
   /// @return what the instructor should know before importing a gradebook
   public static List<String> write(
       Path folder,

@@ -59,33 +59,6 @@ public record Settings(
     MONTH_FIRST
   }
 
-  /// Settings in UTC, without a date order.
-  public Settings(
-      Map<String, Double> points,
-      Map<String, Double> weights,
-      double partialPercent,
-      Optional<Instant> due,
-      Map<String, Double> lateDays,
-      double freeDays,
-      double percentPerDay,
-      String classroom,
-      String assignment,
-      Limits limits) {
-    this(
-        points,
-        weights,
-        partialPercent,
-        due,
-        lateDays,
-        freeDays,
-        percentPerDay,
-        classroom,
-        assignment,
-        limits,
-        ZoneOffset.UTC,
-        DateOrder.UNKNOWN);
-  }
-
   private static final Set<String> KEYS =
       Set.of("points", "weights", "partial", "due", "late", "classroom", "assignment", "limits");
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,18 @@ final class ToyGrader {
 
   static Settings settings() {
     return new Settings(
-        Map.of(), Map.of(), 0, Optional.empty(), Map.of(), 0, 0, "cs", "toy", LIMITS);
+        Map.of(),
+        Map.of(),
+        0,
+        Optional.empty(),
+        Map.of(),
+        0,
+        0,
+        "cs",
+        "toy",
+        LIMITS,
+        ZoneOffset.UTC,
+        Settings.DateOrder.UNKNOWN);
   }
 
   /// After a hang, a new JVM gets a third of the limit, which must still cover its warm-up.

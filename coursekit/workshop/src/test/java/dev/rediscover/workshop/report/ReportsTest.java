@@ -8,12 +8,14 @@ import com.google.gson.JsonParser;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.submission.Submission;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -192,7 +194,10 @@ class ReportsTest {
             List.of(),
             new Penalties(new LatePenalty(time, 0, 1, "", "")));
     var all = List.of(ann(1), new Grades("ben", List.of(odd)));
-    Reports.write(folder, all, Settings.USUAL, NONE, "held", List.of());
+    var submissions = all.stream().map(one -> new Submission(one.submission(), folder)).toList();
+    var none = new ClassFindings(Roster.of(submissions), Map.of(), List.of(), List.of(), List.of());
+    Reports.write(
+        folder, all, Settings.USUAL, NONE, "held", List.of(), none, new TestCode(List.of()));
     assertThat(Texts.read(folder.resolve("index.html")))
         .contains("ben: 0 points in week01-toy, where no test ran: it's &lt;odd&gt;")
         .contains("<a href=\"learners/ann/index.html\" dir=\"auto\">ann</a>")
