@@ -62,8 +62,6 @@ public final class Lint {
     boolean compiles = compile(files, output);
     // Some new files, such as the acceptance tests, are compiled only here.
     findings.addAll(ForbiddenApis.check(output));
-    findings.addAll(
-        ForbiddenApis.check(Repository.root().resolve("exercises/project/target/test-classes")));
     for (String folder : classFolders()) {
       findings.addAll(ForbiddenApis.check(Path.of(folder)));
     }
