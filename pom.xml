@@ -233,6 +233,8 @@
               <rediscover.layers.mine>${rediscover.layers.mine}</rediscover.layers.mine>
               <rediscover.skipGiven>${rediscover.skipGiven}</rediscover.skipGiven>
               <rediscover.cohort>${cohort}</rediscover.cohort>
+              <!-- Parallel test JVMs must not write one file. The first shares it with an IDE. -->
+              <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
               <!-- Libraries that log find no logger in a test, and need not say so. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             </systemPropertyVariables>
