@@ -15,13 +15,24 @@ class ArrayPoolTest {
 
   @Test
   void takeBytes_anySize_givesEnoughAndLittleMore() {
-    for (int size = 1; size <= 2 << 20; size += 61) {
-      int length = pool.takeBytes(size).length;
-      assertThat(length).as("bytes in an array for %d", size).isGreaterThanOrEqualTo(size);
-      if (size > 1 << 13) {
-        assertThat(length - size).as("bytes too many for %d", size).isLessThanOrEqualTo(size / 64);
-      }
+    // Both ends of each size class: the smallest request wastes most, and the largest just fits.
+    int size = 1;
+    while (size <= ArrayPool.ARRAY_BYTES_MAX) {
+      int length = checkedLength(size);
+      assertThat(checkedLength(length)).isEqualTo(length);
+      size = length + 1;
     }
+    checkedLength(size);
+    checkedLength(2 << 20);
+  }
+
+  private int checkedLength(int size) {
+    int length = pool.takeBytes(size).length;
+    assertThat(length).as("bytes in an array for %d", size).isGreaterThanOrEqualTo(size);
+    if (size > 1 << 13) {
+      assertThat(length - size).as("bytes too many for %d", size).isLessThanOrEqualTo(size / 64);
+    }
+    return length;
   }
 
   @Test
