@@ -1,0 +1,26 @@
+package dev.rediscover.lessons;
+
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import org.jspecify.annotations.NullMarked;
+
+/// In CI, fixes the seed of each jqwik property that has none. jqwik loads it as a service.
+@NullMarked
+public final class FixedSeeds implements AroundPropertyHook {
+  @Override
+  public PropertyExecutionResult aroundProperty(
+      PropertyLifecycleContext context, PropertyExecutor property) {
+    if ("true".equals(System.getenv("CI")) && context.attributes().seed().isEmpty()) {
+      context.attributes().setSeed("1");
+    }
+    return property.execute();
+  }
+
+  @Override
+  public PropagationMode propagateTo() {
+    return PropagationMode.ALL_DESCENDANTS;
+  }
+}
