@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /// An AOT cache that shortens the startup of the tests' child JVMs.
@@ -29,6 +30,9 @@ final class StartupCache {
   /// A copy of the class path as jars, which is all that an AOT cache accepts.
   private static final String JAR = "classes.jar";
 
+  /// A run with fewer child JVMs, such as the fast tier, does not create a cache.
+  private static final int LAUNCHES_THAT_REPAY = 10;
+
   private final ServerBuild plain;
   private final Path folder;
 
@@ -40,12 +44,19 @@ final class StartupCache {
 
   /// The current build, with the cache once that is ready.
   static ServerBuild currentBuild() {
-    return Shared.CACHE == null ? ServerBuild.current() : Shared.CACHE.build();
+    if (Shared.CACHE == null) {
+      return ServerBuild.current();
+    }
+    if (Shared.LAUNCHES.incrementAndGet() == LAUNCHES_THAT_REPAY) {
+      Thread.ofPlatform().daemon().name("startup-cache").start(Shared.CACHE::createIfMissing);
+    }
+    return Shared.CACHE.build();
   }
 
-  /// Starts the creation when the first child JVM is launched.
+  /// Initialized when the first child JVM is launched.
   private static final class Shared {
     static final StartupCache CACHE = open();
+    static final AtomicInteger LAUNCHES = new AtomicInteger();
 
     private static StartupCache open() {
       ServerBuild plain = ServerBuild.current();
@@ -55,9 +66,7 @@ final class StartupCache {
         return null;
       }
       try {
-        var cache = new StartupCache(plain, first.resolveSibling("startup-cache"));
-        Thread.ofPlatform().daemon().name("startup-cache").start(cache::createIfMissing);
-        return cache;
+        return new StartupCache(plain, first.resolveSibling("startup-cache"));
       } catch (IOException unreadable) {
         System.err.println("No startup cache: " + unreadable);
         return null;
