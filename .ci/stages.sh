@@ -23,7 +23,9 @@ run_tests() {
     echo "The step $current_step has no tests. Check tests_of in .ci/steps.sh." >&2
     return 1
   fi
-  maven "$@" -Dtier=full "-Dsurefire.includes=$tests"
+  # Surefire accepts method names only in a file.
+  tr , '\n' <<<"$tests" >"$scratch/tests"
+  maven "$@" -Dtier=full -Dsurefire.includes=none "-Dsurefire.includesFile=$scratch/tests"
 }
 
 # Many of the server's tests wait for timeouts, so they get more JVMs than there are cores. The

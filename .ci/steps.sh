@@ -23,7 +23,7 @@ inputs_of() {
   esac
 }
 
-# Prints the test classes of step $1, separated by commas. Each acceptance test and each entry of
+# Prints the tests of step $1, separated by commas. Each acceptance test and each entry of
 # coursekit/slow-tests.txt belongs to exactly one step.
 tests_of() {
   awk -v wanted="$1" '
@@ -45,10 +45,15 @@ tests_of() {
       if (path ~ /^(exercises|solutions)\/project\//) return "project"
       return "course"
     }
+    NR == FNR && /.#/ { sub(/\r$/, ""); split($0, part, "#"); methods[part[1]] = methods[part[1]] $0 "\n"; next }
     NR == FNR { sub(/\r$/, ""); slow[$0]; next }
     { entry = $0 }
     sub(/.*\/src\/test\/java\//, "", entry) && (entry in slow || /^acceptance\/.*Test\.java$/) {
       if (step($0) == wanted) print entry
+    }
+    # A single method always runs in a default stage.
+    entry in methods {
+      if ((/^(final|embedded)\// ? "server" : /^[a-z]*\/project\// ? "project" : "course") == wanted) printf "%s", methods[entry]
     }
   ' coursekit/slow-tests.txt "$scratch/files" | paste -sd,
 }

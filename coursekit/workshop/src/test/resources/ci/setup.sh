@@ -30,7 +30,7 @@ mvn() {
   eval "${DURING:-}" || return
   case $* in
     *-Dproof=sync*) ;;
-    *-Dsurefire.includes=*) echo "$*" | sed 's/.*=//' | tr , '\n' >>"$TMPDIR/tests-run" ;;
+    *-Dsurefire.includesFile=*) cat "$scratch/tests" >>"$TMPDIR/tests-run" ;;
   esac
   [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]]
 }

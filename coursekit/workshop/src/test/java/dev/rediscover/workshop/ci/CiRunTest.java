@@ -174,6 +174,17 @@ class CiRunTest {
   }
 
   @Test
+  void slowMethodRunsOnce_inADefaultStage() throws Exception {
+    String test = "a/workshop/grade/QuickTest.java";
+    checkout.write("coursekit/workshop/src/test/java/" + test, "");
+    checkout.succeed("printf '" + test + "#%s\\n' one two >>coursekit/slow-tests.txt");
+    checkout.succeed(".ci/run course");
+    assertThat(checkout.testsRun()).contains(test + "#one", test + "#two").doesNotContain(test);
+    checkout.succeed(".ci/run server project grading");
+    assertThat(checkout.testsRun()).doesNotHaveDuplicates();
+  }
+
+  @Test
   void failureEndsTheRun_andIsNotRecorded() throws Exception {
     TestShell.Result result = checkout.run("FAIL_ON=ioThreads .ci/run server acceptance");
     assertThat(result.status()).isOne();
