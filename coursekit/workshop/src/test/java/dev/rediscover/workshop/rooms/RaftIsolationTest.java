@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.rediscover.workshop.format.Repository;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -34,8 +34,9 @@ class RaftIsolationTest {
   void otherClasses_neitherUseRaftNorNameAMemberAfterIt() {
     var found = new TreeSet<String>();
     var folder = Repository.root().resolve("final/target/classes");
-    for (JavaClass type : new ClassFileImporter().importPath(folder)) {
-      if (MAY_KNOW_RAFT.matcher(type.getName()).matches()) {
+    for (JavaClass type : ProductClasses.ALL) {
+      boolean isServers = Path.of(type.getSource().orElseThrow().getUri()).startsWith(folder);
+      if (!isServers || MAY_KNOW_RAFT.matcher(type.getName()).matches()) {
         continue;
       }
       if (isRaft(type.getName())) {

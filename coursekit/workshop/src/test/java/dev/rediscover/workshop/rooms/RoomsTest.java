@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -165,20 +164,9 @@ class RoomsTest {
   /// It reads thousands of files, which a busy machine may have to fetch from its disk.
   @BeforeAll
   @Timeout(120)
-  static void importClasses() throws IOException {
-    folders = new ArrayList<>();
-    try (Stream<Path> solutions = Files.list(Repository.root().resolve("solutions"))) {
-      solutions
-          .filter(folder -> folder.getFileName().toString().startsWith("week"))
-          .sorted()
-          .forEach(folders::add);
-    }
-    folders.add(Repository.root().resolve("coursekit/raft"));
-    folders.add(Repository.root().resolve("plugin-api"));
-    folders.add(Repository.root().resolve("final"));
-    folders.replaceAll(folder -> folder.resolve("target/classes"));
-    folders.removeIf(folder -> !Files.isDirectory(folder));
-    classes = new ClassFileImporter().importPaths(folders);
+  static void importClasses() {
+    folders = ProductClasses.FOLDERS;
+    classes = ProductClasses.ALL;
   }
 
   /// A row of the table in the page: `| 4 | `command` | ...`.

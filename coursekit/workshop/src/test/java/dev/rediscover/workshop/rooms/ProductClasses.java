@@ -1,0 +1,33 @@
+package dev.rediscover.workshop.rooms;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.rediscover.workshop.format.Repository;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The bytecode of the reference solutions and the server, read once for all architecture tests.
+final class ProductClasses {
+  static final List<Path> FOLDERS = folders();
+  static final JavaClasses ALL = new ClassFileImporter().importPaths(FOLDERS);
+
+  private ProductClasses() {}
+
+  private static List<Path> folders() {
+    Path root = Repository.root();
+    try (Stream<Path> solutions = Files.list(root.resolve("solutions"))) {
+      return Stream.concat(
+              solutions.filter(each -> each.getFileName().toString().startsWith("week")).sorted(),
+              Stream.of("coursekit/raft", "plugin-api", "final").map(root::resolve))
+          .map(module -> module.resolve("target/classes"))
+          .filter(Files::isDirectory)
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
