@@ -10,6 +10,11 @@
   </parent>
   <artifactId>solution-project</artifactId>
 
+  <properties>
+    <!-- The last two are for the Netty inside Ratis. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
+  </properties>
+
   <dependencies>
     <!-- Week 8. -->
     <dependency>
