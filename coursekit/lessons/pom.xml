@@ -11,6 +11,10 @@
   <artifactId>coursekit-lessons</artifactId>
   <description>What every test of the course stands on; it brings the test libraries with it.</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

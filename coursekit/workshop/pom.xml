@@ -11,6 +11,7 @@
   <artifactId>coursekit-workshop</artifactId>
 
   <properties>
+    <forkCount>2</forkCount>
     <!-- The formatter stands on the compiler's parser. -->
     <formatter.jvm>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
