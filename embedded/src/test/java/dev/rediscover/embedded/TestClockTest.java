@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static redis.clients.jedis.params.SetParams.setParams;
 
+import dev.rediscover.lessons.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,7 +77,7 @@ class TestClockTest {
     redis.clock().advance(Duration.ofDays(1));
     other.sendCommand(Command.BLPOP, "list", "7200");
     other.getMany(0);
-    Await.until("BLPOP to block", this::isBlocked);
+    Poll.until("BLPOP to block", this::isBlocked);
 
     redis.clock().advance(HOUR);
     assertThat(isBlocked()).isTrue();
@@ -190,7 +191,7 @@ class TestClockTest {
     redis.reset();
 
     try (var again = new Jedis(redis.uri())) {
-      Await.until("the clock to run", () -> time(again).isAfter(frozen));
+      Poll.until("the clock to run", () -> time(again).isAfter(frozen));
     }
   }
 
@@ -226,7 +227,7 @@ class TestClockTest {
       assertThat(client.hincrBy("hash", "field", 1)).isEqualTo(1);
       assertThat(client.hpttl("hash", "field")).containsExactly(-1L);
       assertThat(time(client)).isEqualTo(now.get());
-      Await.until("active expiration", () -> client.dbSize() == 1);
+      Poll.until("active expiration", () -> client.dbSize() == 1);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static redis.clients.jedis.params.SetParams.setParams;
 
+import dev.rediscover.lessons.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -79,12 +80,12 @@ class TopologyTest {
       RediscoverNode observer = redis.nodes().getFirst();
       RediscoverNode peer = redis.nodes().getLast();
       peer.partition();
-      Await.until("an unanswered PING", () -> pingSentAt(observer) != 0);
+      Poll.until("an unanswered PING", () -> pingSentAt(observer) != 0);
       long lost = pingSentAt(observer);
 
       peer.heal();
 
-      Await.until("a PONG", () -> pingSentAt(observer) != lost);
+      Poll.until("a PONG", () -> pingSentAt(observer) != lost);
     }
   }
 
@@ -164,11 +165,11 @@ class TopologyTest {
     redis.awaitReady();
     for (RediscoverNode node : redis.nodes()) {
       // The average is measured from the next millisecond.
-      Await.until("the new TTLs", () -> info(node, "keyspace").contains("avg_ttl=139999"));
+      Poll.until("the new TTLs", () -> info(node, "keyspace").contains("avg_ttl=139999"));
     }
     redis.shortenTtls(Duration.ofSeconds(40));
     for (RediscoverNode node : redis.nodes()) {
-      Await.until(
+      Poll.until(
           "the empty hashes to be deleted",
           () -> !keyCounts(node).matches("(?s).*expires=[1-9].*"));
     }
@@ -204,7 +205,7 @@ class TopologyTest {
     on(redis.primary(KEY), jedis -> jedis.set("{tag}missed", "value"));
     old.restart();
     redis.awaitReady();
-    Await.until("the missed write", () -> keyCounts(old).equals(keyCounts(redis.primary(KEY))));
+    Poll.until("the missed write", () -> keyCounts(old).equals(keyCounts(redis.primary(KEY))));
   }
 
   private static void assertResetDiscardsDataAndFaults(Rediscover redis) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealCluster;
 import dev.rediscover.resp.RespValue;
 import dev.rediscover.sharding.Slots;
@@ -261,18 +262,18 @@ abstract class ClusterRules {
   }
 
   /// The replicas that the cluster tells of. Redis does so once they have got a write, and everybody has heard of that.
-  private List<NodeAddress> replicas() throws InterruptedException {
+  private List<NodeAddress> replicas() {
     for (int i = 0; i < 100; i++) {
       redis.call("SET", "key:" + i, "1");
     }
-    while (true) {
-      NodeAddress node = redis.primaries().getFirst();
-      SlotMap map = SlotMap.read(redis.callOn(node, "CLUSTER", "SLOTS").value(), node);
-      if (map.nodes().size() == cluster.size()) {
-        return map.nodes().stream().filter(each -> !map.primaries().contains(each)).toList();
-      }
-      Thread.sleep(20);
-    }
+    Poll.until("the slot map lists every node", () -> slotMap().nodes().size() == cluster.size());
+    SlotMap map = slotMap();
+    return map.nodes().stream().filter(each -> !map.primaries().contains(each)).toList();
+  }
+
+  private SlotMap slotMap() {
+    NodeAddress node = redis.primaries().getFirst();
+    return SlotMap.read(redis.callOn(node, "CLUSTER", "SLOTS").value(), node);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.rediscover.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class AgreedLogsTest {
       assertThat(three.append(2, CLIENT, 7, "melon")).isEqualTo("word 2");
       AgreedLogs again = three.start(1);
       assertThat(again.groups()).containsExactly(0, 1, 2);
-      ThreeServers.await(
+      Poll.until(
           "server 1 has it", () -> three.text(1, 2).words().equals(List.of("grape 2", "melon")));
       assertThat(three.text(1, 0).words()).containsExactly("grape 0");
       assertThat(three.log(1, 0).members()).containsExactlyInAnyOrderElementsOf(three.members());
@@ -57,7 +58,7 @@ class AgreedLogsTest {
       // Ratis doesn't count the vote of a server whose log is empty: its disk may be a new one.
       for (int server = 0; server < 3; server++) {
         var text = three.text(server, 0);
-        ThreeServers.await("all have it", () -> text.words().size() == 1);
+        Poll.until("all have it", () -> text.words().size() == 1);
       }
       three.stop(first);
       three.text(first, 0).follow(null);
@@ -76,11 +77,11 @@ class AgreedLogsTest {
       three.append(0, CLIENT, 1, "grape");
       int follower = (three.leader(0) + 1) % 3;
       AgreedLog log = three.log(follower, 0);
-      ThreeServers.await(
+      Poll.until(
           "it has everything, and knows",
           () -> three.text(follower, 0).words().size() == 1 && age(log) < 1_000);
       three.mute(follower);
-      ThreeServers.await("heartbeats alone do not keep it fresh", () -> age(log) > 1_000);
+      Poll.until("heartbeats alone do not keep it fresh", () -> age(log) > 1_000);
     }
   }
 
@@ -112,12 +113,11 @@ class AgreedLogsTest {
     three.append(0, CLIENT, 1, "grape");
     for (int server = 0; server < 3; server++) {
       var text = three.text(server, 0);
-      ThreeServers.await("all have it", () -> text.words().size() == 1);
+      Poll.until("all have it", () -> text.words().size() == 1);
     }
     int leader = three.leader(0);
     RaftLog entries = three.log(leader, 0).division().getRaftLog();
-    ThreeServers.await(
-        "an idle log", () -> entries.getLastCommittedIndex() == entries.getNextIndex() - 1);
+    Poll.until("an idle log", () -> entries.getLastCommittedIndex() == entries.getNextIndex() - 1);
     three.log(leader, 0).confirm().join();
     return leader;
   }

@@ -1,6 +1,6 @@
 package dev.rediscover.consensus;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,8 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /// Three servers of this process with real agreed logs. Their copies are lists of words.
 ///
@@ -129,7 +127,7 @@ final class ThreeServers implements AutoCloseable {
   /// Waits until a server leads a group.
   int leader(int group) {
     int[] found = {-1};
-    await(
+    Poll.until(
         "somebody leads group " + group,
         () -> {
           for (int i = 0; i < servers.length; i++) {
@@ -145,7 +143,7 @@ final class ThreeServers implements AutoCloseable {
   /// Appends to whoever leads until that's acknowledged, under one number.
   String append(int group, UUID who, long number, String word) {
     var answer = new String[1];
-    await(
+    Poll.until(
         "\"" + word + "\" is acknowledged",
         () -> {
           try {
@@ -162,17 +160,6 @@ final class ThreeServers implements AutoCloseable {
           }
         });
     return answer[0];
-  }
-
-  static void await(String what, BooleanSupplier isSo) {
-    // The first group of a process starts slowly on a busy machine.
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(3 * WaitLimit.seconds());
-    while (!isSo.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("in vain: " + what);
-      }
-      LockSupport.parkNanos(2_000_000);
-    }
   }
 
   @Override

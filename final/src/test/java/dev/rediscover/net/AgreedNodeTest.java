@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.client.GroupClient;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.MemberPorts;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.resp.RespValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,17 +47,8 @@ class AgreedNodeTest {
     }
   }
 
-  private static void await(String what, BooleanSupplier isSo) {
-    // The first group of a process starts slowly on a busy machine.
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(3 * WaitLimit.seconds());
-    while (!isSo.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("in vain: " + what).isLessThan(end);
-      LockSupport.parkNanos(5_000_000);
-    }
-  }
-
   private AgreedNode leader() {
-    await("somebody leads", () -> nodes.stream().anyMatch(AgreedNode::leads));
+    Poll.until("somebody leads", () -> nodes.stream().anyMatch(AgreedNode::leads));
     return nodes.stream().filter(AgreedNode::leads).findFirst().orElseThrow();
   }
 
@@ -89,7 +77,8 @@ class AgreedNodeTest {
       for (int i = 1; i <= 20; i++) {
         if (i == 10) {
           // Ratis doesn't count the vote of a node whose log is empty: its disk may be a new one.
-          await("all have something", () -> nodes.stream().allMatch(AgreedNodeTest::hasEntries));
+          Poll.until(
+              "all have something", () -> nodes.stream().allMatch(AgreedNodeTest::hasEntries));
           AgreedNode leader = leader();
           nodes.remove(leader);
           leader.close();
@@ -107,12 +96,12 @@ class AgreedNodeTest {
     Member leader = leader().leader();
     Member other =
         first.stream().filter(member -> !member.equals(leader)).findFirst().orElseThrow();
-    await(
+    Poll.until(
         "it knows who leads",
         () -> ask(other, "GET", "grape").equals("-MOVED 2324 " + leader.address() + "\r\n"));
     try (Wire wire = Wire.to(other.port())) {
       assertThat(wire.ask("READONLY", "60000")).isEqualTo("+OK\r\n");
-      await("its copy is new enough", () -> wire.ask("GET", "grape").equals("$3\r\n414\r\n"));
+      Poll.until("its copy is new enough", () -> wire.ask("GET", "grape").equals("$3\r\n414\r\n"));
     }
   }
 
@@ -131,13 +120,13 @@ class AgreedNodeTest {
           .filter(member -> !member.equals(gone))
           .map(Member::address)
           .forEach(words::add);
-      await(
+      Poll.until(
           "the members are those that were wanted",
           () -> ask(leader().leader(), words.toArray(String[]::new)).equals("$4\r\ndone\r\n"));
       assertThat(client.call("INCR", "grape")).isEqualTo(new RespValue.Int(415));
       try (Wire wire = Wire.to(members.get(3).port())) {
         wire.ask("READONLY", "60000");
-        await("the new one has it", () -> wire.ask("GET", "grape").equals("$3\r\n415\r\n"));
+        Poll.until("the new one has it", () -> wire.ask("GET", "grape").equals("$3\r\n415\r\n"));
       }
     }
   }

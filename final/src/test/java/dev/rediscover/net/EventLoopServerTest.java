@@ -2,6 +2,7 @@ package dev.rediscover.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,11 +57,8 @@ class EventLoopServerTest {
       assertThat(client.ask("SETEX", "greeting", "1000", "hello")).isEqualTo("+OK\r\n");
       assertThat(client.ask("GET", "greeting")).isEqualTo("$5\r\nhello\r\n");
       assertThat(client.ask("EXPIRE", "greeting", "1")).isEqualTo(":1\r\n");
-      String size;
-      do {
-        size = client.ask("DBSIZE");
-      } while (size.equals(":1\r\n") && !Thread.currentThread().isInterrupted());
-      assertThat(size).isEqualTo(":0\r\n");
+      Poll.until("the key expires", () -> !client.ask("DBSIZE").equals(":1\r\n"));
+      assertThat(client.ask("DBSIZE")).isEqualTo(":0\r\n");
     }
   }
 

@@ -2,8 +2,8 @@ package dev.rediscover.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.persistence.FsyncPolicy;
 import dev.rediscover.persistence.RdbBase;
@@ -82,13 +82,10 @@ final class ReplicatedNodeTest {
 
   /// Waits until a node answers so.
   private static void await(int port, String command, String expected) {
-    long end = WaitLimit.endNanos();
-    String got = ask(port, command);
-    while (!got.contains(expected) && System.nanoTime() < end) {
-      LockSupport.parkNanos(1_000_000);
-      got = ask(port, command);
-    }
-    assertThat(got).as("port %d, %s", port, command).contains(expected);
+    Poll.until(
+        () -> "port " + port + ", " + command + " contains " + expected + ": " + ask(port, command),
+        Poll.limit(1),
+        () -> ask(port, command).contains(expected));
   }
 
   private static String field(int port, String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
@@ -87,13 +88,12 @@ class SlotClusterTest {
   /// Waits until each writer has ended what it was doing. An ASK that comes late, when the slot has been around the
   /// cluster and is on its way to the same node again, would create a key there that the move then replaces: in Redis
   /// as well.
-  private static void awaitOneMore(List<Future<?>> writers, AtomicIntegerArray written)
-      throws InterruptedException {
+  private static void awaitOneMore(List<Future<?>> writers, AtomicIntegerArray written) {
     for (int i = 0; i < written.length(); i++) {
+      int writer = i;
       int before = written.get(i);
-      while (written.get(i) == before && !writers.get(i).isDone()) {
-        Thread.sleep(1);
-      }
+      Poll.until(
+          "a write ends", () -> written.get(writer) != before || writers.get(writer).isDone());
     }
   }
 
@@ -106,9 +106,7 @@ class SlotClusterTest {
       first.ask("SET", "grape", "414");
       assertThat(first.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "2300", "2400", "NODE", id))
           .isEqualTo("+OK\r\n");
-      while (!third.ask("GET", "grape").contains("414")) {
-        Thread.sleep(5);
-      }
+      Poll.until("the key has moved", () -> third.ask("GET", "grape").contains("414"));
       assertThat(first.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "1", "2", "NODE", "nobody"))
           .startsWith("-ERR no node");
     }

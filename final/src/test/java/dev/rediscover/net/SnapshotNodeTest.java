@@ -2,8 +2,8 @@ package dev.rediscover.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.persistence.FsyncPolicy;
 import dev.rediscover.persistence.RdbBase;
@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,10 +43,7 @@ final class SnapshotNodeTest {
 
   /// Waits until the node has said so on the terminal.
   private void await(String line) {
-    long end = WaitLimit.endNanos();
-    while (!told.toString(StandardCharsets.UTF_8).contains(line) && System.nanoTime() < end) {
-      LockSupport.parkNanos(1_000_000);
-    }
+    Poll.within(Poll.limit(1), () -> told.toString(StandardCharsets.UTF_8).contains(line));
     assertThat(told.toString(StandardCharsets.UTF_8)).contains(line);
   }
 

@@ -2,7 +2,7 @@ package dev.rediscover.playground;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
@@ -15,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -77,13 +76,9 @@ class PlaygroundTest {
   }
 
   /// Nothing is left behind, whether it ends by itself or not.
-  private static void awaitEnd(List<ProcessHandle> nodes) throws InterruptedException {
-    long end = WaitLimit.endNanos(2);
+  private static void awaitEnd(List<ProcessHandle> nodes) {
     try {
-      while (nodes.stream().anyMatch(ProcessHandle::isAlive)) {
-        assertThat(System.nanoTime()).as("nodes live on: %s", nodes).isLessThan(end);
-        TimeUnit.MILLISECONDS.sleep(20);
-      }
+      Poll.until(nodes + " have exited", () -> nodes.stream().noneMatch(ProcessHandle::isAlive));
     } finally {
       nodes.forEach(ProcessHandle::destroyForcibly);
     }

@@ -5,11 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.RealRedis.Release;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.DataDirectories;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.FieldTtlCommandMaker;
@@ -104,18 +105,12 @@ final class NewerFormatsTest {
 
   private static void rewrite(Wire wire) {
     ask(wire, "BGREWRITEAOF");
-    Poll.soon(
-        "the rewrite ends",
-        () -> {
-          String info = wire.ask("INFO", "persistence");
-          return info.contains("aof_rewrite_in_progress:0")
-              && info.contains("aof_rewrite_scheduled:0");
-        });
+    BackgroundWork.awaitIdle(wire);
   }
 
   private static void awaitReplica(Wire primary) {
     ask(primary, "SET marker 1");
-    Poll.soon("the replica catches up", () -> ask(primary, "WAIT 1 100").contains("1"));
+    Poll.until("the replica catches up", () -> ask(primary, "WAIT 1 100").contains("1"));
   }
 
   private String[] peerOptions(String preamble) {

@@ -2,6 +2,7 @@ package dev.rediscover.server;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.history.Anomaly;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.faults.Clients;
 import dev.rediscover.server.testing.faults.ClusterAudit;
 import dev.rediscover.server.testing.faults.ClusterProcesses;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -53,9 +55,7 @@ final class ClusterRounds implements AutoCloseable {
   /// How many writes of the mixed workload are acknowledged before and after the fault.
   private static final int WRITES = 50;
 
-  private static final long PATIENCE_NANOS = 240_000_000_000L;
-  private static final long PAUSE_NANOS = 25_000_000;
-  private static final int TRIES_BETWEEN = 200;
+  private static final int TRIES_BETWEEN = 300;
   private static final int NODE_TIMEOUT_MILLIS = 15_000;
   private static final long FREEZE_MILLIS = 1_500;
   private static final String TAG = "grape";
@@ -213,20 +213,17 @@ final class ClusterRounds implements AutoCloseable {
 
   /// Asks again and again. Who isn't there can't say yes.
   private void await(Supplier<String> what, BooleanSupplier question) {
-    long end = System.nanoTime() + PATIENCE_NANOS;
-    while (true) {
-      try {
-        if (question.getAsBoolean()) {
-          return;
-        }
-      } catch (UncheckedIOException notThere) {
-        // It may come back.
-      }
-      if (System.nanoTime() > end) {
-        throw new AssertionError(what.get() + ": not within four minutes");
-      }
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+    Poll.until(
+        what,
+        Duration.ofMinutes(4),
+        () -> {
+          try {
+            return question.getAsBoolean();
+          } catch (UncheckedIOException notThere) {
+            // It may come back.
+            return false;
+          }
+        });
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.rediscover.server;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.faults.CountingClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,9 +51,7 @@ abstract class CrashRounds implements AutoCloseable {
       threads.add(Thread.ofPlatform().start(clients.getLast()));
     }
     int enough = 1 + random.nextInt(writesMax);
-    while (all.sum() < enough) {
-      Poll.pause();
-    }
+    Poll.until(() -> enough + " writes succeed", Poll.limit(30), () -> all.sum() >= enough);
     crash();
     for (Thread thread : threads) {
       thread.join();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,9 +116,7 @@ final class MainTest {
             "port 0\ndir %s\nlogfile server.log\npidfile server.pid\nsave ''\nactivedefrag yes\n",
             folder));
     try (ServerProcess server = ServerProcess.startOn(conf)) {
-      while (!Files.exists(pid) || Files.size(pid) == 0) {
-        Poll.pause();
-      }
+      Poll.until("the PID file is written", () -> pid.toFile().length() > 0);
       assertThat(Files.readString(pid).strip()).isEqualTo("" + server.pid());
       server.signal("TERM");
       assertThat(server.exitCode()).isZero();

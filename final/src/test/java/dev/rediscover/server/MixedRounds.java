@@ -2,13 +2,14 @@ package dev.rediscover.server;
 
 import static dev.rediscover.lessons.RealRedis.freePort;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.ServerProcess;
 import dev.rediscover.server.testing.faults.MemberReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +18,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// Kills nodes of a cluster in which each primary of ours has a real redis-server as its replica, and the other way
@@ -35,8 +35,6 @@ final class MixedRounds implements AutoCloseable {
   private static final int SLOTS = 16_384;
   private static final int KEYS_A_ROUND = 30;
   private static final String NODE_TIMEOUT_MILLIS = "5000";
-  private static final long PATIENCE_NANOS = 300_000_000_000L;
-  private static final long PAUSE_NANOS = 100_000_000;
 
   /// What a node thinks of another one.
   ///
@@ -174,17 +172,15 @@ final class MixedRounds implements AutoCloseable {
   }
 
   private void await(String what, BooleanSupplier isSo) {
-    long end = System.nanoTime() + PATIENCE_NANOS;
-    while (!isSo.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        var state = new StringBuilder();
-        for (int node = 0; node < NODES; node++) {
-          state.append(node).append('\n').append(ask(node, "CLUSTER", "NODES"));
-        }
-        throw new AssertionError(what + ": not within five minutes\n" + state);
-      }
-      LockSupport.parkNanos(PAUSE_NANOS);
+    Poll.until(() -> what + "\n" + state(), Duration.ofMinutes(5), isSo);
+  }
+
+  private String state() {
+    var state = new StringBuilder();
+    for (int node = 0; node < NODES; node++) {
+      state.append(node).append('\n').append(ask(node, "CLUSTER", "NODES"));
     }
+    return state.toString();
   }
 
   /// Kills a node, waits until the others do without it, starts it again, and waits until all is as it was.
@@ -205,7 +201,7 @@ final class MixedRounds implements AutoCloseable {
     }
     start(victim);
     awaitCalm();
-    Poll.soon("each key is on one primary and one replica", this::isEachKeyOnTwoNodes);
+    Poll.until("each key is on one primary and one replica", this::isEachKeyOnTwoNodes);
     rounds++;
   }
 

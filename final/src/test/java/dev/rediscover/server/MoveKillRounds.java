@@ -2,9 +2,8 @@ package dev.rediscover.server;
 
 import static dev.rediscover.lessons.RealRedis.freePort;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
@@ -116,14 +115,8 @@ final class MoveKillRounds implements AutoCloseable {
     return all.toString();
   }
 
-  private void await(String what, BooleanSupplier isSo) throws InterruptedException {
-    long end = WaitLimit.endNanos(3);
-    while (!isSo.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError(what + ": in vain. " + state());
-      }
-      Thread.sleep(20);
-    }
+  private void await(String what, BooleanSupplier isSo) {
+    Poll.until(() -> what + ". " + state(), Poll.limit(3), isSo);
   }
 
   /// Whether all nodes serve, agree on who has the slots, and move none.
@@ -219,7 +212,7 @@ final class MoveKillRounds implements AutoCloseable {
     moved += owner(0).equals(before) ? 0 : 1;
     rounds++;
     compare();
-    Poll.soon("no key is on two nodes", this::isEachKeyOnOneNode);
+    Poll.until("no key is on two nodes", this::isEachKeyOnOneNode);
   }
 
   private boolean isEachKeyOnOneNode() {

@@ -1,9 +1,10 @@
 package dev.rediscover.server;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FileTrees;
-import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.ServerContents;
 import java.io.IOException;
@@ -104,7 +105,7 @@ final class ReleasedDataMaker {
     Wire wire = startWithPlugin(0, (flags + " --aof-use-rdb-preamble " + preamble).split(" "));
     fill(wire);
     run(wire, "BGREWRITEAOF");
-    await(wire, "aof_rewrite_in_progress:0", "INFO");
+    BackgroundWork.awaitIdle(wire);
     change(wire);
     finish(name, wire, ServerContents::data);
   }
@@ -170,7 +171,7 @@ final class ReleasedDataMaker {
     fill(wire);
     run(wire, "RAFT SNAPSHOT");
     Path raft = folder(leader).resolve("raft");
-    RaftGroup.await("the snapshot is complete", () -> hasSnapshot(raft));
+    Poll.until("the snapshot is complete", () -> hasSnapshot(raft));
     change(wire);
     String digest = wire.ask("DEBUG", "DIGEST");
     nodes.forEach(node -> await(node, digest, "DEBUG", "DIGEST"));
@@ -325,7 +326,7 @@ final class ReleasedDataMaker {
   }
 
   private static void await(Wire wire, String expected, String... words) {
-    RaftGroup.await(expected, () -> wire.ask(words).contains(expected));
+    Poll.until(expected, () -> wire.ask(words).contains(expected));
   }
 
   private Path folder(int node) throws IOException {
@@ -345,7 +346,7 @@ final class ReleasedDataMaker {
     var builder = new ProcessBuilder(command).directory(folder(node).toFile());
     running.add(builder.inheritIO().start());
     Wire[] wire = new Wire[1];
-    RaftGroup.await(
+    Poll.until(
         "the server accepts connections",
         () -> {
           try {

@@ -3,11 +3,11 @@ package dev.rediscover.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.process.CommandLineFlags;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.testing.FileTrees;
-import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerContents;
 import dev.rediscover.storage.Disk;
@@ -126,7 +126,7 @@ class ReleasedDataTest {
     for (int i = 0; i < members; i++) {
       Wire wire = Wire.to(release().address(i));
       // The library "second" is the last entry of the log.
-      RaftGroup.await(
+      Poll.until(
           "member " + i + " has applied its log",
           () ->
               wire.ask("READONLY").startsWith("+")
@@ -138,7 +138,7 @@ class ReleasedDataTest {
 
   private static void assertData(Wire connection, List<String> expected) {
     try (Wire wire = connection.patience(Duration.ofMinutes(1))) {
-      RaftGroup.await("the data is loaded", () -> wire.ask("INFO").contains("\nloading:0"));
+      Poll.until("the data is loaded", () -> wire.ask("INFO").contains("\nloading:0"));
       assertThat(ServerContents.data(wire)).containsExactlyElementsOf(expected);
     }
   }
@@ -161,7 +161,7 @@ class ReleasedDataTest {
   /// Waits for the address first, because another run of this test may be using it.
   private void startAtRecordedAddress(int node, String... settings) {
     int port = release().port(node);
-    RaftGroup.await("port " + port, () -> isFree(port) && isFree(port + PEER_PORT_OFFSET));
+    Poll.until("port " + port, () -> isFree(port) && isFree(port + PEER_PORT_OFFSET));
     var address = Stream.of("bind", release().host(), "port", "" + port, "protected-mode", "no");
     start(node, Stream.concat(address, Stream.of(settings)).toArray(String[]::new));
   }

@@ -1,9 +1,9 @@
 package dev.rediscover.server;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.ServerProcess;
 import dev.rediscover.server.testing.faults.MemberAudit;
@@ -145,7 +145,7 @@ final class ReplicationRounds implements AutoCloseable {
 
   private void awaitInfo(int node, String line) {
     try (var reader = new MemberReader(addresses.get(node))) {
-      Poll.until(
+      Poll.eventually(
           "node " + node + " reports " + line,
           () -> reader.read("INFO", "replication").getFirst().contains(line));
     }

@@ -105,6 +105,11 @@ public final class ServerInternals {
     return server.loop.netty();
   }
 
+  /// The text of INFO, read without a connection, so that no counter changes.
+  public String info(String... sections) {
+    return server.core.info().text(List.of(sections));
+  }
+
   public boolean isLoading() {
     return server.core.persistence().isLoading();
   }

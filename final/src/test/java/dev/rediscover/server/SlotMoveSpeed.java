@@ -2,6 +2,7 @@ package dev.rediscover.server;
 
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FileTrees;
@@ -65,9 +66,7 @@ final class SlotMoveSpeed implements AutoCloseable {
     ask(1, "CLUSTER", "ADDSLOTS", "16383");
     String bus = ask(1, "CONFIG", "GET", "cluster-port").strip().replaceAll("(?s).*\r\n", "");
     ask(0, "CLUSTER", "MEET", "127.0.0.1", "" + ports[1], bus);
-    while (!isOk(0) || !isOk(1)) {
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
+    Poll.eventually("both nodes serve", () -> isOk(0) && isOk(1));
   }
 
   private boolean isOk(int node) {

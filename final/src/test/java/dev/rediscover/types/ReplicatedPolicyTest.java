@@ -3,10 +3,9 @@ package dev.rediscover.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.eviction.EvictionPolicy;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.CommandMaker;
 import dev.rediscover.types.testing.MadeUpWrites;
@@ -47,11 +46,11 @@ final class ReplicatedPolicyTest {
       ask(primary.port(), "CONFIG", "SET", "maxmemory", "" + (used + ROOM_BYTES));
       ask(primary.port(), "CONFIG", "SET", "maxmemory-policy", policy.redisName());
       write(primary.port(), new Random(SEED + policy.ordinal()));
-      Poll.until("nobody waits", () -> value(primary.port(), "blocked_clients").equals("0"));
+      Poll.eventually("nobody waits", () -> value(primary.port(), "blocked_clients").equals("0"));
       // Whatever still dies by itself does so before anybody looks.
       ask(primary.port(), "CONFIG", "SET", "maxmemory", "0");
       ask(primary.port(), "SET", "dies", "1", "PX", "1");
-      Poll.until("a key dies", () -> !value(primary.port(), "expired_keys").equals("0"));
+      Poll.eventually("a key dies", () -> !value(primary.port(), "expired_keys").equals("0"));
       awaitSame(primary.port(), ours.port());
       awaitSame(primary.port(), redis.port());
       assertSame(primary.port(), ours.port(), redis.port(), judge.port());
@@ -63,17 +62,17 @@ final class ReplicatedPolicyTest {
 
   /// A dead key may still be there on one of them, with its DEL on the way: then they are asked again.
   private static void assertSame(int primary, int ours, int redis, int judge) {
-    long end = WaitLimit.endNanos();
-    String theirs;
-    String primarys;
-    String replicas;
-    do {
-      theirs = ask(redis, "DEBUG", "DIGEST");
-      primarys = digest(primary, judge);
-      replicas = digest(ours, judge);
-    } while (!(primarys.equals(theirs) && replicas.equals(theirs)) && System.nanoTime() < end);
-    assertThat(primarys).as("the primary").isEqualTo(theirs);
-    assertThat(replicas).as("our replica").isEqualTo(theirs);
+    String[] digests = new String[3];
+    Poll.within(
+        Poll.limit(1),
+        () -> {
+          digests[0] = ask(redis, "DEBUG", "DIGEST");
+          digests[1] = digest(primary, judge);
+          digests[2] = digest(ours, judge);
+          return digests[1].equals(digests[0]) && digests[2].equals(digests[0]);
+        });
+    assertThat(digests[1]).as("the primary").isEqualTo(digests[0]);
+    assertThat(digests[2]).as("our replica").isEqualTo(digests[0]);
   }
 
   /// Each client that waits does so while others write.
@@ -114,11 +113,11 @@ final class ReplicatedPolicyTest {
 
   private static void follow(int who, int whom) {
     assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + whom)).isEqualTo("+OK\r\n");
-    Poll.until("the link is up", () -> value(who, "master_link_status").equals("up"));
+    Poll.eventually("the link is up", () -> value(who, "master_link_status").equals("up"));
   }
 
   private static void awaitSame(int primary, int replica) {
-    Poll.until(
+    Poll.eventually(
         "the same offset",
         () -> value(replica, "slave_repl_offset").equals(value(primary, "master_repl_offset")));
   }

@@ -2,9 +2,9 @@ package dev.rediscover.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.MadeUpWrites;
 import java.util.Random;
@@ -95,12 +95,12 @@ final class ReplicationDifferentialTest {
 
   private static void follow(int who, int whom) {
     assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + whom)).isEqualTo("+OK\r\n");
-    Poll.until("the link is up", () -> value(who, "master_link_status").equals("up"));
+    Poll.eventually("the link is up", () -> value(who, "master_link_status").equals("up"));
   }
 
   /// Waits until a replica has all that its primary has, and both are linked.
   private static void awaitSame(int primary, int replica) {
-    Poll.until(
+    Poll.eventually(
         "the same offset",
         () ->
             value(replica, "master_link_status").equals("up")
@@ -110,7 +110,7 @@ final class ReplicationDifferentialTest {
 
   /// A key that dies just now is gone from a replica a moment later.
   private static void awaitEqual(int one, int other, String... command) {
-    Poll.until(
+    Poll.eventually(
         String.join(" ", command) + " alike", () -> ask(one, command).equals(ask(other, command)));
   }
 

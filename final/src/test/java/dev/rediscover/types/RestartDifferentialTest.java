@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.MadeUpWrites;
 import java.io.IOException;
@@ -107,7 +108,7 @@ final class RestartDifferentialTest {
       writes.send(wire, COMMANDS);
       wire.ask("BGREWRITEAOF");
       writes.send(wire, COMMANDS);
-      awaitRewritten(wire);
+      server.awaitIdle();
       wire.ask("SELECT", "0");
       size = wire.ask("DBSIZE");
       assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
@@ -135,7 +136,7 @@ final class RestartDifferentialTest {
         Wire wire = Wire.to(real.port())) {
       new MadeUpWrites(new Random(SEED), LIFE_MILLIS).send(wire, COMMANDS);
       wire.ask("BGREWRITEAOF");
-      awaitRewritten(wire);
+      BackgroundWork.awaitIdle(wire);
       before = digest(wire);
     }
     assertThat(folder.resolve("appendonlydir/appendonly.aof.2.base.aof")).isNotEmptyFile();
@@ -147,13 +148,6 @@ final class RestartDifferentialTest {
     try (RealRedis real = RealRedis.started("--enable-debug-command", "yes", "--dir", "" + folder);
         Wire wire = Wire.to(real.port())) {
       assertThat(digest(wire)).isEqualTo(before);
-    }
-  }
-
-  private static void awaitRewritten(Wire wire) {
-    String info = wire.ask("INFO", "persistence");
-    while (info.contains("aof_rewrite_in_progress:1") || info.contains("aof_rewrite_scheduled:1")) {
-      info = wire.ask("INFO", "persistence");
     }
   }
 

@@ -1,8 +1,6 @@
 package dev.rediscover.web;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.web.NodeClient.Credentials;
 import java.util.Locale;
@@ -23,10 +21,7 @@ final class ClusterWatchTest {
   /// Waits until the page shows the second node so.
   private static void await(ClusterWatch watch, int port, String memory) {
     Pattern shown = Pattern.compile("127.0.0.1:" + port + "\".*\"memory\":" + memory);
-    long end = WaitLimit.endNanos();
-    while (!shown.matcher(watch.look().join().json()).find()) {
-      assertThat(System.nanoTime()).as("the page shows " + shown).isLessThan(end);
-    }
+    Poll.soon("the page shows " + shown, () -> shown.matcher(watch.look().join().json()).find());
   }
 
   @Test

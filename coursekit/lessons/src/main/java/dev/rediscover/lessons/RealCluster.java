@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
 /// A cluster of real redis-servers on free loopback ports, each primary with a replica:
 ///
@@ -27,7 +26,6 @@ public final class RealCluster implements AutoCloseable {
   }
 
   private static final int SLOTS = 16_384;
-  private static final long GLANCE_MILLIS = 20;
 
   private final int primaries;
   private final String password;
@@ -168,24 +166,17 @@ public final class RealCluster implements AutoCloseable {
   }
 
   private void awaitAll() {
-    long end = WaitLimit.endNanos();
     for (int node = 0; node < nodes.length; node++) {
-      while (!isServing(node)) {
-        if (System.nanoTime() > end) {
-          throw new AssertionError(
+      int i = node;
+      Poll.until(
+          () ->
               "node "
-                  + node
-                  + " of the cluster did not become ready in time:\n"
-                  + ask(node, "CLUSTER", "NODES")
-                  + ask(node, "INFO", "replication"));
-        }
-        try {
-          TimeUnit.MILLISECONDS.sleep(GLANCE_MILLIS);
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new AssertionError("interrupted while a cluster starts", e);
-        }
-      }
+                  + i
+                  + " of the cluster is ready:\n"
+                  + ask(i, "CLUSTER", "NODES")
+                  + ask(i, "INFO", "replication"),
+          Poll.limit(1),
+          () -> isServing(i));
     }
   }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import dev.rediscover.embedded.Await;
 import dev.rediscover.embedded.Rediscover;
 import dev.rediscover.embedded.RediscoverNode;
+import dev.rediscover.lessons.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.Reference;
@@ -72,7 +72,7 @@ final class Scenarios {
             var script = new Connection(redis.host(), redis.port())) {
           script.sendCommand(Command.EVAL, ENDLESS_SCRIPT, "0");
           script.getMany(0);
-          Await.until("BUSY", () -> isBusy(jedis));
+          Poll.until("BUSY", () -> isBusy(jedis));
           if (byCommand) {
             jedis.shutdown(ShutdownParams.shutdownParams().nosave());
           } else {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.ThreadMXBean;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.transport.Transport;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -143,9 +143,7 @@ final class LargeValueTest {
         expected.add(Integer.toString(i));
       }
       String gets = "cmdstat_get:calls=" + (i + 1) + ",";
-      while (!other.ask("INFO", "commandstats").contains(gets)) {
-        Poll.pause();
-      }
+      Poll.until(gets, () -> other.ask("INFO", "commandstats").contains(gets));
     }
     other.ask("DEL", "key");
     expected.forEach(value -> assertBulk(wire.reply(), value));
@@ -171,9 +169,7 @@ final class LargeValueTest {
     other.ask("CONFIG", "SET", "busy-reply-threshold", "1");
     String echoed = value(500);
     wire.send(request("EVAL", "while true do end", "0") + request("ECHO", echoed));
-    while (!other.ask("ECHO", value(1000)).startsWith("-BUSY")) {
-      Poll.pause();
-    }
+    Poll.until("the script is busy", () -> other.ask("ECHO", value(1000)).startsWith("-BUSY"));
     other.ask("SCRIPT", "KILL");
     assertThat(wire.reply()).contains("killed");
     assertBulk(wire.reply(), echoed);

@@ -2,7 +2,6 @@ package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.at;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static dev.rediscover.server.testing.ClusterFolder.run;
@@ -10,6 +9,7 @@ import static dev.rediscover.server.testing.ClusterFolder.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.OtherClients;
@@ -76,10 +76,10 @@ class ClusterToolsTest {
     }
   }
 
-  private void awaitKnown(int node) throws InterruptedException {
+  private void awaitKnown(int node) {
     String id = id(node);
     for (int port : new int[] {ours, second, theirs}) {
-      await("all know it", () -> ask(port, "CLUSTER", "NODES").contains(id));
+      Poll.until("all know it", () -> ask(port, "CLUSTER", "NODES").contains(id));
     }
   }
 
@@ -143,7 +143,7 @@ class ClusterToolsTest {
     int another = cluster.theirs().port();
     assertThat(tool("add-node", at(one), at(theirs))).contains("New node added correctly");
     awaitKnown(one);
-    await("it knows all slots", () -> ask(one, "CLUSTER", "INFO").contains("slots_ok:16384"));
+    Poll.until("it knows all slots", () -> ask(one, "CLUSTER", "INFO").contains("slots_ok:16384"));
     assertThat(tool("add-node", at(another), at(one))).contains("New node added correctly");
     awaitKnown(another);
     assertThat(tool("del-node", at(ours), id(another))).doesNotContain("ERR");

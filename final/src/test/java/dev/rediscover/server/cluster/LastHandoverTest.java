@@ -3,6 +3,7 @@ package dev.rediscover.server.cluster;
 import static dev.rediscover.lessons.RealRedis.freePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,14 +57,6 @@ class LastHandoverTest {
     return ask(node, "CLUSTER", "MYID").split("\r\n")[1];
   }
 
-  private static void await(String what, BooleanSupplier isSo) throws InterruptedException {
-    long end = WaitLimit.endNanos();
-    while (!isSo.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("in vain: %s", what).isLessThan(end);
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
-  }
-
   private void makeCluster(int primaries) throws InterruptedException {
     RunningServer first = nodes.getFirst();
     for (int i = 0; i < primaries; i++) {
@@ -83,11 +74,11 @@ class LastHandoverTest {
     String busPort = primary.onEngine(() -> primary.node().config.cluster.clusterPort.text());
     ask(replica, "CLUSTER", "MEET", "127.0.0.1", "" + primary.port(), busPort);
     String id = id(primary);
-    await("it knows its primary", () -> ask(replica, "CLUSTER", "NODES").contains(id));
+    Poll.soon("it knows its primary", () -> ask(replica, "CLUSTER", "NODES").contains(id));
     assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo("+OK\r\n");
-    await("it is in sync", () -> replica.info("master_link_status").equals("up"));
+    Poll.soon("it is in sync", () -> replica.info("master_link_status").equals("up"));
     String own = id(replica);
-    await("its primary knows it", () -> ask(primary, "CLUSTER", "REPLICAS", id).contains(own));
+    Poll.soon("its primary knows it", () -> ask(primary, "CLUSTER", "REPLICAS", id).contains(own));
   }
 
   /// A client as most are: it goes where it is sent, and if nobody is there it asks another node.
@@ -142,7 +133,7 @@ class LastHandoverTest {
     makeCluster(3);
     follow(replica, primary);
     for (RunningServer node : nodes) {
-      await("all serve", () -> ask(node, "CLUSTER", "INFO").contains("cluster_state:ok"));
+      Poll.soon("all serve", () -> ask(node, "CLUSTER", "INFO").contains("cluster_state:ok"));
     }
     ClusterFolder.awaitElectable(
         replica.port(), nodes.get(0).port(), nodes.get(1).port(), primary.port());

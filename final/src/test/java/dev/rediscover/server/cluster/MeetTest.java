@@ -1,8 +1,8 @@
 package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class MeetTest {
         ask(ports[i], "CLUSTER", "MEET", "127.0.0.1", "" + ports[i + 1], at[3]);
       }
       for (int port : ports) {
-        await(
+        Poll.until(
             "all know all",
             () -> ask(port, "CLUSTER", "INFO").contains("cluster_known_nodes:" + NODES));
       }

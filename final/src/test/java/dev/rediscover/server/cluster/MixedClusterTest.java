@@ -2,11 +2,11 @@ package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.at;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static dev.rediscover.server.testing.ClusterFolder.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
@@ -58,11 +58,11 @@ class MixedClusterTest {
 
   private static void replicate(int replica, int primary) throws InterruptedException {
     String id = id(primary);
-    await("the primary is known", () -> ask(replica, "CLUSTER", "NODES").contains(id));
+    Poll.until("the primary is known", () -> ask(replica, "CLUSTER", "NODES").contains(id));
     assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
-    await("the replica is in sync", () -> isInSync(replica));
+    Poll.until("the replica is in sync", () -> isInSync(replica));
     String own = id(replica);
-    await("its primary knows it", () -> ask(primary, "CLUSTER", "REPLICAS", id).contains(own));
+    Poll.until("its primary knows it", () -> ask(primary, "CLUSTER", "REPLICAS", id).contains(own));
   }
 
   @Test
@@ -77,25 +77,25 @@ class MixedClusterTest {
     int ourReplica = cluster.ours("replica").port();
     int theirReplica = cluster.theirs().port();
     for (int replica : new int[] {ourReplica, theirReplica}) {
-      await("all agree about the slots", () -> agree(third));
+      Poll.until("all agree about the slots", () -> agree(third));
       assertThat(tool("add-node", at(replica), at(third))).contains("New node added correctly");
       // Until then the tool asks the old ones only, and they agree.
       String id = id(replica);
-      await("the new node is known", () -> ask(third, "CLUSTER", "NODES").contains(id));
+      Poll.until("the new node is known", () -> ask(third, "CLUSTER", "NODES").contains(id));
     }
     replicate(ourReplica, theirs);
     replicate(theirReplica, ours);
     ClusterFolder.awaitElectable(ourReplica, ours, third);
     ClusterFolder.awaitElectable(theirReplica, ourReplica, third);
-    await("all serve", () -> isOk(theirs) && isOk(ours) && isOk(third));
+    Poll.until("all serve", () -> isOk(theirs) && isOk(ours) && isOk(third));
 
     theirPrimary.close();
-    await("our replica takes over from theirs", () -> isPrimary(ourReplica));
-    await("the cluster serves again", () -> isOk(third) && isOk(ours) && isOk(ourReplica));
+    Poll.until("our replica takes over from theirs", () -> isPrimary(ourReplica));
+    Poll.until("the cluster serves again", () -> isOk(third) && isOk(ours) && isOk(ourReplica));
 
     ourPrimary.close();
-    await("their replica takes over from ours", () -> isPrimary(theirReplica));
-    await("the cluster serves again", () -> isOk(third) && isOk(theirReplica));
+    Poll.until("their replica takes over from ours", () -> isPrimary(theirReplica));
+    Poll.until("the cluster serves again", () -> isOk(third) && isOk(theirReplica));
   }
 
   @Test
@@ -112,12 +112,12 @@ class MixedClusterTest {
     replicate(replica, theirs);
     ClusterFolder.awaitElectable(replica, theirs, ours, voter);
     assertThat(ask(replica, "CLUSTER", "FAILOVER")).isEqualTo("OK");
-    await("ours is the primary", () -> isPrimary(replica) && !isPrimary(theirs));
-    await("theirs follows", () -> isInSync(theirs));
+    Poll.until("ours is the primary", () -> isPrimary(replica) && !isPrimary(theirs));
+    Poll.until("theirs follows", () -> isInSync(theirs));
     String primary = id(replica);
     String follower = id(theirs);
     for (int node : new int[] {ours, voter, replica}) {
-      await(
+      Poll.until(
           "all know it",
           () ->
               ask(node, "CLUSTER", "NODES")
@@ -125,7 +125,7 @@ class MixedClusterTest {
     }
     ClusterFolder.awaitElectable(theirs, ours, voter, replica);
     assertThat(ask(theirs, "CLUSTER", "FAILOVER")).isEqualTo("OK");
-    await("theirs is the primary again", () -> isPrimary(theirs) && !isPrimary(replica));
+    Poll.until("theirs is the primary again", () -> isPrimary(theirs) && !isPrimary(replica));
   }
 
   @Test

@@ -2,10 +2,10 @@ package dev.rediscover.server.cluster;
 
 import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class PingExtensionsTest {
     }
     for (int port : ports) {
       for (int other : ports) {
-        await("the nodes know each other", () -> knows(port, id(other)));
+        Poll.until("the nodes know each other", () -> knows(port, id(other)));
       }
     }
   }
@@ -63,10 +63,10 @@ final class PingExtensionsTest {
     join(redis, ours.port(), second);
 
     ask(ours.port(), "CLUSTER", "REPLICATE", id(redis));
-    await("our replica has the shard ID", () -> shardId(ours.port()).equals(shard));
+    Poll.until("our replica has the shard ID", () -> shardId(ours.port()).equals(shard));
     assertThat(ask(ours.port(), "CLUSTER", "FAILOVER", "TAKEOVER")).isEqualTo("OK");
     ask(redis, "CLUSTER", "REPLICATE", id(second));
-    await("Redis has our shard ID", () -> shardId(redis).equals(shardId(second)));
+    Poll.until("Redis has our shard ID", () -> shardId(redis).equals(shardId(second)));
 
     ours.close();
     int restarted = cluster.ours("replica").port();
@@ -90,7 +90,7 @@ final class PingExtensionsTest {
     assertThat(ask(redis, "CLUSTER", "FORGET", firstId)).isEqualTo("OK");
     assertThat(ask(ours, "CLUSTER", "FORGET", secondId)).isEqualTo("OK");
 
-    await("both are forgotten", () -> !knows(ours, firstId) && !knows(redis, secondId));
+    Poll.until("both are forgotten", () -> !knows(ours, firstId) && !knows(redis, secondId));
     assertThat(ask(ours, "CLUSTER", "FORGET", firstId)).isEqualTo("OK");
     assertThat(ask(ours, "CLUSTER", "FORGET", "0".repeat(40))).contains("Unknown node");
   }

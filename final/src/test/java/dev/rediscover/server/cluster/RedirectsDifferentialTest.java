@@ -5,15 +5,14 @@ import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
 import static dev.rediscover.lessons.RealRedis.freePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,13 +69,12 @@ class RedirectsDifferentialTest {
     }
   }
 
-  private static void awaitState(int port, String state) throws InterruptedException {
-    long end = WaitLimit.endNanos(2);
+  private static void awaitState(int port, String state) {
     try (Wire wire = Wire.to(port)) {
-      while (!wire.ask("CLUSTER", "INFO").contains("cluster_state:" + state)) {
-        assertThat(System.nanoTime()).as("the cluster's state is " + state).isLessThan(end);
-        TimeUnit.MILLISECONDS.sleep(20);
-      }
+      Poll.until(
+          () -> "the cluster's state is " + state,
+          Poll.limit(2),
+          () -> wire.ask("CLUSTER", "INFO").contains("cluster_state:" + state));
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RestartedClusterReplicaTest {
   @TempDir Path folder;
 
-  private static void awaitLink(RunningServer replica) throws InterruptedException {
-    await("the link is up", () -> replica.info("master_link_status").equals("up"));
+  private static void awaitLink(RunningServer replica) {
+    Poll.until("the link is up", () -> replica.info("master_link_status").equals("up"));
   }
 
   /// A key whose deadline is past is its primary's to delete: until then commands may come that mean it.
@@ -33,13 +33,14 @@ class RestartedClusterReplicaTest {
       String busPort = ask(port, "CLUSTER", "NODES").split("[ :@]")[3];
       ask(replica.port(), "CLUSTER", "MEET", "127.0.0.1", "" + port, busPort);
       String id = id(port);
-      await("it knows its primary", () -> ask(replica.port(), "CLUSTER", "NODES").contains(id));
+      Poll.until(
+          "it knows its primary", () -> ask(replica.port(), "CLUSTER", "NODES").contains(id));
       assertThat(ask(replica.port(), "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
       awaitLink(replica);
-      await("the primary serves", () -> ask(port, "SET", "k", "v").equals("OK"));
+      Poll.until("the primary serves", () -> ask(port, "SET", "k", "v").equals("OK"));
       ask(port, "DEBUG", "SET-ACTIVE-EXPIRE", "0");
       ask(port, "SET", "mortal", "v", "PX", "1");
-      await("the replica has both", () -> ask(replica.port(), "DBSIZE").equals("2"));
+      Poll.until("the replica has both", () -> ask(replica.port(), "DBSIZE").equals("2"));
       ask(replica.port(), "SAVE");
       String sent = primary.info("sync_full");
       replica.close();
@@ -49,7 +50,7 @@ class RestartedClusterReplicaTest {
       assertThat(ask(again.port(), "DBSIZE")).as("keys after the restart").isEqualTo("2");
       assertThat(primary.info("sync_full")).as("snapshots that the primary sent").isEqualTo(sent);
       ask(port, "DEBUG", "SET-ACTIVE-EXPIRE", "1");
-      await("the primary deletes it", () -> ask(again.port(), "DBSIZE").equals("1"));
+      Poll.until("the primary deletes it", () -> ask(again.port(), "DBSIZE").equals("1"));
     } finally {
       cluster.close();
     }

@@ -2,8 +2,8 @@ package dev.rediscover.server.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.ConfiguredServer;
-import dev.rediscover.server.testing.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,12 +77,12 @@ final class DocumentedExamplesTest {
     assertThat(run("persistence.md", "The append only file"))
         .startsWith("OK", "# Persistence")
         .contains("aof_enabled:1");
-    awaitRewrite();
+    BackgroundWork.awaitIdle(server.client());
 
     Files.createDirectory(folder.resolve("moved"));
     assertThat(run("persistence.md", "Changing the directory"))
         .containsExactly("OK", "Background append only file rewriting started");
-    awaitRewrite();
+    BackgroundWork.awaitIdle(server.client());
     assertThat(folder.resolve("moved/appendonlydir/appendonly.aof.manifest")).exists();
 
     run("persistence.md", "Backup and restore");
@@ -90,15 +90,6 @@ final class DocumentedExamplesTest {
         .content(StandardCharsets.ISO_8859_1)
         .startsWith("REDIS0010")
         .contains("grape");
-  }
-
-  private void awaitRewrite() {
-    Poll.soon(
-        "the AOF rewrite finishes",
-        () ->
-            server
-                .ask("INFO", "persistence")
-                .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
   }
 
   /// Runs the `redis-cli` blocks of one section, and returns their output lines.

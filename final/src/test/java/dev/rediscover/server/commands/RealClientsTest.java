@@ -3,8 +3,7 @@ package dev.rediscover.server.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.server.testing.Poll;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.LettuceFutures;
@@ -246,11 +245,7 @@ final class RealClientsTest {
       writer.sync().set("cached", "1");
       assertThat(cache.get("cached")).isEqualTo("1");
       writer.sync().set("cached", "2");
-      long end = WaitLimit.endNanos();
-      while (cache.get("cached").equals("1")) {
-        assertThat(System.nanoTime()).as("the cache hears of the change").isLessThan(end);
-        Poll.pause();
-      }
+      Poll.soon("the cache hears of the change", () -> !cache.get("cached").equals("1"));
       assertThat(kept).containsEntry("cached", "2");
     } finally {
       client.shutdown(Duration.ZERO, Duration.ofSeconds(5));

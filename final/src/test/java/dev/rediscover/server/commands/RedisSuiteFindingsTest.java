@@ -2,8 +2,8 @@ package dev.rediscover.server.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,7 @@ final class RedisSuiteFindingsTest {
 
   private void block(String command) {
     client.sendCommand(command.split(" "));
-    Poll.until("the client blocks", () -> ask(admin, "INFO").contains("blocked_clients:1"));
+    Poll.eventually("the client blocks", () -> ask(admin, "INFO").contains("blocked_clients:1"));
   }
 
   private void logIn(String rules) {

@@ -57,7 +57,8 @@ final class AsyncFlushTest {
 
     wire.ask("SET", "k1", "new");
     wire.ask("DEBUG", "PAUSE-CRON", "0");
-    server.await("the keys are freed", () -> old.size() == 0);
+    server.awaitIdle();
+    assertThat(server.onEngine(old::size)).isZero();
     assertThat(info("lazyfreed_objects")).isEqualTo(KEYS);
     assertThat(info("used_memory")).isLessThan(full / 4);
     assertThat(wire.ask("GET", "k1")).isEqualTo("$3\r\nnew\r\n");

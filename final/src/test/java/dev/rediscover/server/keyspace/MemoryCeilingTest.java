@@ -348,7 +348,7 @@ final class MemoryCeilingTest {
   @Test
   void script_stopsWithOom_atTheEndOfTheOverdraft_andItsWritesAreLogged() {
     run("CONFIG SET appendonly yes");
-    server.await("the first rewrite", () -> !server.node().log.isRewriting());
+    server.awaitIdle();
     long ceiling = leaveRoom(MB, 4 * MB);
     String script = "for i=1,9999 do redis.call('SET','k'..i,string.rep('v',4000)) end";
     assertThat(wire.ask("EVAL", script, "0")).startsWith("-OOM ");
@@ -434,7 +434,7 @@ final class MemoryCeilingTest {
     String script = "for i=0,39 do redis.call('SETRANGE','k'..i,0,'x') end";
     assertThat(wire.ask("EVAL", script, "0")).doesNotStartWith("-");
     run("CONFIG SET rdb-key-save-delay 0");
-    server.await("the snapshot", () -> !server.node().snapshots.lock().isHeld());
+    server.awaitIdle();
     assertThat(Long.parseLong(server.info("rdb_last_cow_size"))).isLessThan(4 * MB);
     run("DEBUG RELOAD NOSAVE");
     assertThat(ask("DEBUG DIGEST")).isEqualTo(digest);

@@ -3,6 +3,7 @@ package dev.rediscover.server.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.ConfiguredServer;
@@ -91,8 +92,7 @@ final class RenameCommandTest {
         Wire paused = Wire.to(server.server().port())) {
       server.ask("CLIENT", "PAUSE", "600000", "WRITE");
       paused.send("INCR n\r\nINCR n\r\n");
-      RaftGroup.await(
-          "the client is paused", () -> server.ask("INFO").contains("blocked_clients:1"));
+      Poll.until("the client is paused", () -> server.ask("INFO").contains("blocked_clients:1"));
       server.ask("CLIENT", "UNPAUSE");
       assertThat(paused.reply() + paused.reply()).isEqualTo(":-1\r\n:-2\r\n");
     }
@@ -130,10 +130,10 @@ final class RenameCommandTest {
         ConfiguredServer replica =
             start("b", RENAMES + "replicaof 127.0.0.1 " + primary.server().port())) {
       primary.ask("SET", "old", "v");
-      RaftGroup.await("the full sync ends", () -> replica.ask("GET", "old").equals(VALUE));
+      Poll.until("the full sync ends", () -> replica.ask("GET", "old").equals(VALUE));
       primary.ask("FLUSHALL");
       primary.ask("SET", "k", "v");
-      RaftGroup.await("the write arrives", () -> replica.ask("GET", "k").equals(VALUE));
+      Poll.until("the write arrives", () -> replica.ask("GET", "k").equals(VALUE));
       assertThat(replica.ask("DBSIZE")).isEqualTo(":1\r\n");
     }
   }
@@ -149,11 +149,11 @@ final class RenameCommandTest {
       source.ask("CLUSTER", "MEET", "127.0.0.1", "" + port, bus);
       ClusterFolder.awaitOk(source.server().port(), port);
       String id = ClusterFolder.id(port);
-      RaftGroup.await("the target is known", () -> source.ask("CLUSTER", "NODES").contains(id));
+      Poll.until("the target is known", () -> source.ask("CLUSTER", "NODES").contains(id));
       assertThat(source.ask("PUT", "k", "v")).isEqualTo(OK);
       assertThat(source.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "7629", "7629", "NODE", id))
           .isEqualTo(OK);
-      RaftGroup.await("the key has moved", () -> target.ask("GET", "k").equals(VALUE));
+      Poll.until("the key has moved", () -> target.ask("GET", "k").equals(VALUE));
     }
   }
 
@@ -164,15 +164,15 @@ final class RenameCommandTest {
         String.format(
             Locale.ROOT, "port %d\nraft-members 127.0.0.1:%d\nraft-shards 2\n", port, port);
     try (ConfiguredServer server = start("a", RENAMES + member)) {
-      RaftGroup.await("the write commits", () -> server.ask("PUT", "k", "v").equals(OK));
+      Poll.until("the write commits", () -> server.ask("PUT", "k", "v").equals(OK));
       assertThat(ClusterFolder.ask(port + 100, "FLUSHALL")).startsWith("ERR unknown command");
-      RaftGroup.await(
+      Poll.until(
           "the second shard serves",
           () -> ClusterFolder.ask(port + 100, "PUT", "a", "v").equals("OK"));
     }
     try (ConfiguredServer server = start("a", RENAMES + member)) {
-      RaftGroup.await("the log is replayed", () -> server.ask("GET", "k").equals(VALUE));
-      RaftGroup.await(
+      Poll.until("the log is replayed", () -> server.ask("GET", "k").equals(VALUE));
+      Poll.until(
           "the second shard's too", () -> ClusterFolder.ask(port + 100, "GET", "a").equals("v"));
     }
   }
@@ -189,8 +189,7 @@ final class RenameCommandTest {
     try (ConfiguredServer a = start("a", group + one);
         ConfiguredServer b = start("b", group + two)) {
       for (ConfiguredServer member : List.of(a, b)) {
-        RaftGroup.await(
-            "a leader is known", () -> member.ask("RAFT", "LEADER").contains("127.0.0.1"));
+        Poll.until("a leader is known", () -> member.ask("RAFT", "LEADER").contains("127.0.0.1"));
       }
       for (ConfiguredServer member : List.of(a, b)) {
         assertThat(member.ask("USE", "1")).isEqualTo(OK);

@@ -3,8 +3,8 @@ package dev.rediscover.server.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,9 +79,9 @@ final class RequestMemoryTest {
     setCeiling(200 * KB);
     other.ask("CLIENT", "PAUSE", "100000", "WRITE");
     wire.sendCommand("DEL", "k");
-    Poll.until("the client is paused", () -> other.ask("CLIENT", "LIST").contains("flags=b"));
+    Poll.eventually("the client is paused", () -> other.ask("CLIENT", "LIST").contains("flags=b"));
     wire.sendCommand("EXISTS", "k".repeat(1000 * KB));
-    Poll.until(
+    Poll.eventually(
         "all is read", () -> Long.parseLong(server.info("total_net_input_bytes")) > 1000 * KB);
     other.ask("CLIENT", "UNPAUSE");
     assertThat(wire.readToEnd()).isEqualTo(":0\r\n" + NOT_RECEIVED);

@@ -2,8 +2,8 @@ package dev.rediscover.server.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Path;
@@ -68,7 +68,8 @@ final class SmallHeapTest {
 
     try (Wire unread = server.connect(server.port())) {
       unread.flood("GET k0\r\n".repeat(20_000));
-      Poll.until("the client is refused", () -> wire.ask("CLIENT", "LIST").contains("flags=c"));
+      Poll.eventually(
+          "the client is refused", () -> wire.ask("CLIENT", "LIST").contains("flags=c"));
       String reply = unread.reply();
       while (reply.startsWith("$5000")) {
         reply = unread.reply();

@@ -2,7 +2,7 @@ package dev.rediscover.server.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.Arrays;
@@ -105,12 +105,9 @@ final class LatencyTest {
       wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu", "maxmemory-samples", "10000");
       wire.ask("CONFIG", "SET", "maxmemory", "1mb");
       // The first cycle may be a short one; more follow.
-      String events = "";
-      long end = WaitLimit.endNanos();
-      while (!events.contains("\r\neviction-cycle\r\n") && System.nanoTime() < end) {
-        events = wire.ask("LATENCY", "LATEST");
-      }
-      assertThat(events).contains("\r\neviction-cycle\r\n");
+      String event = "\r\neviction-cycle\r\n";
+      Poll.within(Poll.limit(1), () -> wire.ask("LATENCY", "LATEST").contains(event));
+      assertThat(wire.ask("LATENCY", "LATEST")).contains(event);
     }
   }
 }

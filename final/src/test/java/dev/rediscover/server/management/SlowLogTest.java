@@ -2,8 +2,8 @@ package dev.rediscover.server.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +30,7 @@ final class SlowLogTest {
       String[] words = blocking.split(" ");
       other.ask("SLOWLOG", "RESET");
       blocked.sendCommand(words);
-      Poll.until("the client blocks", () -> other.ask("INFO").contains("blocked_clients:1"));
+      Poll.eventually("the client blocks", () -> other.ask("INFO").contains("blocked_clients:1"));
       assertThat(other.ask("SLOWLOG", "GET", "-1")).doesNotContain(words[0]);
 
       other.ask(release.replace("ID", id).split(" "));

@@ -1,11 +1,11 @@
 package dev.rediscover.server.migration;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
@@ -92,7 +92,7 @@ final class ComingSlotsTest {
   @Test
   void sourceIsLost_whatHasComeGoes() throws Exception {
     halfWay().close();
-    await("the key goes", () -> keysIn(target, ARRIVING).equals("0"));
+    Poll.until("the key goes", () -> keysIn(target, ARRIVING).equals("0"));
   }
 
   @Test
@@ -113,14 +113,14 @@ final class ComingSlotsTest {
     meet(third);
     awaitOk(third);
     String owner = "(?s).*" + id(third) + "[^\n]*connected 0\\b.*";
-    await("the target knows the third", () -> ask(target, "CLUSTER", "NODES").matches(owner));
+    Poll.until("the target knows the third", () -> ask(target, "CLUSTER", "NODES").matches(owner));
     String failed = "(?s).*" + id(source) + " \\S+ master,fail .*";
     try (Wire wire = halfWay()) {
       wire.ask("CLUSTER", "SYNCSLOTS", "STREAM");
       sourceNode.close();
       ask(third, "CONFIG", "SET", "cluster-node-timeout", "500");
       ask(target, "CONFIG", "SET", "cluster-node-timeout", "500");
-      await("the source has failed", () -> ask(target, "CLUSTER", "NODES").matches(failed));
+      Poll.until("the source has failed", () -> ask(target, "CLUSTER", "NODES").matches(failed));
 
       assertThat(wire.ask("CLUSTER", "SYNCSLOTS", "TAKE")).startsWith("-NOTTAKEN");
     }
@@ -153,7 +153,7 @@ final class ComingSlotsTest {
     int replica = cluster.ours().port();
     meet(replica);
     String primary = id(port);
-    await("they know each other", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
+    Poll.until("they know each other", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
     ask(replica, "CLUSTER", "REPLICATE", primary);
     return replica;
   }
@@ -163,11 +163,11 @@ final class ComingSlotsTest {
     ask(source, "SET", ARRIVING, "1");
     ask(target, "SET", OWN, "1");
     ask(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "10000", "16383", "NODE", id(target));
-    await("the source is a replica", () -> ask(source, "INFO").contains("role:slave"));
+    Poll.until("the source is a replica", () -> ask(source, "INFO").contains("role:slave"));
   }
 
-  private static void awaitLinkUp(int replica) throws InterruptedException {
-    await("the link is up", () -> ask(replica, "INFO").contains("master_link_status:up"));
+  private static void awaitLinkUp(int replica) {
+    Poll.until("the link is up", () -> ask(replica, "INFO").contains("master_link_status:up"));
   }
 
   @Test
@@ -186,7 +186,7 @@ final class ComingSlotsTest {
 
     assertThat(ask(source, "CLUSTER", "FAILOVER", "TAKEOVER")).isEqualTo("OK");
 
-    await("the key is visible", () -> ask(source, "DBSIZE").equals("1"));
+    Poll.until("the key is visible", () -> ask(source, "DBSIZE").equals("1"));
     assertThat(folder.resolve("node0/nodes.conf.incoming")).doesNotExist();
   }
 
@@ -196,9 +196,9 @@ final class ComingSlotsTest {
     ask(source, "SET", ARRIVING, "1");
     awaitLinkUp(replica);
     try (Wire _ = halfWay()) {
-      await("it has the arriving key", () -> keysIn(replica, ARRIVING).equals("1"));
+      Poll.until("it has the arriving key", () -> keysIn(replica, ARRIVING).equals("1"));
       String primary = id(source);
-      await(
+      Poll.until(
           "it knows the source", () -> ask(replica, "CLUSTER", "REPLICATE", primary).equals("OK"));
       awaitLinkUp(replica);
 
@@ -214,7 +214,7 @@ final class ComingSlotsTest {
       awaitLinkUp(replica);
 
       assertThat(keysIn(replica, ARRIVING)).isEqualTo("1");
-      await("the arriving key is hidden", () -> ask(replica, "DBSIZE").equals("0"));
+      Poll.until("the arriving key is hidden", () -> ask(replica, "DBSIZE").equals("0"));
     }
   }
 
@@ -222,15 +222,15 @@ final class ComingSlotsTest {
   void replicaThatTakesOver_deletesWhatIsNotWhole() throws Exception {
     int replica = replicaOf(target);
     ask(target, "SET", OWN, "1");
-    await("the replica has a key", () -> keysIn(replica, OWN).equals("1"));
+    Poll.until("the replica has a key", () -> keysIn(replica, OWN).equals("1"));
     ClusterFolder.awaitElectable(replica, source, target);
     try (Wire _ = halfWay()) {
-      await("it has the arriving one", () -> keysIn(replica, ARRIVING).equals("1"));
+      Poll.until("it has the arriving one", () -> keysIn(replica, ARRIVING).equals("1"));
       assertThat(ask(replica, "DBSIZE")).isEqualTo("1");
       ask(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
-      await("it deletes that", () -> keysIn(replica, ARRIVING).equals("0"));
+      Poll.until("it deletes that", () -> keysIn(replica, ARRIVING).equals("0"));
       assertThat(keysIn(replica, OWN)).isEqualTo("1");
-      await("the old primary has none", () -> keysIn(target, ARRIVING).equals("0"));
+      Poll.until("the old primary has none", () -> keysIn(target, ARRIVING).equals("0"));
       assertThat(keysIn(target, OWN)).isEqualTo("1");
     }
   }

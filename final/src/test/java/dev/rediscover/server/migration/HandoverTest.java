@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.cluster.BusCounts;
 import dev.rediscover.cluster.BusMessage;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ final class HandoverTest {
 
     cluster.relay(TARGET).resume();
 
-    Poll.soon("the failover starts", () -> cluster.isPausedForFailover(SOURCE));
+    Poll.until("the failover starts", () -> cluster.isPausedForFailover(SOURCE));
     assertThat(cluster.owner()).isEqualTo(TARGET);
   }
 
@@ -122,7 +122,7 @@ final class HandoverTest {
     try (Wire blocked = cluster.node(SOURCE).connect();
         Wire peer = cluster.node(SOURCE).connect()) {
       blocked.sendCommand("BLPOP", MOVING, "0");
-      Poll.soon("it blocks", () -> cluster.node(SOURCE).info("blocked_clients").equals("1"));
+      Poll.until("it blocks", () -> cluster.node(SOURCE).info("blocked_clients").equals("1"));
 
       peer.send(
           String.join(

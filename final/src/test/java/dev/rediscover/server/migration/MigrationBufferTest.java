@@ -5,16 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.MemoryCeiling;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,14 +36,6 @@ final class MigrationBufferTest {
         "180000");
   }
 
-  private static void await(String what, BooleanSupplier condition) {
-    long end = WaitLimit.endNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as(what).isLessThan(end);
-      Poll.pause();
-    }
-  }
-
   @Test
   void frozenTarget_bufferIsCountedAndBounded_andTheSlotsStay() throws IOException {
     int sourceBus = FreePorts.next();
@@ -57,9 +47,9 @@ final class MigrationBufferTest {
       wire.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
       toTarget.ask("CLUSTER", "MEET", "127.0.0.1", "" + source.port(), "" + sourceBus);
       String id = toTarget.ask("CLUSTER", "MYID").lines().toList().get(1);
-      await("the nodes meet", () -> wire.ask("CLUSTER", "NODES").contains(id));
-      await("the source serves", () -> wire.ask("CLUSTER", "INFO").contains("state:ok"));
-      await("the target serves", () -> toTarget.ask("CLUSTER", "INFO").contains("state:ok"));
+      Poll.soon("the nodes meet", () -> wire.ask("CLUSTER", "NODES").contains(id));
+      Poll.soon("the source serves", () -> wire.ask("CLUSTER", "INFO").contains("state:ok"));
+      Poll.soon("the target serves", () -> toTarget.ask("CLUSTER", "INFO").contains("state:ok"));
       String value = "v".repeat(200_000);
       for (int i = 0; i < 100; i++) {
         wire.ask("SET", "k" + i, value);
@@ -71,7 +61,7 @@ final class MigrationBufferTest {
       try {
         assertThat(wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id))
             .isEqualTo("+OK\r\n");
-        await(
+        Poll.soon(
             "the snapshot begins",
             () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
         long before = Long.parseLong(RunningServer.value(wire.ask("INFO"), "used_memory"));

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.Engine;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.Slots;
@@ -148,7 +148,7 @@ final class MigrationCluster implements AutoCloseable {
   /// Waits until all running nodes agree on the owner of the moving slot, and returns it.
   int owner() {
     int[] owner = new int[1];
-    Poll.soon(
+    Poll.until(
         "the nodes agree on the slot's owner",
         () -> {
           int[] views = running().map(this::ownerSeenBy).distinct().toArray();
@@ -194,7 +194,7 @@ final class MigrationCluster implements AutoCloseable {
   void awaitMigrationsEnded() {
     running()
         .forEach(node ->
-            Poll.soon(
+            Poll.until(
                 "the migration ends on node " + node,
                 () -> migration(node, "state").matches("|success|failed|cancelled")));
   }
@@ -229,19 +229,19 @@ final class MigrationCluster implements AutoCloseable {
   void awaitStable() {
     for (int shard = 0; shard < 2; shard++) {
       int first = shard;
-      Poll.soon("a shard has one primary", () -> isPrimary(first) != isPrimary(partner(first)));
+      Poll.until("a shard has one primary", () -> isPrimary(first) != isPrimary(partner(first)));
       awaitReplica(primaryOf(shard));
     }
     running()
         .forEach(node ->
-            Poll.soon(
+            Poll.until(
                 "node " + node + " serves",
                 () -> ask(node, "CLUSTER", "INFO").contains("cluster_state:ok")));
   }
 
   private void awaitReplica(int primary) {
     int replica = partner(primary);
-    Poll.soon(
+    Poll.until(
         "node " + replica + " has caught up",
         () ->
             ask(replica, "INFO", "replication").contains("master_link_status:up")
@@ -253,7 +253,7 @@ final class MigrationCluster implements AutoCloseable {
   }
 
   /// Waits until the primary's replica could replace it without loss.
-  void awaitElectable(int primary) throws InterruptedException {
+  void awaitElectable(int primary) {
     int replica = partner(primary);
     awaitReplica(primary);
     int[] others = running().filter(node -> node != replica).map(node -> ports[node]).toArray();
@@ -266,7 +266,7 @@ final class MigrationCluster implements AutoCloseable {
     assertThat(ask(partner(primary), "CLUSTER", "FAILOVER")).isEqualTo("OK");
     // The message follows the request on the same link.
     ask(partner(primary), "PUBLISH", "marker", "");
-    Poll.soon("the request arrives", () -> !publications(primary).equals(before));
+    Poll.until("the request arrives", () -> !publications(primary).equals(before));
   }
 
   private String publications(int node) {
@@ -286,7 +286,7 @@ final class MigrationCluster implements AutoCloseable {
     String listed = "(?s).*" + id(replica) + " \\S+ (myself,)?master .*";
     running()
         .forEach(node ->
-            Poll.soon(
+            Poll.until(
                 "node " + node + " knows of the promotion",
                 () -> ask(node, "CLUSTER", "NODES").matches(listed)));
   }

@@ -2,8 +2,8 @@ package dev.rediscover.server.migration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class MigrationRelay implements AutoCloseable {
 
   /// Waits until the migration has stopped. The target has then applied all earlier commands.
   void awaitStop() {
-    Poll.soon("the migration reaches the next stage", this::isStopped);
+    Poll.until("the migration reaches the next stage", this::isStopped);
   }
 
   private synchronized boolean isStopped() {

@@ -6,9 +6,9 @@ import static dev.rediscover.server.migration.MigrationWorkload.SESSION_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.eviction.EvictionPolicy;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.migration.ModelClient.Pending;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,7 +156,7 @@ final class MigrationRound {
       return;
     }
     if (stage == Stage.PAUSED) {
-      Poll.soon("the source pauses", () -> cluster.migration(source, "state").equals("paused"));
+      Poll.until("the source pauses", () -> cluster.migration(source, "state").equals("paused"));
       held.add(client.send(source, workload.nextWrite()));
     }
     client.writeUndeclared(source);
@@ -205,7 +205,7 @@ final class MigrationRound {
   private static void evictAll(RunningServer server, String tag, EvictionPolicy policy) {
     try (Wire wire = server.connect()) {
       wire.ask("CONFIG", "SET", "maxmemory-policy", policy.redisName(), "maxmemory", "1");
-      Poll.soon(
+      Poll.until(
           "no key is left to evict",
           () -> wire.ask("SET", tag + "probe", "", "EX", "3600").startsWith("-OOM"));
       wire.ask("CONFIG", "SET", "maxmemory", "0");
@@ -266,7 +266,7 @@ final class MigrationRound {
     int owner = cluster.owner();
     int before = cluster.movingKeys(owner);
     cluster.advanceLazily(3L * SESSION_MILLIS);
-    Poll.soon(
+    Poll.until(
         "the owner expires the keys that the model expires",
         () -> {
           int keys = cluster.movingKeys(owner);

@@ -4,8 +4,8 @@ import static dev.rediscover.server.migration.MigrationCluster.MOVING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
@@ -79,7 +79,7 @@ final class ModelClient {
   Pending block(int node) {
     String[] move = {"BLMOVE", MOVING + "jobs", MOVING + "done", "LEFT", "RIGHT", "0"};
     Pending blocked = send(node, List.<String[]>of(move));
-    Poll.soon("the client blocks", () -> cluster.node(node).info("blocked_clients").equals("1"));
+    Poll.until("the client blocks", () -> cluster.node(node).info("blocked_clients").equals("1"));
     return blocked;
   }
 
@@ -107,7 +107,7 @@ final class ModelClient {
   /// Requires that exactly one primary accepts a write to each slot.
   void checkEverySlotAnswers() {
     cluster.owner();
-    Poll.soon(
+    Poll.until(
         "every slot answers",
         () -> {
           List<String> first = replies(send(cluster.primaryOf(0), PROBES));
@@ -126,7 +126,7 @@ final class ModelClient {
     for (int node : List.of(owner, MigrationCluster.partner(owner))) {
       assertThat(contents(cluster.node(node))).as("the data of node %d", node).isEqualTo(expected);
       int other = node ^ 1;
-      Poll.soon("node " + other + " has deleted the keys", () -> cluster.movingKeys(other) == 0);
+      Poll.until("node " + other + " has deleted the keys", () -> cluster.movingKeys(other) == 0);
     }
   }
 

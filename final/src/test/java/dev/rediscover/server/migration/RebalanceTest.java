@@ -1,10 +1,10 @@
 package dev.rediscover.server.migration;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import java.nio.file.Path;
@@ -38,7 +38,8 @@ final class RebalanceTest {
       ask(ports[0], "CLUSTER", "MEET", "127.0.0.1", "" + ports[node], bus);
     }
     for (int port : ports) {
-      await("all know each other", () -> knows(port, "known_nodes:3") && knows(port, "state:ok"));
+      Poll.until(
+          "all know each other", () -> knows(port, "known_nodes:3") && knows(port, "state:ok"));
     }
   }
 
@@ -73,11 +74,11 @@ final class RebalanceTest {
     return sum;
   }
 
-  private void awaitSlots(int... wanted) throws InterruptedException {
+  private void awaitSlots(int... wanted) {
     for (int node = 0; node < ports.length; node++) {
       int port = ports[node];
       int its = wanted[node];
-      await("node " + node + " has " + its + " slots", () -> Math.abs(slots(port) - its) <= 1);
+      Poll.until("node " + node + " has " + its + " slots", () -> Math.abs(slots(port) - its) <= 1);
     }
   }
 
@@ -96,7 +97,7 @@ final class RebalanceTest {
       keys += Integer.parseInt(ask(port, "DBSIZE"));
     }
     assertThat(keys).isEqualTo(KEYS);
-    await("all see it", () -> rebalance(ports[2]).equals("*0\r\n"));
+    Poll.until("all see it", () -> rebalance(ports[2]).equals("*0\r\n"));
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.rediscover.server.migration;
 import static dev.rediscover.lessons.RealRedis.freePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
@@ -18,9 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +44,7 @@ final class SlotMovesTest {
     ask(second, "CLUSTER", "ADDSLOTSRANGE", "10000", "16383");
     ask(second, "CLUSTER", "SET-CONFIG-EPOCH", "2");
     ask(first, "CLUSTER", "MEET", "127.0.0.1", "" + second.port(), busPort(second));
-    await("both serve", () -> isOk(first) && isOk(second));
+    Poll.soon("both serve", () -> isOk(first) && isOk(second));
   }
 
   @AfterEach
@@ -85,14 +83,6 @@ final class SlotMovesTest {
 
   private static boolean isOk(RunningServer node) {
     return ask(node, "CLUSTER", "INFO").contains("cluster_state:ok");
-  }
-
-  private static void await(String what, BooleanSupplier isSo) throws InterruptedException {
-    long end = WaitLimit.endNanos();
-    while (!isSo.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("%s: in vain", what).isLessThan(end);
-      TimeUnit.MILLISECONDS.sleep(5);
-    }
   }
 
   /// How many moves a node knows of that are in a state.
@@ -152,8 +142,8 @@ final class SlotMovesTest {
           RunningServer to = round % 2 == 0 ? second : first;
           migrate(from, to, 0, 4999);
           int moved = round + 1;
-          await("both know that", () -> moves(from, "success") == moved);
-          await("both know that", () -> moves(to, "success") == moved);
+          Poll.soon("both know that", () -> moves(from, "success") == moved);
+          Poll.soon("both know that", () -> moves(to, "success") == moved);
         }
       } finally {
         isOver.set(true);
@@ -185,7 +175,7 @@ final class SlotMovesTest {
     String[] expireTime = {"PEXPIRETIME", "{v}mortal"};
     String deadline = ask(first, expireTime);
     migrate(first, second, Integer.parseInt(slot), Integer.parseInt(slot));
-    await("the slot moves", () -> moves(first, "success") == 1);
+    Poll.soon("the slot moves", () -> moves(first, "success") == 1);
     assertThat(digests(second)).isEqualTo(digests);
     assertThat(ask(second, expireTime)).isEqualTo(deadline);
     assertThat(ask(first, "DBSIZE")).isEqualTo(":0\r\n");
@@ -210,11 +200,11 @@ final class SlotMovesTest {
   private void migrateHalf() throws InterruptedException {
     ask(second, "CLIENT", "PAUSE", "60000", "WRITE");
     migrate(first, second, 0, 9000);
-    await("the snapshot is on its way", () -> moves(first, "stream") == 1);
+    Poll.soon("the snapshot is on its way", () -> moves(first, "stream") == 1);
   }
 
   private void expectNothingHasChanged(String digest) throws InterruptedException {
-    await("the target has nothing of it", () -> keysIn(second) == 0);
+    Poll.soon("the target has nothing of it", () -> keysIn(second) == 0);
     assertThat(ask(first, "DEBUG", "DIGEST")).isEqualTo(digest);
     assertThat(ask(first, "CLUSTER", "NODES")).contains(" 0-9999");
     assertThat(ask(first, "SET", "a", "1")).startsWith("-MOVED");
@@ -228,7 +218,7 @@ final class SlotMovesTest {
     assertThat(ask(first, "CLUSTER", "CANCELSLOTMIGRATIONS")).isEqualTo("+OK\r\n");
     assertThat(moves(first, "cancelled")).isEqualTo(1);
     ask(second, "CLIENT", "UNPAUSE");
-    await("the target knows it", () -> moves(second, "failed") == 1);
+    Poll.soon("the target knows it", () -> moves(second, "failed") == 1);
     expectNothingHasChanged(digest);
   }
 
@@ -237,7 +227,7 @@ final class SlotMovesTest {
     String digest = populate();
     migrateHalf();
     ask(second, "CLIENT", "KILL", "TYPE", "normal");
-    await("the source knows it", () -> moves(first, "failed") == 1);
+    Poll.soon("the source knows it", () -> moves(first, "failed") == 1);
     ask(second, "CLIENT", "UNPAUSE");
     expectNothingHasChanged(digest);
   }
@@ -248,15 +238,15 @@ final class SlotMovesTest {
     try (RunningServer replica = node("replica")) {
       ask(first, "CLUSTER", "MEET", "127.0.0.1", "" + replica.port(), busPort(replica));
       String primary = id(first);
-      await("they meet", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
+      Poll.soon("they meet", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
       ask(replica, "CLUSTER", "REPLICATE", primary);
-      await("it has all keys", () -> ask(replica, "DBSIZE").equals(":2000\r\n"));
+      Poll.soon("it has all keys", () -> ask(replica, "DBSIZE").equals(":2000\r\n"));
       ClusterFolder.awaitElectable(replica.port(), first.port(), second.port());
       migrateHalf();
       ask(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
-      await("the source gives up", () -> moves(first, "failed") == 1);
+      Poll.soon("the source gives up", () -> moves(first, "failed") == 1);
       ask(second, "CLIENT", "UNPAUSE");
-      await("the target has nothing of it", () -> keysIn(second) == 0);
+      Poll.soon("the target has nothing of it", () -> keysIn(second) == 0);
       assertThat(ask(replica, "DEBUG", "DIGEST")).isEqualTo(digest);
       assertThat(ask(replica, "CLUSTER", "NODES")).containsPattern("myself,master[^\n]* 0-9999");
     }

@@ -9,6 +9,7 @@ import static dev.rediscover.server.testing.DataDirectories.startWithAof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
@@ -137,13 +138,13 @@ final class AcceptedDataTest {
       ask(source, "CLUSTER", "MEET", "127.0.0.1", "" + target.port(), bus);
       String id = ClusterFolder.id(target.port());
       ClusterFolder.awaitOk(source.port(), target.port());
-      ClusterFolder.await("they meet", () -> ask(source, "CLUSTER", "NODES").contains(id));
+      Poll.until("they meet", () -> ask(source, "CLUSTER", "NODES").contains(id));
       fill(source, "");
       String digest = digest(source);
       String slot = ask(source, "CLUSTER", "KEYSLOT", "a").substring(1).strip();
       assertThat(ask(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", slot, slot, "NODE", id))
           .isEqualTo(OK);
-      ClusterFolder.await(
+      Poll.until(
           "the migration ends",
           () -> ask(source, "CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
       assertThat(digest(target)).isEqualTo(digest);
@@ -173,7 +174,7 @@ final class AcceptedDataTest {
       long before = replica.onEngine(() -> replica.replication().stream().offset());
       wire.send("INCR n\r\nSELECT 9\r\nSET n wrong\r\n");
       replica.await("INCR counts", () -> replica.replication().stream().offset() > before);
-      ClusterFolder.await("link down", () -> replica.info("master_link_status").equals("down"));
+      Poll.until("link down", () -> replica.info("master_link_status").equals("down"));
       assertThat(ask(replica, "GET", "n")).isEqualTo("$1\r\n1\r\n");
     }
   }

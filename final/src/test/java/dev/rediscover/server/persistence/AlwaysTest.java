@@ -2,8 +2,8 @@ package dev.rediscover.server.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;
@@ -93,9 +93,7 @@ final class AlwaysTest {
       clients.add(server.connect());
       clients.getLast().sendCommand("INCR", "all");
     }
-    while (!other.ask("GET", "all").equals("$2\r\n20\r\n")) {
-      Poll.pause();
-    }
+    Poll.until("all writes have run", () -> other.ask("GET", "all").equals("$2\r\n20\r\n"));
     disk.holdSyncs(false);
     for (Wire client : clients) {
       assertThat(client.readLine()).startsWith(":");

@@ -184,8 +184,7 @@ final class AofRecoveryTest {
         Wire wire = server.connect()) {
       disk.faults((call, _) -> call == DiskCall.RENAME ? DiskFault.ERROR : DiskFault.NONE);
       wire.ask("BGREWRITEAOF");
-      server.await("the failure", () -> !server.node().log.isRewriting());
-      server.node().diskThread.submit(() -> {}).get();
+      server.awaitIdle();
       assertThat(files.list()).noneMatch(name -> name.startsWith("temp-"));
     }
   }

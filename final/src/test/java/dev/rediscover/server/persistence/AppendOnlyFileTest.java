@@ -2,15 +2,13 @@ package dev.rediscover.server.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.DataDirectories;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,9 +34,7 @@ final class AppendOnlyFileTest {
     wire.ask("INCR", "number");
     wire.ask("SET", "mortal", "value", "PX", "100000");
     wire.ask("SET", "dead", "value", "PX", "1");
-    while (!wire.ask("GET", "dead").equals("$-1\r\n")) {
-      Poll.pause();
-    }
+    Poll.until("the key expires", () -> wire.ask("GET", "dead").equals("$-1\r\n"));
     wire.ask("RPUSH", "list", "a", "b", "c");
     wire.ask("LPOP", "list");
     wire.ask("SADD", "words", "a", "b", "c", "d");
@@ -56,21 +52,7 @@ final class AppendOnlyFileTest {
 
   private static void rewrite(RunningServer server, Wire wire) {
     assertThat(wire.ask("BGREWRITEAOF")).startsWith("+Background append only file rewriting ");
-    awaitRewritten(server);
-  }
-
-  private static void awaitRewritten(RunningServer server) {
-    DataDirectories.awaitRewrite(server);
-    awaitDisk(server);
-  }
-
-  /// Waits until the disk's thread has done what it had to, the old files' end included.
-  private static void awaitDisk(RunningServer server) {
-    try {
-      server.node().diskThread.submit(() -> {}).get();
-    } catch (InterruptedException | ExecutionException failed) {
-      throw new AssertionError(failed);
-    }
+    server.awaitIdle();
   }
 
   private List<String> files() throws IOException {
@@ -104,7 +86,7 @@ final class AppendOnlyFileTest {
       for (int i = 0; i < 3; i++) {
         wire.readLine();
       }
-      awaitRewritten(server);
+      server.awaitIdle();
       wire.ask("INCR", "number");
       before = digest(wire);
       assertThat(files())
@@ -150,7 +132,7 @@ final class AppendOnlyFileTest {
       fill(wire);
       assertThat(wire.ask("CONFIG", "SET", "appendonly", "yes")).isEqualTo("+OK\r\n");
       wire.ask("INCR", "number");
-      awaitRewritten(server);
+      server.awaitIdle();
       wire.ask("INCR", "number");
       before = digest(wire);
     }
@@ -191,7 +173,7 @@ final class AppendOnlyFileTest {
       for (int i = 0; i < 3; i++) {
         assertThat(wire.readLine()).isEqualTo("+OK\r\n");
       }
-      awaitRewritten(server);
+      server.awaitIdle();
       wire.ask("SET", "b", "1");
     }
     try (RunningServer server = start();
@@ -210,7 +192,7 @@ final class AppendOnlyFileTest {
       wire.ask("CONFIG", "SET", "appendonly", "no");
       assertThat(wire.ask("CONFIG", "SET", "dir", other.toString())).isEqualTo("+OK\r\n");
       assertThat(wire.ask("CONFIG", "SET", "appendonly", "yes")).isEqualTo("+OK\r\n");
-      awaitRewritten(server);
+      server.awaitIdle();
       wire.ask("SET", "b", "1");
     }
     try (RunningServer server = start("dir", other.toString());

@@ -72,7 +72,7 @@ final class DamagedLogTest {
         wire.ask(command);
       }
       wire.ask("BGREWRITEAOF");
-      server.await("it is rewritten", () -> !server.node().log.isRewriting());
+      server.awaitIdle();
       states.add(digest(server));
       for (String[] command : BEHIND_IT) {
         wire.ask(command);

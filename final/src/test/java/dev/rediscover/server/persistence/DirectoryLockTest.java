@@ -2,7 +2,6 @@ package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
 import static dev.rediscover.server.testing.DataDirectories.ask;
-import static dev.rediscover.server.testing.DataDirectories.awaitRewrite;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
 import static dev.rediscover.server.testing.DataDirectories.start;
 import static dev.rediscover.server.testing.DataDirectories.startWithAof;
@@ -61,7 +60,7 @@ final class DirectoryLockTest {
     try (RunningServer first = start(dir)) {
       assertThat(ask(first, "CONFIG", "SET", "appendonly", "yes")).isEqualTo(OK);
       assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
-      awaitRewrite(first);
+      first.awaitIdle();
       ask(first, "SET", "a", "1");
       ask(first, "CONFIG", "SET", "appendonly", "no");
       Path lock = dir.resolve("appendonlydir.appendonly.aof.lock");
@@ -160,7 +159,7 @@ final class DirectoryLockTest {
       first.onEngine(() -> first.node().diskThread.submit(() -> {}).get());
       assertThat(ask(second, "SAVE")).isEqualTo(OK);
       ask(first, "CONFIG", "SET", "rdb-key-save-delay", "0");
-      first.await("the save ends", () -> !first.node().snapshots.isSaving());
+      first.awaitIdle();
       assertThat(first.info("rdb_last_bgsave_status")).isEqualTo("ok");
     }
   }

@@ -3,7 +3,6 @@ package dev.rediscover.server.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;
@@ -12,6 +11,7 @@ import dev.rediscover.simulator.DiskFaults;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +56,7 @@ final class DiskTroubleTest {
               name + " is not " + value + ": " + wire.ask("INFO", "persistence"));
         }
       }
-      Poll.pause();
+      LockSupport.parkNanos(1_000_000);
       uptime.addAndGet(200);
       server.clock().advance(200);
     }

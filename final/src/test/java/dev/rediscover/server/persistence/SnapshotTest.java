@@ -46,10 +46,6 @@ final class SnapshotTest {
     }
   }
 
-  private static void awaitSaved(RunningServer server) {
-    server.await("the snapshot is written", () -> !server.node().snapshots.lock().isHeld());
-  }
-
   @Test
   void saved_isThereAgain() {
     String before;
@@ -85,7 +81,7 @@ final class SnapshotTest {
       for (int i = 0; i < 5; i++) {
         wire.readLine();
       }
-      awaitSaved(server);
+      server.awaitIdle();
       assertThat(digest(wire)).isNotEqualTo(before);
     }
     try (RunningServer server = start();
@@ -107,7 +103,7 @@ final class SnapshotTest {
       assertThat(wire.readLine()).isEqualTo("+OK\r\n");
       assertThat(wire.readLine()).isEqualTo(":0\r\n");
       assertThat(wire.readLine()).isEqualTo("+OK\r\n");
-      awaitSaved(server);
+      server.awaitIdle();
       assertThat(wire.ask("KEYS", "*")).isEqualTo("*1\r\n$4\r\nlate\r\n");
     }
     try (RunningServer server = start();
@@ -126,7 +122,7 @@ final class SnapshotTest {
       assertThat(wire.readLine()).isEqualTo("+OK\r\n");
       assertThat(wire.ask("INFO", "persistence"))
           .contains("rdb_changes_since_last_save:0\r\n", "rdb_last_bgsave_status:ok\r\n");
-      awaitSaved(server);
+      server.awaitIdle();
       assertThat(server.node().snapshots.history().count()).as("snapshots").isEqualTo(1);
     }
     try (RunningServer server = start();
@@ -160,7 +156,7 @@ final class SnapshotTest {
       fill(wire);
       assertThat(server.info("total_forks")).isEqualTo("0");
       wire.ask("BGSAVE");
-      awaitSaved(server);
+      server.awaitIdle();
       assertThat(server.info("total_forks")).isEqualTo("1");
       assertThat(Long.parseLong(server.info("latest_fork_usec"))).isPositive();
       assertThat(Long.parseLong(server.info("rdb_last_cow_size"))).isPositive();
@@ -296,7 +292,7 @@ final class SnapshotTest {
         assertThat(wire.readLine()).isEqualTo("-ERR Background save already in progress\r\n");
       }
       assertThat(wire.readLine()).isEqualTo("-ERR syntax error\r\n");
-      awaitSaved(server);
+      server.awaitIdle();
     }
   }
 
@@ -338,7 +334,8 @@ final class SnapshotTest {
       assertThat(wire.readLine()).isEqualTo("+OK\r\n");
       assertThat(wire.readLine()).isEqualTo(reply + "\r\n");
 
-      server.await("the RDB file is replaced", () -> server.node().snapshots.history().count() > 1);
+      server.awaitIdle();
+      assertThat(server.node().snapshots.history().count()).as("snapshots").isGreaterThan(1);
       assertThat(wire.ask("DEBUG", "RELOAD", "NOSAVE")).isEqualTo("+OK\r\n");
       assertThat(wire.ask("KEYS", "*")).isEqualTo("*1\r\n$4\r\nkept\r\n");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.persistence.DataFile;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import java.io.IOException;
@@ -73,7 +72,7 @@ final class WriteBeforeReplyTest {
       assertThat(file()).contains("second");
 
       disk.holdSyncs(false);
-      Poll.soon("the fsync ends", () -> server.info("aof_pending_bio_fsync").equals("0"));
+      server.awaitIdle();
       assertThat(wire.ask("WAITAOF", "0", "0", "0"))
           .as("whether the fsync covers a later write")
           .isEqualTo("*2\r\n:0\r\n:0\r\n");
@@ -91,7 +90,7 @@ final class WriteBeforeReplyTest {
         disk.awaitHeldSync();
         wire.ask("INCR", "counter");
         disk.holdSyncs(false);
-        Poll.soon("the fsync ends", () -> server.info("aof_pending_bio_fsync").equals("0"));
+        server.awaitIdle();
       }
       wire.ask("INCR", "counter");
       assertThat(file()).contains("#SUM");

@@ -2,11 +2,11 @@ package dev.rediscover.server.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.plugin.fixture.NotesPlugin;
 import dev.rediscover.server.plugin.fixture.TextPlugin;
 import dev.rediscover.server.testing.ConfiguredServer;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ final class PluginNode implements AutoCloseable {
   }
 
   void await(String line, String part) {
-    Poll.soon(
+    Poll.until(
         line + " replies " + part,
         () -> {
           assertThat(server.death()).as("why the server stopped").isNull();

@@ -54,7 +54,7 @@ class PluginPersistenceTest {
       node.run("TEXT.TWICE s", "SELECT 3", "MULTI", "NOTES.ADD k b", "NOTES.ADD k c", "EXEC");
       if (form.contains("preamble")) {
         node.run("BGREWRITEAOF");
-        node.await("INFO persistence", "aof_rewrite_in_progress:0");
+        node.server.awaitIdle();
       } else if (form.equals("rdb")) {
         node.run("SAVE");
       }
@@ -127,7 +127,7 @@ class PluginPersistenceTest {
       node.ask("NOTES.FAIL k45 exception");
       assertThat(node.server.info("rdb_bgsave_in_progress")).isEqualTo("1");
       node.run("CONFIG SET rdb-key-save-delay 0");
-      node.await("INFO persistence", "rdb_bgsave_in_progress:0");
+      node.server.awaitIdle();
     }
     try (var node = PluginNode.withFixtures(folder)) {
       assertThat(node.digest()).isEqualTo(digest);

@@ -4,7 +4,7 @@ import static dev.rediscover.server.plugin.PluginNode.OK;
 import static dev.rediscover.server.plugin.PluginNode.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.server.testing.Poll;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class PluginRaftTest {
 
       assertThat(group.ask(follower, "NOTES.BREAK", "add", "exception")).isEqualTo(OK);
       assertThat(group.ask(leader, "NOTES.ADD", "k", "b")).isEqualTo(OK);
-      RaftGroup.await("the follower stops", () -> group.server(follower).death() != null);
+      Poll.until("the follower stops", () -> group.server(follower).death() != null);
       assertThat(group.server(follower).death()).contains("NOTES.ADD failed on this member");
 
       group.stop(follower);
@@ -54,7 +54,8 @@ class PluginRaftTest {
     try (var node = PluginNode.withFixtures(folder, member)) {
       node.await("NOTES.GET k", "+a\r\n");
       node.run("RAFT SNAPSHOT");
-      Poll.soon("the snapshot exists", () -> !node.server.info("raft_snapshot_index").equals("-1"));
+      Poll.until(
+          "the snapshot exists", () -> !node.server.info("raft_snapshot_index").equals("-1"));
     }
     assertStops(member, "A value of type 'test-note' needs a plugin that is not loaded");
     try (var node = PluginNode.withFixtures(folder, member)) {
@@ -64,7 +65,7 @@ class PluginRaftTest {
 
   private void assertStops(String[] settings, String reason) throws IOException {
     try (var node = new PluginNode(folder, settings)) {
-      Poll.soon("the member stops", () -> node.server.death() != null);
+      Poll.until("the member stops", () -> node.server.death() != null);
       assertThat(node.server.death()).contains(reason);
     }
   }

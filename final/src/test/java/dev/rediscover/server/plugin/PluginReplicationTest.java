@@ -4,13 +4,13 @@ import static dev.rediscover.server.plugin.PluginNode.OK;
 import static dev.rediscover.server.plugin.PluginNode.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.replication.Following;
 import dev.rediscover.server.replication.fullsync.PrimarySnapshot;
 import dev.rediscover.server.replication.fullsync.ReplicaSnapshots;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.FakeReplica;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class PluginReplicationTest {
         Wire wire = replica.connect();
         var log = new CapturedLog(Following.class)) {
       wire.ask("REPLICAOF", "127.0.0.1", "" + primary.server.port());
-      Poll.soon("the link is up", () -> replica.info("master_link_status").equals("up"));
+      Poll.until("the link is up", () -> replica.info("master_link_status").equals("up"));
       primary.run("SET before v", "MULTI", "SET with v", write, "EXEC", "SET after v");
       log.await("needs a plugin that is not loaded");
       assertThat(replica.info("master_link_status")).isEqualTo("down");
@@ -73,7 +73,7 @@ class PluginReplicationTest {
 
       assertThat(wire.ask("MODULE", "LOAD", PluginJars.NOTES)).isEqualTo(OK);
       replica.clock().advance(11_000);
-      Poll.soon("it catches up", () -> wire.ask("DEBUG", "DIGEST").equals(primary.digest()));
+      Poll.until("it catches up", () -> wire.ask("DEBUG", "DIGEST").equals(primary.digest()));
       assertThat(primary.server.info("sync_full")).isEqualTo("1");
     }
   }

@@ -7,8 +7,8 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.Strictness;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
@@ -59,7 +59,7 @@ class LogFormatTest {
             .redirectOutput(output.toFile())
             .start();
     try {
-      Poll.until(
+      Poll.eventually(
           "all sources have logged",
           () -> read(output).contains("uncaught") && read(output).contains("org.apache.ratis"));
     } finally {
@@ -101,7 +101,8 @@ class LogFormatTest {
     try (var _ =
         ServerProcess.start(
             "--port", String.valueOf(port), "--dir", folder.toString(), "--logfile", "log")) {
-      Poll.until("the server is ready", () -> Files.exists(log) && read(log).contains("Ready"));
+      Poll.eventually(
+          "the server is ready", () -> Files.exists(log) && read(log).contains("Ready"));
       try (Wire client = Wire.to(port)) {
         assertThat(client.ask("CONFIG", "SET", "log-format", "xml"))
             .contains("legacy, logfmt, json");

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.Server;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import io.netty.channel.epoll.Epoll;
@@ -82,7 +82,7 @@ final class SupervisionTest {
 
   private static String receive(Socket socket) {
     ByteBuffer datagram = ByteBuffer.allocateDirect(256);
-    RaftGroup.await(
+    Poll.until(
         "a datagram arrives",
         () -> {
           try {

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.CapturedLog;
-import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -113,7 +113,7 @@ class RaftAddressesTest {
         var taken =
             new ServerSocket(group.member(0).raftPort(), 1, InetAddress.getLoopbackAddress())) {
       group.start(0);
-      RaftGroup.await("it stops", () -> group.server(0).death() != null);
+      Poll.until("it stops", () -> group.server(0).death() != null);
       assertThat(group.server(0).death()).contains("Raft port 127.0.0.1:" + taken.getLocalPort());
     }
   }
@@ -147,7 +147,7 @@ class RaftAddressesTest {
       original.stop(0);
 
       moved.start(0);
-      RaftGroup.await(
+      Poll.until(
           "an open log",
           () -> moved.ask(0, "RAFT", "NODES").contains(original.member(0).address()));
       assertThat(moved.ask(0, "GET", "k")).startsWith("-CLUSTERDOWN");

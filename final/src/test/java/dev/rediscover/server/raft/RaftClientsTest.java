@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.raft.shards.RaftShards;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.OtherClients;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.SlotSet;
@@ -55,7 +55,7 @@ class RaftClientsTest {
 
   /// Two groups, so two servers lead: one that leads both hands one over, and clients would notice.
   private static void awaitSpread() {
-    RaftGroup.await(
+    Poll.until(
         "two servers lead a group each",
         () -> {
           Set<Integer> leaders = new TreeSet<>();
@@ -161,7 +161,7 @@ class RaftClientsTest {
         ("SET " + keyOfFirstGroup() + " v\r\n")
             + "EVAL \"redis.call('PUBLISH', 'news', 'early') while true do end\" 0\r\n");
     try {
-      RaftGroup.await("the script is busy", () -> isBusy(leader));
+      Poll.until("the script is busy", () -> isBusy(leader));
       assertThat(other.ask("PING")).startsWith("-BUSY");
       assertThat(writer.isSilent()).as("the reply to SET is held").isTrue();
       assertThat(subscriber.isSilent()).as("the message is held").isTrue();

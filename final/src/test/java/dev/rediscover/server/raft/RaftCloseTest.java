@@ -9,6 +9,7 @@ import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.Place;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.rpc.EvictionStop;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.RaftGroup;
@@ -121,9 +122,9 @@ class RaftCloseTest {
       closed =
           CompletableFuture.runAsync(
               close, Thread.ofPlatform().daemon().name("close_" + self.port())::start);
-      RaftGroup.await("the close waits for the lock", () -> isWaitingIn(self, "close"));
+      Poll.until("the close waits for the lock", () -> isWaitingIn(self, "close"));
       ((AwaitToRun) eviction.get(log)).signal();
-      RaftGroup.await(
+      Poll.until(
           "the eviction waits for it too, or has stopped",
           () ->
               isWaitingIn(self, "checkAndEvictCache")
@@ -131,7 +132,7 @@ class RaftCloseTest {
                       .map(Thread::getName)
                       .noneMatch(name -> name.matches(".*_" + self.port() + "@.*cacheEviction.*")));
     }
-    RaftGroup.await("the log is closed", closed::isDone);
+    Poll.until("the log is closed", closed::isDone);
     assertThat(closed).isCompleted();
     if (byRatis) {
       OpenLog.close(logs);

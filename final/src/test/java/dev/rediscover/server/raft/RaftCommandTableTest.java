@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.command.Command;
 import dev.rediscover.command.CommandTable;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftGroup;
@@ -49,7 +50,7 @@ class RaftCommandTableTest {
   static void startMinority(@TempDir Path folder) throws IOException {
     group = new RaftGroup(folder, 2, "raft-election-timeout", "200");
     group.stop(1);
-    RaftGroup.await("no leader", () -> group.ask(0, "GET", "k").startsWith("-CLUSTERDOWN"));
+    Poll.until("no leader", () -> group.ask(0, "GET", "k").startsWith("-CLUSTERDOWN"));
   }
 
   @AfterAll

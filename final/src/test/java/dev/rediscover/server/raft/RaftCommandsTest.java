@@ -2,6 +2,7 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftGroup;
@@ -61,7 +62,7 @@ class RaftCommandsTest {
       reader.patience(Duration.ofSeconds(WaitLimit.seconds()));
       reader.ask("READONLY");
       reader.sendCommand("XREAD", "BLOCK", "0", "STREAMS", "news", "$");
-      RaftGroup.await("it waits", () -> group.server(follower).node().engine.waiters().size() == 1);
+      Poll.until("it waits", () -> group.server(follower).node().engine.waiters().size() == 1);
       assertThat(group.ask(leader, "XADD", "news", "2-1", "what", "new")).contains("2-1");
       assertThat(reader.reply()).contains("2-1").contains("new");
     }
@@ -84,7 +85,7 @@ class RaftCommandsTest {
     String id = group.ask(leader, "CLUSTER", "MYID").split("\r\n")[1];
     for (int i = 0; i < 3; i++) {
       int which = i;
-      RaftGroup.await(
+      Poll.until(
           "server " + i + " knows the leader",
           () -> group.ask(which, "CLUSTER", "INFO").contains("cluster_state:ok"));
       assertThat(group.ask(i, "CLUSTER", "SLOTS"))
@@ -152,7 +153,7 @@ class RaftCommandsTest {
 
   private static void awaitWaiting(int clients) {
     RunningServer server = group.server(group.leader());
-    RaftGroup.await(
+    Poll.until(
         clients + " clients wait", () -> server.info("blocked_clients").equals("" + clients));
   }
 
@@ -170,7 +171,7 @@ class RaftCommandsTest {
     assertThat(group.ask(follower, "DBSIZE")).isEqualTo(":" + (before + 1) + "\r\n");
     assertThat(server.info("expired_keys")).isEqualTo("0");
     group.ask(leader, "DEBUG", "SET-ACTIVE-EXPIRE", "1");
-    RaftGroup.await(
+    Poll.until(
         "the follower hears of it",
         () -> group.ask(follower, "DBSIZE").equals(":" + before + "\r\n"));
   }

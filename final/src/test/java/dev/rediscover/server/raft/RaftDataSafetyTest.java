@@ -1,8 +1,8 @@
 package dev.rediscover.server.raft;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.persistence.ReplaySession;
 import dev.rediscover.resp.RespWriter;
@@ -50,7 +50,7 @@ class RaftDataSafetyTest {
   @Timeout(120)
   void flush() {
     group.cut(-1);
-    await("FLUSHALL", () -> group.ask(group.leader(), "FLUSHALL").equals(OK));
+    Poll.until("FLUSHALL", () -> group.ask(group.leader(), "FLUSHALL").equals(OK));
   }
 
   private static void write(String prefix, int keys) {
@@ -60,7 +60,7 @@ class RaftDataSafetyTest {
   }
 
   private static void makeLeader(int member) {
-    await(
+    Poll.until(
         "member " + member + " leads",
         () -> {
           group.ask(group.leader(), "RAFT", "TRANSFER", group.address(member));
@@ -70,7 +70,7 @@ class RaftDataSafetyTest {
 
   private static String check() {
     String[] result = {""};
-    await(
+    Poll.until(
         "a complete check",
         () -> {
           result[0] = group.ask(group.leader(), "RAFT", "CHECK");
@@ -81,7 +81,7 @@ class RaftDataSafetyTest {
 
   private static void snapshot(int member) {
     assertThat(group.ask(member, "RAFT", "SNAPSHOT")).isEqualTo(OK);
-    await("the snapshot", () -> group.ask(member, "INFO", "raft").contains("in_progress:0"));
+    group.server(member).awaitIdle();
   }
 
   private static long raftBytes(int member) {
@@ -140,13 +140,13 @@ class RaftDataSafetyTest {
     }
     try (Wire blocked = Wire.to(group.port(first))) {
       blocked.sendCommand("BLPOP", "queue", "0");
-      await("BLPOP blocks", () -> group.ask(first, "INFO").contains("blocked_clients:1"));
-      await("load", () -> acknowledged.get() > 50);
+      Poll.until("BLPOP blocks", () -> group.ask(first, "INFO").contains("blocked_clients:1"));
+      Poll.until("load", () -> acknowledged.get() > 50);
       assertThat(group.ask(first, "RAFT", "TRANSFER", group.address(next))).isEqualTo(OK);
       assertThat(group.ask(first, "RAFT", "LEADER")).contains(group.address(next));
       assertThat(blocked.reply()).startsWith("-MOVED").contains(group.address(next));
       int before = acknowledged.get();
-      await("more load", () -> acknowledged.get() > before + 50);
+      Poll.until("more load", () -> acknowledged.get() > before + 50);
     } finally {
       isOver.set(true);
     }
@@ -178,10 +178,10 @@ class RaftDataSafetyTest {
     int first = group.leader();
     try (Wire blocked = Wire.to(group.port(first))) {
       blocked.sendCommand("BLPOP", "queue", "0");
-      await("BLPOP blocks", () -> group.ask(first, "INFO").contains("blocked_clients:1"));
+      Poll.until("BLPOP blocks", () -> group.ask(first, "INFO").contains("blocked_clients:1"));
       group.server(first).terminate();
       assertThat(blocked.reply()).startsWith("-MOVED").doesNotContain(group.address(first));
-      await(
+      Poll.until(
           "another member leads",
           () ->
               Stream.of(1, 2)
@@ -229,13 +229,13 @@ class RaftDataSafetyTest {
     int manual = group.leader();
     assertThat(group.ask(automatic, "CONFIG", "SET", "raft-bytes-kept", "4mb")).isEqualTo(OK);
     for (int i = 0; i < 40; i++) {
-      await("a write", () -> group.ask(group.leader(), "SET", "large", megabyte).equals(OK));
+      Poll.until("a write", () -> group.ask(group.leader(), "SET", "large", megabyte).equals(OK));
     }
     assertThat(raftBytes(manual)).isGreaterThan(40L << 20);
     snapshot(manual);
-    await("RAFT SNAPSHOT frees the log", () -> raftBytes(manual) < (20L << 20));
+    Poll.until("RAFT SNAPSHOT frees the log", () -> raftBytes(manual) < (20L << 20));
     group.awaitOld(automatic, ":" + (1 << 20) + "\r\n", "STRLEN", "large");
-    await("the byte limit frees the log", () -> raftBytes(automatic) < (24L << 20));
+    Poll.until("the byte limit frees the log", () -> raftBytes(automatic) < (24L << 20));
     assertThat(folder.resolve(group.port(manual) + "/dump.rdb")).doesNotExist();
   }
 
@@ -252,8 +252,8 @@ class RaftDataSafetyTest {
     assertThat(group.ask(member, "FLUSHALL")).isEqualTo(OK);
     assertThat(group.ask(member, "INCR", "counter")).isEqualTo(":1\r\n");
     group.ask(member, "CONFIG", "SET", "rdb-key-save-delay", "0");
-    await("SAVE", () -> group.ask(member, "SAVE").equals(OK));
-    await("the snapshot", () -> group.ask(member, "INFO", "raft").contains("in_progress:0"));
+    Poll.until("SAVE", () -> group.ask(member, "SAVE").equals(OK));
+    group.server(member).awaitIdle();
     Files.delete(folder.resolve(group.port(member) + "/dump.rdb"));
     group.stop(member);
     group.start(member);

@@ -2,6 +2,7 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftGroup;
@@ -57,7 +58,7 @@ class RaftFollowerTest {
     leader = connect(leaderIndex);
     follower = connect(followerIndex);
     admin = connect(followerIndex);
-    RaftGroup.await(
+    Poll.until(
         "the follower knows the leader",
         () -> admin.ask("RAFT", "LEADER").contains(group.address(leaderIndex)));
     assertThat(leader.ask("FLUSHALL")).isEqualTo(OK);
@@ -371,13 +372,13 @@ class RaftFollowerTest {
     enableForwarding();
     assertThat(follower.ask("SET", "k", "v")).isEqualTo(OK);
     int next = (leaderIndex + 2) % 3;
-    RaftGroup.await(
+    Poll.until(
         "the transfer",
         () -> {
           group.ask(leaderIndex, "RAFT", "TRANSFER", group.address(next));
           return admin.ask("RAFT", "LEADER").contains(group.address(next));
         });
     assertThat(follower.readToEnd()).isEmpty();
-    RaftGroup.await("a read", () -> group.ask(followerIndex, "GET", "k").equals(bulk("v")));
+    Poll.until("a read", () -> group.ask(followerIndex, "GET", "k").equals(bulk("v")));
   }
 }

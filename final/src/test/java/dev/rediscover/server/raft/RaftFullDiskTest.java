@@ -1,9 +1,9 @@
 package dev.rediscover.server.raft;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
@@ -55,9 +55,9 @@ class RaftFullDiskTest {
   }
 
   private void fill(int member) throws IOException {
-    await("the member is up", () -> hosts.ask(member, "DBSIZE").startsWith(":"));
+    Poll.until("the member is up", () -> hosts.ask(member, "DBSIZE").startsWith(":"));
     disks.fill(member);
-    await("the disk error", () -> hosts.ask(member, "PING").equals(diskError(member)));
+    Poll.until("the disk error", () -> hosts.ask(member, "PING").equals(diskError(member)));
   }
 
   @Test
@@ -76,14 +76,14 @@ class RaftFullDiskTest {
 
       hosts.set("key", role);
       disks.heal();
-      await("the write", () -> hosts.ask(member, "GET", "key").contains("\n" + role + "\r"));
+      Poll.until("the write", () -> hosts.ask(member, "GET", "key").contains("\n" + role + "\r"));
       assertThat(hosts.ask(member, "INFO", "persistence")).doesNotContain("loading_error");
     }
   }
 
   private int memberWithRole(String role) {
     int[] member = {0};
-    await(
+    Poll.until(
         "a " + role,
         () -> {
           member[0] = (member[0] + 1) % 3;
@@ -103,7 +103,7 @@ class RaftFullDiskTest {
       assertThat(wire.ask("EXEC")).endsWith(diskError(0).substring(1));
     }
     disks.heal();
-    await("the old value", () -> hosts.ask(0, "GET", "key").equals("$3\r\nold\r\n"));
+    Poll.until("the old value", () -> hosts.ask(0, "GET", "key").equals("$3\r\nold\r\n"));
   }
 
   @Test
@@ -125,7 +125,7 @@ class RaftFullDiskTest {
 
     hosts.ask(0, "CONFIG", "SET", "rdb-key-save-delay", "0");
     disks.heal();
-    await("the snapshot", () -> hosts.ask(0, "INFO", "raft").contains("snapshot_in_progress:0"));
+    hosts.server(0).awaitIdle();
     assertThat(hosts.ask(0, "INFO", "raft")).doesNotContain("raft_snapshot_index:-1");
   }
 }

@@ -2,6 +2,7 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftGroup;
@@ -81,7 +82,7 @@ class RaftModeTest {
     try (Wire wire = Wire.to(group.port(old))) {
       assertThat(wire.sendCommand("SET", "grape", "lost").readToEnd()).isEmpty();
     }
-    RaftGroup.await(
+    Poll.until(
         "the minority refuses", () -> group.ask(old, "GET", "grape").startsWith("-CLUSTERDOWN"));
     int next = group.leader();
     assertThat(next).isNotEqualTo(old);
@@ -105,7 +106,7 @@ class RaftModeTest {
           "DEPOSE",
           (_, reply) -> {
             group.cut(old);
-            RaftGroup.await("Ratis steps down", () -> !server.node().isRaftLeader());
+            Poll.until("Ratis steps down", () -> !server.node().isRaftLeader());
             reply.ok();
           });
       assertThat(writer.send("DEPOSE now\r\nSET lost 1\r\n").readToEnd()).isEmpty();
@@ -120,7 +121,7 @@ class RaftModeTest {
     group.write("grape");
     group.awaitOld(follower, "$1\r\n1\r\n", "GET", "grape");
     group.cut(follower);
-    RaftGroup.await("it is too old", () -> group.askOld(follower, "GET", "grape").startsWith("-"));
+    Poll.until("it is too old", () -> group.askOld(follower, "GET", "grape").startsWith("-"));
     group.cut(-1);
     group.awaitOld(follower, "$1\r\n1\r\n", "GET", "grape");
   }
@@ -131,14 +132,14 @@ class RaftModeTest {
       group.write("key" + i);
     }
     int more = group.join();
-    RaftGroup.await(
+    Poll.until(
         "it is a member",
         () -> {
           group.ask(group.leader(), "RAFT", "ADD", group.address(more));
           return group.ask(group.leader(), "RAFT", "NODES").contains(group.address(more));
         });
     group.awaitOld(more, "$1\r\n1\r\n", "GET", "key119");
-    RaftGroup.await(
+    Poll.until(
         "it is a member no more",
         () -> {
           group.ask(group.leader(), "RAFT", "REMOVE", group.address(more));

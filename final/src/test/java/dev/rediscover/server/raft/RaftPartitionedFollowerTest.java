@@ -3,6 +3,7 @@ package dev.rediscover.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.consensus.Member;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class RaftPartitionedFollowerTest {
     configure("raft-follower-reads", "stale");
     configure("raft-stale-reads", LONG_BOUND);
     group.awaitOld(follower, ":1\r\n", "EXISTS", "old");
-    RaftGroup.await("the age is known", this::isWithinBound);
+    Poll.until("the age is known", this::isWithinBound);
   }
 
   private void configure(String setting, String value) {
@@ -61,7 +62,7 @@ class RaftPartitionedFollowerTest {
   void staleData_areServedOnlyAfterReadOnly_andWithinTheBound() {
     group.cut(follower);
     group.write("new");
-    RaftGroup.await(
+    Poll.until(
         "the follower has no leader",
         () -> group.ask(follower, "GET", "old").startsWith("-CLUSTERDOWN"));
     assertThat(group.askOld(follower, "EXISTS", "old", "new")).isEqualTo(":1\r\n");
@@ -70,7 +71,7 @@ class RaftPartitionedFollowerTest {
     assertThat(group.askOld(follower, "EXISTS", "old", "new")).startsWith("-CLUSTERDOWN");
     configure("raft-follower-reads", "stale");
     configure("raft-stale-reads", "500");
-    RaftGroup.await(
+    Poll.until(
         "the data are too old",
         () -> group.askOld(follower, "GET", "old").startsWith("-CLUSTERDOWN"));
     group.cut(-1);
@@ -84,9 +85,9 @@ class RaftPartitionedFollowerTest {
       group.server(other).node().cut(Member.parse(group.address(follower)));
     }
     configure("raft-stale-reads", "500");
-    RaftGroup.await("the data are too old", () -> !isWithinBound());
+    Poll.until("the data are too old", () -> !isWithinBound());
     group.cut(-1);
-    RaftGroup.await("the data are recent again", this::isWithinBound);
+    Poll.until("the data are recent again", this::isWithinBound);
   }
 
   @Test
@@ -94,7 +95,7 @@ class RaftPartitionedFollowerTest {
     configure("raft-stale-reads", "500");
     RunningServer server = group.server(follower);
     server.runOnEngine(
-        () -> RaftGroup.await("the data are too old", () -> !server.node().isWithinStaleBound()));
+        () -> Poll.until("the data are too old", () -> !server.node().isWithinStaleBound()));
   }
 
   @Test
@@ -104,7 +105,7 @@ class RaftPartitionedFollowerTest {
     }
     group.start(follower);
     try {
-      RaftGroup.await(
+      Poll.until(
           "the data are loaded",
           () -> !group.askOld(follower, "GET", "old").startsWith("-LOADING"));
       assertThat(group.askOld(follower, "GET", "old")).startsWith("-CLUSTERDOWN");

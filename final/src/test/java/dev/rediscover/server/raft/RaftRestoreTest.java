@@ -1,9 +1,9 @@
 package dev.rediscover.server.raft;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
@@ -94,12 +94,12 @@ class RaftRestoreTest {
                 "raft-members",
                 "127.0.0.1:" + port);
         Wire wire = member.connect()) {
-      await("it leads", () -> wire.ask("INFO", "raft").contains("raft_role:leader"));
+      Poll.until("it leads", () -> wire.ask("INFO", "raft").contains("raft_role:leader"));
       assertThat(wire.ask("RAFT", "RESTORE", "dump.rdb")).isEqualTo(":12005\r\n");
       assertThat(wire.ask("DEBUG", "DIGEST")).isEqualTo(digest);
       wire.ask("FLUSHALL");
       wire.ask("RAFT", "SNAPSHOT");
-      await("the snapshot", () -> wire.ask("INFO", "raft").contains("in_progress:0"));
+      member.awaitIdle();
       assertThat(wire.ask("INFO", "raft")).doesNotContain("raft_snapshot_index:-1");
       assertThat(folder.resolve("dump.rdb")).hasBinaryContent(rdb);
       wire.ask("SAVE");

@@ -1,9 +1,9 @@
 package dev.rediscover.server.raft;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ServerBuild;
@@ -44,7 +44,7 @@ class RaftSlowLookupTest {
     @Override
     public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
         throws UnknownHostException {
-      await("the release", () -> Files.exists(Path.of(System.getProperty(RELEASE_PROPERTY))));
+      Poll.until("the release", () -> Files.exists(Path.of(System.getProperty(RELEASE_PROPERTY))));
       return Stream.of(InetAddress.getByAddress(host, new byte[] {127, 0, 0, 1}));
     }
 
@@ -86,10 +86,10 @@ class RaftSlowLookupTest {
     command.addAll(List.of("--raft-members", host + ":" + port));
 
     try (var _ = ServerProcess.begin(command)) {
-      await("the warning", () -> read(log).contains(warning));
+      Poll.until("the warning", () -> read(log).contains(warning));
       assertThat(read(log)).doesNotContain("leads the group");
       Files.createFile(release);
-      await("a leader", () -> read(log).contains("leads the group"));
+      Poll.until("a leader", () -> read(log).contains("leads the group"));
       try (Wire wire = Wire.to(port)) {
         assertThat(wire.ask("SET", "key", "value")).isEqualTo("+OK\r\n");
       }

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.gate.Pause;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.cluster.ClusterEffects;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -290,9 +290,7 @@ final class ReplicationTest {
     ask(primary, "SET", "k", "v", "PX", "1");
     awaitSame();
     try (Wire wire = replica.connect()) {
-      while (!wire.ask("GET", "k").equals("$-1\r\n")) {
-        Poll.pause();
-      }
+      Poll.until("the key expires", () -> wire.ask("GET", "k").equals("$-1\r\n"));
       assertThat(wire.ask("DBSIZE")).isEqualTo(":1\r\n");
     }
     assertThat(ask(primary, "GET", "k")).isEqualTo("$-1\r\n");

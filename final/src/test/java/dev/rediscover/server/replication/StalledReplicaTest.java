@@ -2,8 +2,8 @@ package dev.rediscover.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ final class StalledReplicaTest {
       String value = "v".repeat(8 << 10);
       wire.ask("SET", "k", value);
       replica.sendCommand("PSYNC", "?", "-1");
-      Poll.until("the replica is online", () -> wire.ask("INFO").contains("state=online"));
+      Poll.eventually("the replica is online", () -> wire.ask("INFO").contains("state=online"));
       long limit = Long.parseLong(server.info("used_memory")) + (128 << 10);
       wire.ask("CONFIG", "SET", "maxmemory", Long.toString(limit));
 

@@ -2,9 +2,8 @@ package dev.rediscover.server.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
@@ -29,11 +28,7 @@ final class BusyScriptTest {
   final RunningServer server = new RunningServer("busy-reply-threshold", "1").withMovingClock();
 
   private static void awaitBusy(Wire other) {
-    long end = WaitLimit.endNanos();
-    while (!other.ask("PING").equals(BUSY)) {
-      assertThat(System.nanoTime()).as("the script becomes busy").isLessThan(end);
-      Poll.pause();
-    }
+    Poll.soon("the script becomes busy", () -> other.ask("PING").equals(BUSY));
   }
 
   @ParameterizedTest
@@ -192,11 +187,7 @@ final class BusyScriptTest {
       its.sendCommand("EVAL", "redis.call('set','k',1) while true do end", "0");
       awaitBusy(other);
       other.sendCommand("SHUTDOWN", "NOSAVE");
-      long end = WaitLimit.endNanos();
-      while (server.death() == null) {
-        assertThat(System.nanoTime()).as("the server ends").isLessThan(end);
-        Poll.pause();
-      }
+      Poll.soon("the server ends", () -> server.death() != null);
       assertThat(server.death()).isEqualTo("exit");
     }
   }
@@ -218,9 +209,7 @@ final class BusyScriptTest {
                 "1");
         Wire client = loading.connect(loading.earlyPort())) {
       // TIME is allowed during loading, so only the script can refuse it.
-      while (!client.ask("TIME").equals(BUSY)) {
-        Poll.pause();
-      }
+      Poll.until("the script becomes busy", () -> client.ask("TIME").equals(BUSY));
       assertThat(client.ask("GET", "k")).startsWith("-LOADING");
       assertThat(client.ask("PING")).startsWith("-LOADING");
     }

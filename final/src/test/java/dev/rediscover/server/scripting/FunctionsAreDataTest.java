@@ -2,10 +2,10 @@ package dev.rediscover.server.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +79,7 @@ final class FunctionsAreDataTest {
         Wire wire = second.connect()) {
       assertThere(second.port());
       wire.ask("BGREWRITEAOF");
-      second.await("the rewrite is over", () -> !second.node().log.isRewriting());
+      second.awaitIdle();
     }
     try (RunningServer third = RunningServer.startedNow(settings)) {
       assertThere(third.port());
@@ -110,11 +110,7 @@ final class FunctionsAreDataTest {
   }
 
   private static void await(Wire wire, String command, String argument, String wanted) {
-    long end = WaitLimit.endNanos();
-    while (!wire.ask(command, argument).contains(wanted)) {
-      assertThat(System.nanoTime()).as(command + " says " + wanted).isLessThan(end);
-      Poll.pause();
-    }
+    Poll.soon(command + " says " + wanted, () -> wire.ask(command, argument).contains(wanted));
   }
 
   /// What connects Lua and Java never forgets a coroutine.

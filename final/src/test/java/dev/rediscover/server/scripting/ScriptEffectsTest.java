@@ -2,8 +2,8 @@ package dev.rediscover.server.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
@@ -51,11 +51,12 @@ final class ScriptEffectsTest {
 
   /// Redis sends nothing before it has heard of the replica once more than that its snapshot has arrived.
   private static void awaitOnline(FakeReplica replica, Wire wire) {
-    long end = WaitLimit.endNanos();
-    while (!wire.ask("INFO", "replication").contains("state=online")) {
-      assertThat(System.nanoTime()).as("the replica is online").isLessThan(end);
-      replica.acknowledge(replica.begin());
-    }
+    Poll.soon(
+        "the replica is online",
+        () -> {
+          replica.acknowledge(replica.begin());
+          return wire.ask("INFO", "replication").contains("state=online");
+        });
   }
 
   @Test

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.rediscover.lessons.Poll;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,7 @@ public final class CapturedLog extends AppenderBase<ILoggingEvent> implements Au
   }
 
   public void await(String part) {
-    RaftGroup.await("a warning: " + part, () -> lines.stream().anyMatch(it -> it.contains(part)));
+    Poll.until("a warning: " + part, () -> lines.stream().anyMatch(it -> it.contains(part)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.rediscover.server.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /// Nodes of a cluster, ours and real ones, each with a folder of its own.
 ///
@@ -124,32 +124,25 @@ public final class ClusterFolder {
     return ask(port, "CLUSTER", "MYID");
   }
 
-  public static void await(String what, BooleanSupplier isSo) throws InterruptedException {
-    long end = WaitLimit.endNanos(2);
-    while (!isSo.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("%s: in vain", what).isLessThan(end);
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
-  }
-
-  public static void awaitOk(int... ports) throws InterruptedException {
+  public static void awaitOk(int... ports) {
     for (int port : ports) {
-      await("a node serves", () -> ask(port, "CLUSTER", "INFO").contains("cluster_state:ok"));
+      Poll.until("a node serves", () -> ask(port, "CLUSTER", "INFO").contains("cluster_state:ok"));
     }
   }
 
   /// Waits until a replica can win a failover at its first attempt: the other nodes know it as a
   /// replica, and it knows every slot's owner and the current epoch. The bus links must be up in
   /// both directions too, because neither a vote request nor a vote is sent again.
-  public static void awaitElectable(int replica, int... others) throws InterruptedException {
+  public static void awaitElectable(int replica, int... others) {
     String listed = "(?s).*" + id(replica) + " \\S+ slave .*";
     for (int other : others) {
-      await("a node knows the replica", () -> ask(other, "CLUSTER", "NODES").matches(listed));
-      await("both links are up", () -> hasLinkFrom(replica, other) && hasLinkFrom(other, replica));
+      Poll.until("a node knows the replica", () -> ask(other, "CLUSTER", "NODES").matches(listed));
+      Poll.until(
+          "both links are up", () -> hasLinkFrom(replica, other) && hasLinkFrom(other, replica));
     }
     awaitOk(replica);
     for (int other : others) {
-      await("the replica knows the epoch", () -> currentEpoch(replica) >= currentEpoch(other));
+      Poll.until("the replica knows the epoch", () -> currentEpoch(replica) >= currentEpoch(other));
     }
   }
 

@@ -43,12 +43,7 @@ public final class DataDirectories {
   }
 
   public static String awaitRewrite(RunningServer server) {
-    server.await(
-        "the rewrite ends",
-        () -> {
-          var figures = server.node().log.figures();
-          return !figures.isRewriting() && !figures.isScheduled();
-        });
+    server.awaitIdle();
     return server.info("aof_last_bgrewrite_status");
   }
 

@@ -1,18 +1,16 @@
 package dev.rediscover.server.testing;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// Servers that agree on every write, in this JVM.
@@ -129,7 +127,7 @@ public final class RaftGroup implements AutoCloseable {
   public void awaitLeaders() {
     for (int i = 0; i < size(); i++) {
       int which = i;
-      await(
+      Poll.until(
           "server " + i + " knows who leads",
           () -> ask(which, "CLUSTER", "INFO").contains("cluster_state:ok"));
     }
@@ -138,7 +136,7 @@ public final class RaftGroup implements AutoCloseable {
   /// Waits until one of the servers that run serves writes.
   public int leader() {
     int[] found = {-1};
-    await(
+    Poll.until(
         "somebody leads",
         () -> {
           for (int i = 0; i < size() && found[0] < 0; i++) {
@@ -186,7 +184,7 @@ public final class RaftGroup implements AutoCloseable {
 
   /// Writes to whoever leads, until it's acknowledged.
   public void write(String key) {
-    await(
+    Poll.until(
         "a write",
         () -> {
           boolean isDone = ask(lastLeader, "SET", key, "1").equals("+OK\r\n");
@@ -198,19 +196,12 @@ public final class RaftGroup implements AutoCloseable {
   /// Waits until a server gives this answer from its own data.
   public void awaitOld(int i, String expected, String... words) {
     String[] got = {""};
-    await(
+    Poll.until(
         String.join(" ", words) + " on server " + i + " is " + expected,
         () -> {
           got[0] = askOld(i, words);
           return got[0].equals(expected);
         });
-  }
-
-  public static void await(String what, BooleanSupplier condition) {
-    // Elections take their time where much else is to be done.
-    if (!Poll.within(Duration.ofSeconds(3 * WaitLimit.seconds()), condition)) {
-      throw new AssertionError("waited in vain: " + what);
-    }
   }
 
   @Override

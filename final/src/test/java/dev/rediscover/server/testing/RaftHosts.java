@@ -1,9 +1,9 @@
 package dev.rediscover.server.testing;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.consensus.Member;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,7 +107,7 @@ public final class RaftHosts implements AutoCloseable {
   /// @return that member
   public int set(String key, String value) {
     int[] leader = {0};
-    await(
+    Poll.until(
         "a leader acknowledges SET " + key,
         () -> {
           leader[0] = (leader[0] + 1) % servers.length;
@@ -124,7 +124,7 @@ public final class RaftHosts implements AutoCloseable {
 
   /// Waits until a member holds so many keys and may vote freely.
   public void awaitCaughtUp(int i, int keys) {
-    await(
+    Poll.until(
         "member " + i + " has caught up",
         () -> localKeys(i) == keys && !Files.exists(raftFolder(i).resolve("catching-up")));
   }

@@ -11,6 +11,7 @@ import dev.rediscover.config.ModuleDirective;
 import dev.rediscover.config.RedisConfReader;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.pubsub.Kind;
@@ -18,12 +19,14 @@ import dev.rediscover.server.Server;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.replication.Replication;
+import dev.rediscover.storage.DeferredSave;
 import dev.rediscover.storage.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -225,13 +228,24 @@ public final class RunningServer
 
   /// Waits until `condition` is true on the engine's thread: what a peer does arrives there later.
   public void await(String what, Callable<Boolean> condition) {
-    long end = WaitLimit.endNanos();
-    while (!onEngine(condition)) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("waited in vain: " + what);
-      }
-      Poll.pause();
-    }
+    Poll.soon(what, () -> onEngine(condition));
+  }
+
+  /// Waits until running and deferred saves, AOF rewrites, fsyncs, Raft snapshots, lazy freeing and
+  /// the disk thread's queued tasks have ended, successfully or not. The cron must not be paused.
+  public void awaitIdle() {
+    // FLUSHALL starts its save at the end of the event loop's turn, which can span several tasks.
+    var hasTurnEnded = new AtomicBoolean();
+    runOnEngine(() -> node().loop.nextTurn(() -> hasTurnEnded.set(true)));
+    await("the event loop's turn ends", hasTurnEnded::get);
+    BackgroundWork.awaitNone(() -> onEngine(this::pendingWork));
+    Poll.eventually("the disk thread is idle", node().diskThread.submit(() -> {})::isDone);
+  }
+
+  private List<String> pendingWork() {
+    return DeferredSave.isPending(node().snapshots)
+        ? List.of("a deferred save")
+        : BackgroundWork.pending(node().info("memory", "persistence", "raft"));
   }
 
   /// The value of a line of INFO.

@@ -2,10 +2,11 @@ package dev.rediscover.server.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// Several clients of one server, played from a text, and what each of them was told.
 ///
@@ -95,15 +96,12 @@ public final class Script implements AutoCloseable {
   }
 
   private void awaitBlocked(String count) {
-    long end = WaitLimit.endNanos();
-    String blocked = "";
-    while (!blocked.equals(count)) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("waited in vain for " + count + " to wait, not " + blocked);
-      }
-      Poll.pause();
-      blocked = RunningServer.value(control.ask("INFO", "clients"), "blocked_clients");
-    }
+    Supplier<String> blocked =
+        () -> RunningServer.value(control.ask("INFO", "clients"), "blocked_clients");
+    Poll.until(
+        () -> count + " clients are blocked, not " + blocked.get(),
+        Poll.limit(1),
+        () -> blocked.get().equals(count));
   }
 
   private Wire client(String name) {

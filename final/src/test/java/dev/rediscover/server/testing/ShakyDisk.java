@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.persistence.DataFile;
 import dev.rediscover.persistence.Directory;
 import dev.rediscover.simulator.DiskFaults;
@@ -68,14 +68,12 @@ public final class ShakyDisk implements Disk {
   }
 
   /// Waits until somebody waits for [#holdSyncs(boolean)].
-  public synchronized void awaitHeldSync() throws InterruptedException {
-    long end = WaitLimit.endNanos();
-    while (waiting == 0) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("nobody makes a file safe");
-      }
-      wait(100);
-    }
+  public void awaitHeldSync() {
+    Poll.soon("an fsync is held", this::hasHeldSync);
+  }
+
+  private synchronized boolean hasHeldSync() {
+    return waiting > 0;
   }
 
   /// How often a file was made safe.

@@ -1,5 +1,6 @@
 package dev.rediscover.server.testing;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.Main;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class StartupTraining {
         });
     try (Wire wire = Wire.to(port)) {
       wire.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-      Poll.soon("the node serves", () -> wire.ask("SET", "key", "1").startsWith("+OK"));
+      Poll.until("the node serves", () -> wire.ask("SET", "key", "1").startsWith("+OK"));
       write(wire);
       wire.ask("SAVE");
       wire.ask("BGREWRITEAOF");

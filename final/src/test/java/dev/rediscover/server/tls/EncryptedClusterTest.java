@@ -1,12 +1,12 @@
 package dev.rediscover.server.tls;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.await;
 import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.ClusterFolder;
@@ -115,7 +115,7 @@ class EncryptedClusterTest {
       encrypted.add(id(port) + " " + at(port));
     }
     for (int port : ports) {
-      await(
+      Poll.until(
           "a node tells clients that don't encrypt where the others are",
           () -> addresses(ask(port, "CLUSTER", "NODES")).equals(plain.stream().sorted().toList()));
       String tls = "" + tlsPort(port);
@@ -153,7 +153,7 @@ class EncryptedClusterTest {
     assertThat(follow(first, "SET", "a", "v")).isEqualTo("OK");
     String[] move = {"CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "15495", "15495", "NODE", id(first)};
     assertThat(ask(second, move)).isEqualTo("OK");
-    await("the slot is there", () -> ask(first, "GET", "a").equals("v"));
+    Poll.until("the slot is there", () -> ask(first, "GET", "a").equals("v"));
     for (int i = 0; i < KEYS; i++) {
       assertThat(follow(first, "GET", "k" + i)).isEqualTo("v" + i);
     }
@@ -169,20 +169,20 @@ class EncryptedClusterTest {
     String id = id(primary.port());
     assertThat(known.cli("--cluster", "add-node", at(replica), at(first)))
         .contains("added correctly");
-    await("it knows the primary", () -> ask(replica, "CLUSTER", "NODES").contains(id));
+    Poll.until("it knows the primary", () -> ask(replica, "CLUSTER", "NODES").contains(id));
     assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
-    await(
+    Poll.until(
         "it's in sync",
         () -> ask(replica, "INFO", "replication").contains("master_link_status:up"));
     String own = id(replica);
-    await("others know it", () -> ask(first, "CLUSTER", "REPLICAS", id).contains(own));
+    Poll.until("others know it", () -> ask(first, "CLUSTER", "REPLICAS", id).contains(own));
     ClusterFolder.awaitElectable(replica, first, second);
     // The slot of "b" is 3300: the first node's.
     ClusterFolder.write(primary.port(), "SET", "b", "v");
     primary.close();
-    await("the replica takes over", () -> ask(replica, "ROLE").contains("master"));
-    await("it serves", () -> ask(replica, "GET", "b").equals("v"));
-    await("others know it", () -> follow(second, "GET", "b").equals("v"));
+    Poll.until("the replica takes over", () -> ask(replica, "ROLE").contains("master"));
+    Poll.until("it serves", () -> ask(replica, "GET", "b").equals("v"));
+    Poll.until("others know it", () -> follow(second, "GET", "b").equals("v"));
   }
 
   @Test
@@ -196,7 +196,7 @@ class EncryptedClusterTest {
       assertThat(ask(stranger, "CLUSTER", "MEET", "127.0.0.1", "" + tlsPort(node), busPort))
           .isEqualTo("OK");
       assertThat(ask(stranger, "CLUSTER", "NODES")).contains("handshake");
-      await(
+      Poll.until(
           "the stranger tries again, or is let in",
           () ->
               ask(stranger, "CLUSTER", "INFO").matches("(?s).*meet_sent:([2-9]|[1-9][0-9]).*")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
@@ -42,11 +43,10 @@ class EncryptedGroupTest {
     List<String> settings = known.settings(known.certificate(), "tls-cluster", "yes");
     settings.addAll(List.of("tls-auth-clients", "no"));
     try (RaftGroup group = new RaftGroup(folder, 3, settings.toArray(String[]::new))) {
-      RaftGroup.await(
-          "they agree on a write", () -> says("OK", known, group.port(0), "SET", "k", "v"));
+      Poll.until("they agree on a write", () -> says("OK", known, group.port(0), "SET", "k", "v"));
       for (int i = 0; i < group.size(); i++) {
         int port = group.port(i);
-        RaftGroup.await("it's read", () -> says("v", known, port, "GET", "k"));
+        Poll.until("it's read", () -> says("v", known, port, "GET", "k"));
       }
       try (SSLSocket member =
           (SSLSocket)

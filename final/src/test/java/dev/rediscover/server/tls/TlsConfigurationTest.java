@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.server.testing.ClusterFolder;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftGroup;
@@ -207,7 +207,7 @@ final class TlsConfigurationTest {
             "--tls-auto-reload-interval=1")) {
       Files.copy(folder.resolve("other.crt"), pem, StandardCopyOption.REPLACE_EXISTING);
       openssl("pkey -in other.key -out renewed.key");
-      ClusterFolder.await("the new certificate is served", () -> subject().equals("CN=other"));
+      Poll.until("the new certificate is served", () -> subject().equals("CN=other"));
     }
   }
 
@@ -233,7 +233,7 @@ final class TlsConfigurationTest {
       "secret"
     };
     try (RaftGroup group = new RaftGroup(folder, 1, settings)) {
-      ClusterFolder.await(
+      Poll.until(
           "the Raft port negotiates the configured suite",
           () -> {
             try {

@@ -3,8 +3,8 @@ package dev.rediscover.server.transport;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class HostNameLookupTest {
         Files.delete(hosts);
         Files.writeString(hosts, "127.0.0.1 primary\n");
       }
-      Poll.until(
+      Poll.eventually(
           "the replica is connected",
           () -> client.ask("INFO", "replication").contains("master_link_status:up"));
     }

@@ -3,11 +3,11 @@ package dev.rediscover.types.hash;
 import static dev.rediscover.server.testing.DataDirectories.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.raft.MemberDigest;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.DataDirectories;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
@@ -223,7 +223,7 @@ final class FieldExpiryServerTest {
       values(source, "HSETEX d PXAT " + FAR + " FIELDS 1 f v");
       String targetId = ClusterFolder.id(target.port());
       values(source, "CLUSTER MIGRATESLOTS SLOTSRANGE 11298 11298 NODE " + targetId);
-      Poll.soon("the slot moves", () -> ask(target, "EXISTS", "d").equals(":1\r\n"));
+      Poll.until("the slot moves", () -> ask(target, "EXISTS", "d").equals(":1\r\n"));
       assertThat(values(target, "HPEXPIRETIME d FIELDS 1 f")).containsExactly(FAR);
 
       // The test now plays a source whose writes arrive after their deadline. `a` is in slot 15495.
@@ -251,13 +251,13 @@ final class FieldExpiryServerTest {
       onLeader(group, "HSETEX h PXAT " + FAR + " FIELDS 2 far 1 soon 2");
       onLeader(group, "HPEXPIRE h 1 FIELDS 1 soon");
       onLeader(group, "HSETEX h EX 1000 FIELDS 1 later 3");
-      Poll.until("the field expires", () -> expiredInGroup(group) > 0);
+      Poll.eventually("the field expires", () -> expiredInGroup(group) > 0);
       List<String> deadlines = onLeader(group, "HPEXPIRETIME h FIELDS 3 far soon later");
       assertThat(deadlines).startsWith(FAR, "-2");
       int follower = group.follower();
       group.stop(follower);
       group.start(follower);
-      Poll.until(
+      Poll.eventually(
           "all members have the same fields and deadlines",
           () ->
               IntStream.range(0, 3).mapToObj(i -> digest(group.server(i))).distinct().count() == 1);
@@ -278,7 +278,7 @@ final class FieldExpiryServerTest {
   /// Retries across elections.
   private static List<String> onLeader(RaftGroup group, String command) {
     String[] reply = {""};
-    Poll.until(
+    Poll.eventually(
         "the leader executes " + command,
         () -> {
           reply[0] = group.ask(group.leader(), command.split(" "));

@@ -2,7 +2,7 @@ package dev.rediscover.workshop.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,14 +45,8 @@ class OrphansTest {
       assertThat(left).as("a compiler and a submission, at least").hasSizeGreaterThan(1);
       // As kill -9 does it: nothing of the grader runs any more.
       grader.destroyForcibly();
-      long end = WaitLimit.endNanos(6);
       for (ProcessHandle child : left) {
-        while (!isGone(child)) {
-          assertThat(end - System.nanoTime())
-              .as("time left for " + child.info().command())
-              .isPositive();
-          TimeUnit.MILLISECONDS.sleep(20);
-        }
+        Poll.eventually(child.info().command() + " has exited", () -> isGone(child));
       }
     } finally {
       grader.destroyForcibly();

@@ -6,9 +6,9 @@ import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,7 +77,7 @@ class DurableRepliesTest {
     append(1, 0).join();
     disk = new CompletableFuture<>();
     var _ = append(1, 1);
-    Poll.soon("the entry is in the cache", () -> log.getNextIndex() == 2);
+    Poll.until("the entry is in the cache", () -> log.getNextIndex() == 2);
 
     assertHeldUntilFlushed(1, 1);
   }
@@ -90,9 +90,9 @@ class DurableRepliesTest {
     disk = new CompletableFuture<>();
     // This write holds up the truncation, so the flush index stays at 1.
     var _ = append(1, 2);
-    Poll.soon("the entry is in the cache", () -> log.getNextIndex() == 3);
+    Poll.until("the entry is in the cache", () -> log.getNextIndex() == 3);
     var _ = append(2, 1);
-    Poll.soon("the cache is truncated", () -> TermIndex.valueOf(2, 1).equals(log.getTermIndex(1)));
+    Poll.until("the cache is truncated", () -> TermIndex.valueOf(2, 1).equals(log.getTermIndex(1)));
 
     assertHeldUntilFlushed(2, 1);
   }

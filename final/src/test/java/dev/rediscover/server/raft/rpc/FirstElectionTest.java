@@ -6,10 +6,10 @@ import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.rpc.FirstElection.Answer;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -152,7 +152,7 @@ class FirstElectionTest {
   /// What a member tells member 0 once it has started.
   private Answer answerOf(int i) {
     Answer[] answer = new Answer[1];
-    Poll.soon(
+    Poll.until(
         "member " + i + " answers",
         () -> {
           answer[0] = candidate().ask(division(i).getId());
@@ -183,9 +183,9 @@ class FirstElectionTest {
   }
 
   private void awaitLeader(int i) {
-    Poll.soon("member " + i + " leads", () -> division(i).getInfo().isLeaderReady());
+    Poll.until("member " + i + " leads", () -> division(i).getInfo().isLeaderReady());
     for (Node node : nodes.values()) {
-      Poll.soon("an entry is stored", () -> node.division().getRaftLog().getFlushIndex() >= 0);
+      Poll.until("an entry is stored", () -> node.division().getRaftLog().getFlushIndex() >= 0);
     }
   }
 

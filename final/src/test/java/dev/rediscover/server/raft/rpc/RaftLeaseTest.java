@@ -2,8 +2,8 @@ package dev.rediscover.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class RaftLeaseTest {
       }
       // Member 0 sends too few heartbeats to stay the leader for long, so this may take several
       // tries.
-      RaftGroup.await(
+      Poll.until(
           "member 0 serves a read",
           () -> {
             if (group.ask(0, "SET", "k", "old").equals("+OK\r\n")
@@ -47,7 +47,7 @@ class RaftLeaseTest {
         group.ask(0, "GET", "k");
       }
       group.isolate(0);
-      RaftGroup.await(
+      Poll.until(
           "a new leader overwrites the key",
           () ->
               group.ask(1, "SET", "k", "new").equals("+OK\r\n")

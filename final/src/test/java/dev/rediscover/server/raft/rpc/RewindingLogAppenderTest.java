@@ -2,8 +2,8 @@ package dev.rediscover.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.CapturedLog;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,14 +44,14 @@ class RewindingLogAppenderTest {
         startWithLogThatBeginsAfterSnapshot(group);
 
         follower.rejectHeartbeatAsCompacted();
-        Poll.soon("the leader has handled the rejection", () -> follower.sinceRejection.get() > 3);
+        Poll.until("the leader has handled the rejection", () -> follower.sinceRejection.get() > 3);
         assertThat(follower.resent).hasValue(0);
 
         // The follower reports a loss, so the leader sends its snapshot. By then the follower has
         // a later one, so it no longer knows the entry at which the leader's snapshot ends.
         follower.loseEntries();
-        Poll.soon("the leader sends its snapshot", () -> follower.snapshots.get() > 0);
-        Poll.soon("the leader gets past its snapshot", follower::isMatched);
+        Poll.until("the leader sends its snapshot", () -> follower.snapshots.get() > 0);
+        Poll.until("the leader gets past its snapshot", follower::isMatched);
         assertThat(group.set("k", "after")).isZero();
       } finally {
         server.shutdownNow();
@@ -63,9 +63,7 @@ class RewindingLogAppenderTest {
     group.start(0, "raft-election-timeout", "300");
     group.set("k", "before");
     group.ask(0, "RAFT", "SNAPSHOT");
-    Poll.soon(
-        "the snapshot is complete",
-        () -> group.ask(0, "INFO", "raft").contains("raft_snapshot_in_progress:0"));
+    group.server(0).awaitIdle();
     group.stop(0);
     for (Path segment : group.files(0, "log_.*")) {
       Files.delete(segment);

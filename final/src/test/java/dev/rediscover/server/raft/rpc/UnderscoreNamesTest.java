@@ -1,8 +1,8 @@
 package dev.rediscover.server.raft.rpc;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ServerBuild;
@@ -27,12 +27,12 @@ class UnderscoreNamesTest {
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 redis_1\n");
     try (ServerProcess first = start(firstPort, hosts);
         Wire toFirst = first.connect(first.port())) {
-      await("an open log", () -> toFirst.ask("RAFT", "NODES").contains("redis_2"));
+      Poll.until("an open log", () -> toFirst.ask("RAFT", "NODES").contains("redis_2"));
       Files.writeString(hosts, "127.0.0.1 redis_1 redis_2\n");
       try (ServerProcess second = start(secondPort, hosts);
           Wire toSecond = second.connect(second.port())) {
-        await("a committed write", () -> accepts(toFirst) || accepts(toSecond));
-        await("a known leader", () -> toSecond.ask("RAFT", "LEADER").contains("redis_"));
+        Poll.until("a committed write", () -> accepts(toFirst) || accepts(toSecond));
+        Poll.until("a known leader", () -> toSecond.ask("RAFT", "LEADER").contains("redis_"));
         assertThat(toSecond.ask("RAFT", "NODES")).contains("redis_1:" + firstPort);
       }
     }

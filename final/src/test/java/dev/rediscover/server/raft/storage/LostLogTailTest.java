@@ -1,8 +1,8 @@
 package dev.rediscover.server.raft.storage;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +40,7 @@ class LostLogTailTest {
       group.start(0);
       group.set("b", "2");
       Path open = openSegment();
-      await("the mark", () -> markedIndex(open.getParent().getParent()) > firstIndex(open));
+      Poll.until("the mark", () -> markedIndex(open.getParent().getParent()) > firstIndex(open));
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.rediscover.server.raft.storage;
 
-import static dev.rediscover.server.testing.RaftGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.rpc.CatchUpGuard;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
@@ -52,8 +52,8 @@ class RaftRecoveryTest {
   }
 
   private static void snapshot(RaftHosts group, int i) {
-    await("a snapshot", () -> group.ask(i, "RAFT", "SNAPSHOT").equals("+OK\r\n"));
-    await("its file", () -> has(group, i, SNAPSHOT));
+    Poll.until("a snapshot", () -> group.ask(i, "RAFT", "SNAPSHOT").equals("+OK\r\n"));
+    Poll.until("its file", () -> has(group, i, SNAPSHOT));
   }
 
   private static boolean has(RaftHosts group, int i, String regex) {
@@ -186,7 +186,7 @@ class RaftRecoveryTest {
       damage.applyTo(group);
       Map<Path, Integer> before = contents(group);
       group.start(0);
-      await("it stops", () -> group.server(0).death() != null);
+      Poll.until("it stops", () -> group.server(0).death() != null);
       assertThat(group.server(0).death())
           .contains(damage.message, "move " + group.raftFolder(0).toRealPath() + " away");
       assertThat(contents(group)).isEqualTo(before);
@@ -208,7 +208,7 @@ class RaftRecoveryTest {
       group.start(0);
       group.set("first", "1");
       second.start(0);
-      await("it stops", () -> second.server(0).death() != null);
+      Poll.until("it stops", () -> second.server(0).death() != null);
       assertThat(second.server(0).death()).contains("another server is using");
 
       String port = "" + second.member(0).port();
@@ -244,7 +244,7 @@ class RaftRecoveryTest {
         int member = i;
         group.awaitCaughtUp(member, 3);
         snapshot(group, member);
-        await("the log is compacted", () -> !has(group, member, "log_0-.*"));
+        Poll.until("the log is compacted", () -> !has(group, member, "log_0-.*"));
       }
       group.wipe(follower);
       group.start(follower, secret);

@@ -4,13 +4,13 @@ import dev.rediscover.history.Anomaly;
 import dev.rediscover.history.History;
 import dev.rediscover.history.Operation;
 import dev.rediscover.history.Register;
+import dev.rediscover.lessons.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 
 /// Some clients that use the same keys at the same time, and the history of what they were told.
 ///
@@ -21,8 +21,7 @@ public final class Clients {
   /// The number of the client that reads all keys at the end.
   private static final int READER = 0;
 
-  private static final long PATIENCE_NANOS = 240_000_000_000L;
-  private static final long PAUSE_NANOS = 3_000_000;
+  private static final Duration LIMIT = Duration.ofMinutes(4);
 
   private final History history;
   private final String prefix;
@@ -58,13 +57,7 @@ public final class Clients {
   /// Waits until they have been told so much more.
   public void await(int more) {
     long wanted = answers.get() + more;
-    long end = System.nanoTime() + PATIENCE_NANOS;
-    while (answers.get() < wanted) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("clients get no answers for four minutes");
-      }
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+    Poll.until(() -> "clients get answers", LIMIT, () -> answers.get() >= wanted);
   }
 
   public void end() throws InterruptedException {
@@ -111,13 +104,7 @@ public final class Clients {
     history.operations().forEach(operation -> keys.add(operation.command().get(1)));
     var reader = new NotedClient(READER, notes, prefix, nodes, answers, Duration.ofSeconds(1));
     for (String key : keys) {
-      long end = System.nanoTime() + PATIENCE_NANOS;
-      while (reader.ask("GET", key) == null) {
-        if (System.nanoTime() > end) {
-          throw new AssertionError("nobody tells " + key + " for four minutes");
-        }
-        LockSupport.parkNanos(PAUSE_NANOS);
-      }
+      Poll.until(() -> "a node answers GET " + key, LIMIT, () -> reader.ask("GET", key) != null);
     }
     reader.end();
     reader.run();

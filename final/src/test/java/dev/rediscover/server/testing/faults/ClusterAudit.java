@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.server.testing.Poll;
+import dev.rediscover.lessons.Poll;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -33,7 +33,7 @@ public final class ClusterAudit {
 
   private static void checkHasNoKeys(String address, int slot) {
     try (var node = new MemberReader(address)) {
-      Poll.soon(
+      Poll.until(
           address + " has no keys of slot " + slot + ", which it does not own",
           () -> node.read("CLUSTER", "COUNTKEYSINSLOT", "" + slot).equals(List.of("0")));
     }

@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerProcess;
@@ -148,25 +148,19 @@ public final class ClusterProcesses implements AutoCloseable {
 
   /// Waits until all nodes serve.
   public void awaitAll() {
-    long end = WaitLimit.endNanos(3);
     for (int node = 0; node <= REPLICA; node++) {
-      while (!serves(node)) {
-        if (System.nanoTime() > end) {
-          throw new AssertionError("node " + node + " does not serve: " + nodes[node].output());
-        }
-      }
+      int i = node;
+      Poll.until(
+          () -> "node " + i + " serves: " + nodes[i].output(), Poll.limit(3), () -> serves(i));
     }
   }
 
   private boolean serves(int node) {
     try {
-      TimeUnit.MILLISECONDS.sleep(20);
       return ask(node, "CLUSTER", "INFO").contains("cluster_state:ok")
           && (node != REPLICA || ask(node, "INFO", "replication").contains("link_status:up"));
     } catch (UncheckedIOException notYet) {
       return false;
-    } catch (InterruptedException interrupted) {
-      throw new AssertionError(interrupted);
     }
   }
 

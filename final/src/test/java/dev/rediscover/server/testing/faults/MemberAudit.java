@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.server.testing.Poll;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.faults.WriteAttempt.Outcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -88,12 +88,13 @@ public final class MemberAudit {
     String marker = prefix + "marker";
     write(writer, "SET", marker, "1");
     for (MemberReader member : readers) {
-      Poll.until(member.address() + " has " + marker, () -> !member.read("GET", marker).isEmpty());
+      Poll.eventually(
+          member.address() + " has " + marker, () -> !member.read("GET", marker).isEmpty());
     }
   }
 
   private static void write(WorkloadConnection writer, String... command) {
-    Poll.until(
+    Poll.eventually(
         command[0] + " succeeds", () -> writer.send(command).outcome() == Outcome.ACKNOWLEDGED);
   }
 

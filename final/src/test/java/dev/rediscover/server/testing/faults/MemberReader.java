@@ -1,7 +1,7 @@
 package dev.rediscover.server.testing.faults;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;
 import java.io.UncheckedIOException;
@@ -42,7 +42,7 @@ public final class MemberReader implements AutoCloseable {
   List<String> pipeline(List<String[]> commands) {
     List<String> values = new ArrayList<>();
     try {
-      Poll.until(address + " serves reads", () -> tryPipeline(commands, values));
+      Poll.eventually(address + " serves reads", () -> tryPipeline(commands, values));
     } catch (AssertionError timedOut) {
       throw new AssertionError(timedOut.getMessage() + ": " + lastError, timedOut);
     }

@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.server.testing.Poll;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.faults.WorkloadConnection.Result;
 import dev.rediscover.server.testing.faults.WriteAttempt.Kind;
@@ -64,7 +64,8 @@ public final class MixedWorkload implements AutoCloseable {
     var random = new SplittableRandom(seed);
     try (var setup = new WorkloadConnection(servers, random.split(), TIMEOUTS.getLast(), 0)) {
       String[] create = {"XGROUP", "CREATE", prefix + "stream", GROUP, "0", "MKSTREAM"};
-      Poll.until("the group exists", () -> setup.send(create).outcome() == Outcome.ACKNOWLEDGED);
+      Poll.eventually(
+          "the group exists", () -> setup.send(create).outcome() == Outcome.ACKNOWLEDGED);
     }
     for (int i = 0; i < CLIENTS; i++) {
       var connection =
@@ -90,14 +91,14 @@ public final class MixedWorkload implements AutoCloseable {
   /// Waits until so many more writes have been acknowledged.
   public void awaitWrites(int more) {
     int wanted = acknowledged.get() + more;
-    Poll.until("writes succeed", () -> acknowledged.get() >= wanted || !failures.isEmpty());
+    Poll.eventually("writes succeed", () -> acknowledged.get() >= wanted || !failures.isEmpty());
     rethrowFailure();
   }
 
   /// Stops the clients, and fails if one of them got an unexpected reply.
   void stop() {
     close();
-    Poll.until("the clients stop", () -> threads.stream().noneMatch(Thread::isAlive));
+    Poll.eventually("the clients stop", () -> threads.stream().noneMatch(Thread::isAlive));
     rethrowFailure();
   }
 

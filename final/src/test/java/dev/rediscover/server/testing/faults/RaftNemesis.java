@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.server.testing.Poll;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.RespValues;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.consensus.GroupMap;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
-import dev.rediscover.server.testing.Poll;
 import dev.rediscover.server.testing.ProcessSignals;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.ServerBuild;
@@ -213,7 +213,7 @@ public final class RaftProcessGroup implements AutoCloseable {
     Process process = processes[node];
     // Process.destroy() would also close the standard input, which is another way to stop it.
     process.toHandle().destroy();
-    Poll.until("node " + node + " exits after SIGTERM", () -> !process.isAlive());
+    Poll.eventually("node " + node + " exits after SIGTERM", () -> !process.isAlive());
     processes[node] = null;
     if (process.exitValue() != 0) {
       throw new AssertionError("SIGTERM: node " + node + " exited with " + process.exitValue());
@@ -325,7 +325,7 @@ public final class RaftProcessGroup implements AutoCloseable {
 
   /// Waits for a condition, but fails at once if a server exits by itself.
   void await(String what, BooleanSupplier condition) {
-    Poll.until(
+    Poll.eventually(
         what + " in shard " + shard,
         () -> {
           failIfExited();

@@ -3,6 +3,7 @@ package dev.rediscover.project.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.commons.support.ReflectionSupport.tryToReadFieldValue;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.project.config.ServerFlags;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,7 +11,6 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
@@ -37,9 +37,7 @@ class RatisReadTest {
     RaftService first = start("n1", firstPort, peers);
     RaftService second = start("n2", secondPort, peers);
     try {
-      while (!first.isLeader() && !second.isLeader() && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(2_000_000);
-      }
+      Poll.eventually("a node leads", () -> first.isLeader() || second.isLeader());
       RaftService leader = first.isLeader() ? first : second;
       RaftService follower = leader.equals(first) ? second : first;
       assertThat(leader.read(GET).get()).isEqualTo("$-1\r\n");
@@ -47,9 +45,7 @@ class RatisReadTest {
 
       node(follower).close();
       CompletableFuture<String> read = leader.read(GET);
-      while (leader.isLeader() && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(2_000_000);
-      }
+      Poll.eventually("the leader steps down", () -> !leader.isLeader());
       assertThat(read.state()).isNotEqualTo(Future.State.SUCCESS);
     } finally {
       stop(first);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.project.harness.ProcessTree;
 import dev.rediscover.project.harness.ProjectBenchmark;
 import dev.rediscover.project.harness.ServerCommand;
@@ -202,11 +203,10 @@ class MisbehavingServerTest {
   }
 
   private ProcessHandle awaitChild() {
-    while (!StageServer.read(directory.resolve("pid")).endsWith("\n")) {
-      StageRun.pause(10);
-    }
-    return ProcessHandle.of(Long.parseLong(StageServer.read(directory.resolve("pid")).strip()))
-        .orElseThrow();
+    Path pid = directory.resolve("pid");
+    Poll.until(
+        () -> "the child starts", Poll.limit(15), () -> StageServer.read(pid).endsWith("\n"));
+    return ProcessHandle.of(Long.parseLong(StageServer.read(pid).strip())).orElseThrow();
   }
 
   private static void awaitDeath(ProcessHandle child) {
