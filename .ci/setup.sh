@@ -107,12 +107,12 @@ from_conda powershell powershell
 from_conda jdtls jdtls=1.57
 # The bin folder of jdtls has a JDK and a Python of its own, and a script that needs conda.
 PATH=$PATH:$tools/powershell/bin:$tools/jdtls/libexec/jdtls/bin
-# The project's starters are built and tested.
+# The project's starters are built, linted and tested.
 if ! go version >/dev/null 2>&1; then
   from_conda go go-nocgo=1.26
   PATH=$tools/go/bin:$PATH
 fi
-if ! cargo --version >/dev/null 2>&1; then
+if ! cargo clippy --version >/dev/null 2>&1; then
   from_conda rust rust=1.96
   PATH=$tools/rust/bin:$PATH
 fi
@@ -148,6 +148,7 @@ install_node_modules() {
 
 install_node_modules final/src/test/page
 install_node_modules book
+install_node_modules .ci/linters
 
 # Prints the versions and settings that a result may depend on, apart from the repository's files.
 describe_machine() {

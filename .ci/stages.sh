@@ -50,10 +50,7 @@ stage_lint() {
 }
 
 check_style() {
-  # shellcheck disable=SC2046
-  shellcheck .ci/* $(git ls-files distribution/release ':!*.py') &&
-    actionlint &&
-    with_python python/lint &&
+  with_python .ci/lint &&
     maven verify -Plint,course -Dproof=sync -Dsurefire.includes=CommandReferenceTest,SettingsPageTest
 }
 

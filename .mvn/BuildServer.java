@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /// Builds the server and the benchmark for `./serve` and `serve.cmd`, unless they are current:
 /// `java .mvn/BuildServer.java ROOT`. `REDISCOVER_BUILD` holds further options for Maven.
+@SuppressWarnings("DefaultPackage") // It is run as a source file.
 public final class BuildServer {
   private static final List<String> MODULES =
       List.of("coursekit/raft", "plugin-api", "final", "benchmark");

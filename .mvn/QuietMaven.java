@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /// Runs Maven for `./course`, in the repository's root: `java .mvn/QuietMaven.java mvn ARGUMENTS`.
 /// A failed download is reported in one line, and Maven's report goes to a file that the doctor
 /// reads. All other output is passed on. This is a source file because it builds the tools.
+@SuppressWarnings("DefaultPackage") // It is run as a source file.
 public final class QuietMaven {
   private static final Path LOG = Path.of("target", "failed-download.log");
   private static final Pattern PROBLEM = Pattern.compile("\\[(WARNING|ERROR|FATAL)]");

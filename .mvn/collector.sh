@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Lets a garbage collector that the user names in the environment replace the launchers' default, because
 # the JVM refuses to start with two. collector.cmd and collector.bsh do the same for Windows and Maven.
 

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2034,SC2154
 # Sourced by build-server.sh. Raft mode has an AOT cache of its own, because the classes of Ratis and gRPC would
 # slow the start of every other server. It is recorded when a Raft member is first started after a build.
 

@@ -16,8 +16,8 @@ const isOpen = item => toggled.get(item.text) ?? containsCurrent(item);
 
 async function revealCurrent() {
   await nextTick();
-  const link = !props.nested && list.value?.querySelector('[aria-current]');
-  const sidebar = link && link.closest('.VPSidebar');
+  const link = props.nested ? null : list.value?.querySelector('[aria-current]');
+  const sidebar = link?.closest('.VPSidebar');
   if (sidebar) {
     const {top, bottom} = link.getBoundingClientRect();
     if (top < 80 || bottom > innerHeight) {

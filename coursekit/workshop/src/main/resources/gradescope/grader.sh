@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Starts the grader for setup.sh and run_autograder.
+# shellcheck disable=SC2154 source=/dev/null
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/find-jdk25.sh"
 . "$here/collector.sh"

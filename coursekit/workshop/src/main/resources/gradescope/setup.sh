@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Gradescope runs this once, as root and with a network, when it builds the autograder's image.
+# shellcheck source=/dev/null
 set -eo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/find-jdk25.sh"

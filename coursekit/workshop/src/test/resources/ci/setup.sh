@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
 #   MACHINE   the description of the machine
 #   FAIL_ON   Maven fails if its arguments contain this text
@@ -8,14 +9,6 @@ REDISCOVER_MAVEN_3_9=/none
 
 describe_machine() {
   echo "${MACHINE:-}"
-}
-
-shellcheck() {
-  :
-}
-
-actionlint() {
-  :
 }
 
 install_image_tools() {

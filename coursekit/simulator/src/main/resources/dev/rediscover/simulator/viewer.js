@@ -149,7 +149,9 @@ function neighbor(from, direction) {
 function nearby() {
   const shown = new Set([current]);
   for (let i = 0, low = current, high = current; i < NEARBY; i++) {
-    for (const at of [low = neighbor(low, -1), high = neighbor(high, 1)]) {
+    low = neighbor(low, -1);
+    high = neighbor(high, 1);
+    for (const at of [low, high]) {
       if (shown.size < NEARBY) {
         shown.add(at);
       }

@@ -30,6 +30,7 @@ public final class Repository {
     String name = folder.getFileName().toString();
     String inside = root().relativize(folder).toString().replace('\\', '/');
     boolean learners = inside.matches("(week[^/]*|exercises)/src/(main|given)|retired/.*/starter");
-    return !learners && !name.equals("target") && !name.startsWith(".");
+    boolean isHidden = name.startsWith(".") && !inside.equals(".mvn");
+    return !learners && !name.equals("target") && !isHidden;
   }
 }

@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.ci;
 
-import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.handout.TestShell;
@@ -12,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// A repository with the real scripts of `.ci` and placeholder files, in which Maven is a script.
 final class ToyCheckout {
@@ -46,15 +46,17 @@ final class ToyCheckout {
     this.shell =
         new TestShell(root, Map.of("XDG_CACHE_HOME", folder + "/cache", "TMPDIR", "" + folder));
     Files.createDirectories(root.resolve(".ci"));
-    for (Path script : CourseModule.files(Repository.root().resolve(".ci")).values()) {
-      Path copy = root.resolve(".ci").resolve(script.getFileName());
-      Files.copy(script, copy, StandardCopyOption.COPY_ATTRIBUTES);
+    try (Stream<Path> entries = Files.list(Repository.root().resolve(".ci"))) {
+      for (Path script : entries.filter(Files::isRegularFile).toList()) {
+        Path copy = root.resolve(".ci").resolve(script.getFileName());
+        Files.copy(script, copy, StandardCopyOption.COPY_ATTRIBUTES);
+      }
     }
     try (var setup = ToyCheckout.class.getResourceAsStream("/ci/setup.sh")) {
       write(".ci/setup.sh", new String(setup.readAllBytes(), StandardCharsets.UTF_8));
     }
     write(".gitignore", "target/\n");
-    write("python/lint", "#!/bin/sh\n");
+    write(".ci/lint", "#!/bin/sh\n");
     write("distribution/release/build-book", "#!/bin/sh\necho book built\n");
     write("distribution/release/dry-run-image", "#!/bin/sh\necho image built\n");
     write("week02-ttl-lru/pom.xml", "");
@@ -63,7 +65,7 @@ final class ToyCheckout {
     tests.forEach((test, module) -> write(module + "/src/test/java/" + test, ""));
     tests.values().removeIf("acceptance"::equals);
     write("coursekit/slow-tests.txt", String.join("\n", tests.keySet()) + "\n");
-    succeed("chmod +x python/lint distribution/release/* && git init --quiet");
+    succeed("chmod +x .ci/lint distribution/release/* && git init --quiet");
     commit();
   }
 

@@ -22,14 +22,17 @@ class LintTest {
     assertThat(exempt.stream().filter(name -> !Files.exists(Repository.root().resolve(name))))
         .as("exempt files that were deleted or moved: remove or update their lines")
         .isEmpty();
-    assertThat(exempt.size()).as("files in lint-exempt.txt").isEqualTo(EXEMPT_FILES);
+    assertThat(exempt.stream().filter(name -> name.endsWith(".java")).count())
+        .as("Java files in lint-exempt.txt")
+        .isEqualTo(EXEMPT_FILES);
+    assertThat(exempt).filteredOn(name -> !name.endsWith(".java")).hasSize(62);
   }
 
   @Test
   void newFiles_areLinted_andOldOnesAreNot() throws IOException {
     assertThat(LintScope.lintedFiles())
         .extracting(file -> file.getFileName().toString())
-        .contains("LintTest.java", "RaftSession.java")
+        .contains("LintTest.java", "RaftSession.java", "QuietMaven.java")
         .doesNotContain("Dict.java");
   }
 
