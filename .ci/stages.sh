@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The stages of run, cheapest first. A stage calls `step` for each part that can be skipped.
 
-default_stages=(lint test server course project proofs)
+default_stages=(lint test server course journeys project proofs)
 release_stages=(acceptance grading mutants compatibility publishing)
 stages=("${default_stages[@]}" "${release_stages[@]}")
 
@@ -73,6 +73,12 @@ test_server() {
 
 stage_course() {
   step course run_slow_tests
+}
+
+# One path through the product for each kind of user. The release stages run the rest.
+stage_journeys() {
+  step term-and-update run_slow_tests
+  step first-use run_acceptance_tests
 }
 
 stage_project() {

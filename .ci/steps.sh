@@ -28,6 +28,7 @@ inputs_of() {
 tests_of() {
   awk -v wanted="$1" '
     function acceptance_step(path) {
+      if (path ~ /\/(StartHere|FirstCheckpoint|Launcher)Test\./) return "first-use"
       if (path ~ /\/publishing\//) return "packages"
       if (path ~ /\/(containers|ide|maven)\//) return "platforms"
       if (path ~ /\/(ReproducibleBuild|BundledRuntime|SystemdUnit)Test\./) return "platforms"
@@ -35,6 +36,7 @@ tests_of() {
     }
     function step(path) {
       if (path ~ /^acceptance\//) return acceptance_step(path)
+      if (path ~ /\/(Term|LastReleaseUpdate)Test\./) return "term-and-update"
       if (path ~ /\/(CloneUpdate|ReleasedClone|ReleasedHandout)Test\./) return "upgrades"
       if (path ~ /\/WrongSolutionsTest\./) return "wrong-servers"
       if (path ~ /\/project\/proof\//) return "project-checks"

@@ -47,7 +47,7 @@ class CiRunTest {
     assertThat(String.join(", ", table(checkout.succeed(".ci/run"))))
         .isEqualTo(
             "setup passed, lint passed, test passed, server passed, course passed,"
-                + " project passed, proofs passed, total passed");
+                + " journeys passed, project passed, proofs passed, total passed");
     assertThat(checkout.testsRun())
         .containsExactlyInAnyOrderElementsOf(ToyCheckout.DEFAULT_TESTS.keySet());
     assertThat(checkout.succeed("git status --porcelain --ignored")).isEmpty();
@@ -55,7 +55,7 @@ class CiRunTest {
     assertThat(String.join(", ", table(checkout.succeed(".ci/run"))))
         .isEqualTo(
             "setup passed, lint skipped, test passed, server skipped, course skipped,"
-                + " project skipped, proofs skipped, total passed");
+                + " journeys skipped, project skipped, proofs skipped, total passed");
   }
 
   @Test

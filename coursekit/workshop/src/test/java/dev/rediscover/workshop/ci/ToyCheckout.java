@@ -21,13 +21,15 @@ final class ToyCheckout {
           "a/ServerTest.java", "final",
           "a/WeekTest.java", "week01-cache",
           "a/workshop/grade/GradeTest.java", "coursekit/workshop",
+          "a/workshop/handout/TermTest.java", "coursekit/workshop",
+          "a/StartHereTest.java", "acceptance",
           "a/StageTest.java", "exercises/project",
           "a/NewTest.java", "new-module");
 
   /// The tests that `--all` adds.
   static final Map<String, String> RELEASE_TESTS =
       Map.of(
-          "a/StartHereTest.java", "acceptance",
+          "a/EmbeddingTest.java", "acceptance",
           "a/workshop/grade/CheatingTest.java", "coursekit/workshop",
           "a/project/proof/RediscoverStagesTest.java", "solutions/project",
           "a/PartitionStageTest.java", "exercises/project",

@@ -1,10 +1,9 @@
 package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.build.Git;
+import dev.rediscover.workshop.handout.SolvedClone.Solved;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,33 +37,17 @@ class ReleasedCloneTest {
 
   @TempDir private Path folder;
 
-  private record Solved(String module, String id, int points) {
-    static Solved parse(String line) {
-      String[] words = line.split(" ");
-      return new Solved(words[0], words[1], Integer.parseInt(words[2]));
-    }
-  }
-
   @Test
   void solvedExercisesPassAfterTheUpdate() throws Exception {
-    TestShell.require("git");
-    TestShell.require("mvn");
-    assumeTrue(
-        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", commit + "^{commit}").isGood(),
-        "the repository's history is not available");
-    List<Solved> solved =
-        Files.readAllLines(fixture("solved-clone.txt")).stream().map(Solved::parse).toList();
-    String head = new TestShell(CourseCopy.ORIGINAL).git("rev-parse", "HEAD");
-    TestShell learner = solvedClone(head);
+    var clone = new SolvedClone(folder, release, commit);
+    List<Solved> solved = clone.solved();
+    TestShell learner = clone.learner();
     // The update of 1.2.0 drops this file, because the rest of its package has moved.
     Path own = learner.folder().resolve("week01-cache/src/main/java/dev/rediscover/bytes/Own.java");
     Files.createDirectories(own.getParent());
     Files.writeString(own, "package dev.rediscover.bytes;\n\nclass Own {}\n");
 
-    String output = learner.succeed("./course update");
-
-    assertThat(output).contains("Updated to the version").doesNotContain(" ! ");
-    assertThat(learner.git("merge-base", "HEAD", head)).isEqualTo(head);
+    clone.update();
 
     String ids = solved.stream().map(Solved::id).collect(Collectors.joining(" "));
     learner.succeed("./course test --layers mine " + ids);
@@ -95,24 +78,5 @@ class ReleasedCloneTest {
 
     assertThat(learner.succeed("./course board week1"))
         .contains("no recorded result: 1.0, 1.3", "[ ] 1.0 ", "[x] 1.3 ");
-  }
-
-  /// The learner's clone, whose origin has moved on to `head`.
-  private TestShell solvedClone(String head) throws Exception {
-    var shell = new TestShell(folder);
-    shell.git("clone", "--quiet", "--shared", "--bare", CourseCopy.ORIGINAL.toString(), "origin");
-    // HEAD may be detached here, so the origin gets a branch of its own.
-    shell.git("-C", "origin", "update-ref", "refs/heads/course", commit);
-    shell.git("clone", "--quiet", "--shared", "--branch", "course", "origin", "learner");
-    shell.git("-C", "origin", "update-ref", "refs/heads/course", head);
-    shell.git("-C", "origin", "symbolic-ref", "HEAD", "refs/heads/course");
-    var learner = new TestShell(folder.resolve("learner"));
-    learner.git("pull", "--quiet", "--ff-only", fixture("solved-clone.bundle").toString(), "main");
-    return learner;
-  }
-
-  private Path fixture(String name) throws Exception {
-    return Path.of(
-        ReleasedCloneTest.class.getResource("/released/" + release + "/" + name).toURI());
   }
 }

@@ -58,6 +58,7 @@ class TermTest {
     at("", NEXT_WEEK).succeed("for name in ann ben cleo; do git clone -q $name week3/$name; done");
     Texts.write(folder.resolve("week3.yaml"), manual("grading", "due:").replace("2027", "2020"));
     Texts.write(folder.resolve("roster.csv"), "name,username\nAnn,ann\nBen,ben\nCleo,cleo\n");
+    checkMachineFailureGivesNoGrade();
     at("course", NEXT_WEEK).succeed(manual("grading", "--roster"));
 
     String late = Grades.number(0.8 * ben);
@@ -118,6 +119,31 @@ class TermTest {
     at("cleo", NEXT_WEEK).succeed("./course update ../host.git");
     assertThat(folder.resolve("ann/" + MODULE + "/week4")).exists();
     assertThat(folder.resolve("cleo/" + MODULE + "/week4")).exists();
+  }
+
+  /// The machine kills git whenever it reads Ben's clone, as it might when memory runs out.
+  private void checkMachineFailureGivesNoGrade() throws Exception {
+    TestShell instructor = at("course", NEXT_WEEK);
+    Texts.write(
+        folder.resolve("faulty/git"),
+        """
+        #!/bin/sh
+        if grep -qs week3/ben/ "${1#--git-dir=}/objects/info/alternates"; then kill -9 $$; fi
+        exec "$REAL_GIT" "$@"
+        """);
+    String fault =
+        """
+        chmod +x ../faulty/git
+        export REAL_GIT="$(command -v git)" PATH="$PWD/../faulty:$PATH"
+        """;
+
+    TestShell.Result result = instructor.run(fault + manual("grading", "--roster"));
+
+    assertThat(result.status()).as(result.output()).isOne();
+    assertThat(report("index.html")).contains("git was killed");
+    assertThat(report("gradebook-blackboard.csv"))
+        .contains("\"ann\"", "\"cleo\"")
+        .doesNotContain("\"ben\"");
   }
 
   /// `link/..` is the term's folder only for a program that follows the link.
