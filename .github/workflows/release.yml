@@ -10,6 +10,9 @@ permissions:
 
 # The build sees no secret. Each upload is a job of its own, so a failed one can be run again.
 jobs:
+  test:
+    uses: ./.github/workflows/stages.yml
+
   build:
     # Forks and copies do not inherit this variable.
     if: vars.REDISCOVER_UPSTREAM == 'true'
@@ -37,7 +40,7 @@ jobs:
           retention-days: 7
 
   github:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -76,13 +79,18 @@ jobs:
     if: vars.TWINE_REPOSITORY != ''
     runs-on: ubuntu-24.04
     timeout-minutes: 15
+    # With trusted publishing, PyPI exchanges this job's identity token for an upload token.
+    environment: pypi
+    permissions:
+      contents: read
+      id-token: write
     steps:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
         with:
           name: release
           path: target/release
-      - run: pipx install twine
+      - run: pipx install 'twine>=6.2'
       - run: distribution/release/upload python target/release
         env:
           TWINE_REPOSITORY: ${{ vars.TWINE_REPOSITORY }}

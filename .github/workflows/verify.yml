@@ -1,3 +1,5 @@
+# Tests the reference solutions and the server. A learner's copy does not inherit the variable
+# REDISCOVER_UPSTREAM, so its pushes start no job. A pull request from a fork may not see it either.
 name: verify
 
 on:
@@ -10,10 +12,18 @@ permissions:
 
 jobs:
   verify:
+    if: >-
+      vars.REDISCOVER_UPSTREAM == 'true' ||
+      (github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name != github.repository)
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
+        java: ["25"]
+        include:
+          # Homebrew's Maven runs on the newest JDK.
+          - os: ubuntu-latest
+            java: latest
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -21,7 +31,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 25
+          java-version: ${{ matrix.java }}
           cache: maven
       - if: runner.os == 'Linux'
         uses: mamba-org/setup-micromamba@v3
@@ -33,16 +43,18 @@ jobs:
         env:
           # With CI=true, a test that compares with Redis fails if none is installed.
           CI: "false"
-      # These steps need unsolved starters, so they would fail in a learner's copy.
-      - if: ${{ !cancelled() && vars.REDISCOVER_UPSTREAM == 'true' && runner.os == 'Linux' }}
+      - if: ${{ !cancelled() && runner.os == 'Linux' && matrix.java == '25' }}
         run: .ci/run lint
-      - if: ${{ !cancelled() && vars.REDISCOVER_UPSTREAM == 'true' }}
+      - if: ${{ !cancelled() }}
         name: Follow START-HERE.md with ./serve and ./course
         run: |
           git config --global core.longpaths true
           mvn -B test -Pacceptance -pl acceptance -Dtest=StartHereTest "-Dacceptance.standalone"
 
   container:
+    if: >-
+      vars.REDISCOVER_UPSTREAM == 'true' ||
+      (github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name != github.repository)
     runs-on: ubuntu-latest
     timeout-minutes: 30
     defaults:

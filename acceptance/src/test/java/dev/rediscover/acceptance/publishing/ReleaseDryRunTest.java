@@ -92,6 +92,23 @@ final class ReleaseDryRunTest {
         .isEqualTo("1\n");
   }
 
+  /// Twine uses trusted publishing only with PyPI itself, so a script stands in for it.
+  @Test
+  void twineGetsNoPasswordForTrustedPublishing() throws IOException {
+    Path bin = Scratch.directory("twine");
+    Files.writeString(bin.resolve("twine"), "#!/bin/sh\necho \"${TWINE_PASSWORD-unset}\" \"$@\"\n");
+    shell(bin, "chmod +x twine");
+    ExternalCommand upload =
+        upload("python")
+            .env("PATH", bin + File.pathSeparator + System.getenv("PATH"))
+            .env("ACTIONS_ID_TOKEN_REQUEST_URL", registry.url());
+
+    assertThat(upload.succeed()).startsWith("token upload ");
+    assertThat(upload.env("TWINE_PASSWORD", "").succeed())
+        .startsWith("unset upload ")
+        .contains("--username __token__", wheel, sdist);
+  }
+
   @Test
   void mavenCentralGetsCompleteAndSignedArtifacts() throws IOException {
     registry.reply("42", state("VALIDATING"), state("PUBLISHING"));
@@ -180,6 +197,7 @@ final class ReleaseDryRunTest {
         .env("GH_TOKEN", "token")
         .env("TWINE_REPOSITORY_URL", registry.url())
         .env("TWINE_PASSWORD", "token")
+        .env("ACTIONS_ID_TOKEN_REQUEST_URL", "")
         .env("CENTRAL_URL", registry.url())
         .env("CENTRAL_USERNAME", "user")
         .env("CENTRAL_PASSWORD", "password")
