@@ -94,7 +94,7 @@ export function sidebar(generated) {
   const guides = [...existing('docs/learner-tools.md'), ...under('vibing-history')];
   const internals = existing('docs/architecture.md', 'docs/design-decisions.md', 'book/redis-source.md', 'docs/testing.md',
     'docs/simulation.md', 'docs/fault-injection.md', 'docs/acceptance-tests.md',
-    'CONTRIBUTING.md', 'docs/releasing.md', 'SECURITY.md');
+    '.github/CONTRIBUTING.md', 'docs/releasing.md', '.github/SECURITY.md');
   const teaching = existing('docs/syllabus.md', 'docs/handout.md', 'docs/grading.md', 'docs/grading-reference.md',
     'docs/authoring.md');
   const manual = under('docs').filter(page => ![...guides, ...internals, ...teaching].includes(page))

@@ -21,7 +21,7 @@ const isFolder = path => exists(path) && statSync(join(ROOT, path)).isDirectory(
 /** The files in a folder, those below it too. */
 export function files(folder = '') {
   return readdirSync(join(ROOT, folder), {withFileTypes: true})
-    .filter(entry => !entry.name.startsWith('.') && !NOT_OURS.has(entry.name))
+    .filter(entry => (entry.name === '.github' || !entry.name.startsWith('.')) && !NOT_OURS.has(entry.name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap(entry => {
       const path = posix.join(folder, entry.name);
@@ -39,7 +39,8 @@ export const pages = files()
     const text = read(path);
     const all = headings(text);
     const title = all[0]?.title ?? path;
-    const file = path.replace(/(^|\/)README\.md$/, '$1index.md');
+    // VitePress skips hidden folders.
+    const file = path.replace(/^\.github\//, '').replace(/(^|\/)README\.md$/, '$1index.md');
     return {path, text, headings: all, title, file, exercise: exerciseOf(path, title, text)};
   });
 

@@ -27,7 +27,7 @@ class DocumentedCommandsTest {
 
   private static Stream<File> pages(File folder) {
     return Arrays.stream(folder.listFiles())
-        .filter(file -> !file.getName().matches("\\..*|target|node_modules|kept|java"))
+        .filter(file -> !file.getName().matches("\\.(?!github$).*|target|node_modules|kept|java"))
         .flatMap(file -> file.isDirectory() ? pages(file) : Stream.of(file))
         .filter(file -> file.getName().matches(".*\\.md(\\.txt)?"));
   }

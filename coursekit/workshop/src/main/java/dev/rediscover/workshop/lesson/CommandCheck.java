@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /// they name exist.
 @NullMarked
 public final class CommandCheck {
+  private static final String SKIPPED = "\\.(?!github$).*|target|node_modules|kept";
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
   private static final Pattern DOUBLE_QUOTED = Pattern.compile("(?<!\\S)\"[^\"]*\"(?!\\S)");
   private static final Pattern OPTION = Pattern.compile("(?<!\\S)'?-[DP][a-z]\\S*");
@@ -84,8 +85,7 @@ public final class CommandCheck {
   }
 
   private static List<Path> pagesIn(Path root) {
-    String skipped = "\\..*|target|node_modules|kept";
     return Texts.find(
-        root, each -> each.equals(root) || !("" + each.getFileName()).matches(skipped), ".md");
+        root, each -> each.equals(root) || !("" + each.getFileName()).matches(SKIPPED), ".md");
   }
 }

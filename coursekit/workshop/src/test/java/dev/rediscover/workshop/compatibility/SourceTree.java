@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 record SourceTree(Path root, List<String> files) {
   static final Pattern CLASS_NAME = Pattern.compile("(dev\\.rediscover[a-z0-9.]*\\.[A-Z]\\w*)");
 
-  private static final Pattern SKIPPED = Pattern.compile("target|node_modules|data|\\.(?!mvn).*");
+  private static final Pattern SKIPPED =
+      Pattern.compile("target|node_modules|data|\\.(?!mvn|github).*");
 
   static SourceTree of(Path root) throws IOException {
     List<String> files = new ArrayList<>();
