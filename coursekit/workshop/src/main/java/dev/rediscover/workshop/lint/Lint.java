@@ -91,7 +91,7 @@ public final class Lint {
     List<String> findings = new ArrayList<>();
     // An annotation on a package would also apply to the exempt files in it.
     boolean isClass = !name.endsWith("/package-info.java");
-    // These packages have no exempt files, and their classes must compile without JSpecify.
+    // These packages are marked instead, because their classes must compile without JSpecify.
     boolean needsMark = name.matches(".*/lessons/(update|history)/.*") ? !isClass : isClass;
     if (needsMark && name.contains("/src/main/") && !lines.contains("@NullMarked")) {
       findings.add(name + ": a new main source must be @NullMarked");
