@@ -1,27 +1,18 @@
 package dev.rediscover.project.harness;
 
+import dev.rediscover.lessons.ReservedPorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/// Hands out free loopback ports below the ephemeral range, so that no outgoing connection takes a
-/// port while its server restarts. Port + 10,000 is free too, for the bus of Redis Cluster.
+/// Hands out reserved loopback ports, so that no outgoing connection or other test run takes a port
+/// while its server restarts. Port + 10,000 is reserved too, for the bus of Redis Cluster.
 public final class TestPorts {
-  private static final AtomicInteger NEXT = new AtomicInteger(new Random().nextInt(10_000));
-
   private TestPorts() {}
 
   public static int next() {
-    for (int attempt = 0; attempt < 10_000; attempt++) {
-      int port = 11_000 + NEXT.getAndIncrement() % 10_000;
-      if (isFree(port) && isFree(port + 10_000)) {
-        return port;
-      }
-    }
-    throw new IllegalStateException("there is no free port from 11000 to 20999");
+    return ReservedPorts.next(10_000);
   }
 
   /// A port may stay bound for a moment after it was closed, for example because a process that
@@ -39,13 +30,5 @@ public final class TestPorts {
 
   private static ServerSocket bind(int port) throws IOException {
     return new ServerSocket(port, 128, InetAddress.ofLiteral("127.0.0.1"));
-  }
-
-  static boolean isFree(int port) {
-    try (ServerSocket _ = bind(port)) {
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
   }
 }
