@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2154
 # Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
 #   MACHINE   the description of the machine
 #   FAIL_ON   Maven fails if its arguments contain this text
