@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.update;
 
 import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.desk.SourceMerge;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.SourceMembers;
 import java.io.IOException;

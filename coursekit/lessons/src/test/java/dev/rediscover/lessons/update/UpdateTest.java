@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.desk.SourceMerge;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.lessons.workspace.ToyRepository;

@@ -52,6 +52,7 @@ class LessonsArchitectureTest {
           Map.entry("limits.Debugger", ROOT),
           Map.entry("limits.MachineLoad", ROOT),
           Map.entry("source.TemporaryFiles", ROOT),
+          Map.entry("desk.SourceMerge", "update"),
           Map.entry("progress.RetiredCode", "retired"),
           Map.entry("ExerciseOrder", "limits"),
           Map.entry("SourceOrder", "limits"),

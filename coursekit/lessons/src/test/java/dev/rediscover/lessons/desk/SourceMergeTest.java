@@ -1,4 +1,4 @@
-package dev.rediscover.lessons.update;
+package dev.rediscover.lessons.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

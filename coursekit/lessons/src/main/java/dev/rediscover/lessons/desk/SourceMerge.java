@@ -1,4 +1,4 @@
-package dev.rediscover.lessons.update;
+package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.SourceMembers;
@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 /// @param left members of the learner's whose place is gone: they are in the text, and nobody calls them
 /// @param merged methods of the learner's that received new given lines
 /// @param conflicts members that both sides changed: the text has the learner's version
-record SourceMerge(String text, List<String> left, List<String> merged, List<String> conflicts) {
+public record SourceMerge(String text, List<String> left, List<String> merged, List<String> conflicts) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("throw new UnsupportedOperationException\\(\\s*\"exercise (?s:.*?)\"\\);");
 
   /// @param base the starter that the learner began with
   /// @param mine what the learner made of it
   /// @param theirs the newer starter
-  static SourceMerge of(String base, String mine, String theirs) {
+  public static SourceMerge of(String base, String mine, String theirs) {
     SourceMerge given = givenLines(base, mine, theirs);
     List<Member> before = SourceMembers.withTypes(base);
     List<Member> now = SourceMembers.withTypes(theirs);
@@ -54,7 +54,7 @@ record SourceMerge(String text, List<String> left, List<String> merged, List<Str
   /// The same for a file without an exercise. If both sides changed a member, the result is the
   /// course's file with only the members that the learner added, as in the grader. Otherwise a
   /// debug print would keep an outdated method among the new ones.
-  static SourceMerge ofGivenFile(String base, String mine, String theirs) {
+  public static SourceMerge ofGivenFile(String base, String mine, String theirs) {
     SourceMerge merge = of(base, mine, theirs);
     List<String> conflicts = union(merge.conflicts, merge.left);
     if (conflicts.isEmpty()) {
@@ -71,12 +71,12 @@ record SourceMerge(String text, List<String> left, List<String> merged, List<Str
   }
 
   /// Whether `base` has exercises and `mine` has replaced all their placeholders.
-  static boolean isSolved(String base, String mine) {
+  public static boolean isSolved(String base, String mine) {
     return PLACEHOLDER.matcher(base).find() && !PLACEHOLDER.matcher(mine).find();
   }
 
   /// `mine`, with the course's changes to the given lines of the members that the learner edited.
-  static SourceMerge givenLines(String base, String mine, String theirs) {
+  public static SourceMerge givenLines(String base, String mine, String theirs) {
     List<Member> before = SourceMembers.of(base);
     List<Member> now = SourceMembers.of(theirs);
     var text = new StringBuilder(mine);
@@ -112,7 +112,7 @@ record SourceMerge(String text, List<String> left, List<String> merged, List<Str
   }
 
   /// The combined result of this merge and a later one that started from its text.
-  SourceMerge followedBy(SourceMerge later) {
+  public SourceMerge followedBy(SourceMerge later) {
     return new SourceMerge(
         later.text, later.left, union(merged, later.merged), union(conflicts, later.conflicts));
   }
