@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /// @param left members of the learner's whose place is gone: they are in the text, and nobody calls them
 /// @param merged methods of the learner's that received new given lines
 /// @param conflicts members that both sides changed: the text has the learner's version
-public record SourceMerge(String text, List<String> left, List<String> merged, List<String> conflicts) {
+public record SourceMerge(
+    String text, List<String> left, List<String> merged, List<String> conflicts) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("throw new UnsupportedOperationException\\(\\s*\"exercise (?s:.*?)\"\\);");
 

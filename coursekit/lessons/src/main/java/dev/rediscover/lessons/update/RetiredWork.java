@@ -56,8 +56,22 @@ public final class RetiredWork {
 
   /// Whether a version of the course has retired the exercise in this file of `src/main/java`.
   public static boolean isRetired(Git git, String course, String path) {
-    String starter = "retired/" + path.replace("/src/main/", "/src/starter/");
-    return git.run("cat-file", "-e", course + ":" + starter).isGood();
+    return git.run("cat-file", "-e", course + ":" + starterOf(path)).isGood();
+  }
+
+  /// Whether the learner's file is work on a retired exercise, which replaces the given file by
+  /// design. An edited copy of the given file has more lines in common with that file.
+  static boolean isSolution(Git git, String course, String path, String mine, String given) {
+    Git.Answer starter = git.run("show", course + ":" + starterOf(path));
+    return starter.isGood() && commonLines(mine, starter.text()) > commonLines(mine, given);
+  }
+
+  private static long commonLines(String a, String b) {
+    return a.lines().distinct().filter(Set.copyOf(b.lines().toList())::contains).count();
+  }
+
+  private static String starterOf(String path) {
+    return "retired/" + path.replace("/src/main/", "/src/starter/");
   }
 
   private static boolean isMoved(String path) {

@@ -339,9 +339,11 @@ public final class Update {
 
   /// Names the learner's files that hide a given file which this update has changed.
   private void reportReplacements(String newest) {
-    for (String path : clone.modified(clone.must("merge-base", "HEAD", newest), newest)) {
-      if (isReplaced(path)) {
-        String own = MovedSource.replacement(path);
+    String base = clone.must("merge-base", "HEAD", newest);
+    for (String path : clone.modified(base, newest)) {
+      String own = MovedSource.replacement(path);
+      if (isReplaced(path)
+          && !RetiredWork.isSolution(git, newest, own, read(own), show(base + ":" + path))) {
         lines.add("  ! " + own + " replaces a given file that the course has changed.");
       }
     }

@@ -177,6 +177,17 @@ class CloneUpdateTest {
     assertWeeksCompile(clone);
   }
 
+  @Test
+  void editedCopyOfAGivenFile_isNamed_althoughARetiredExerciseHasItsPath() throws Exception {
+    Path clone = cloneAt("f7e1e1f0f");
+    String log = "week03-replication/src/main/java/dev/rediscover/persistence/AppendLog.java";
+    String given = Files.readString(clone.resolve(MovedSource.given(log)));
+    Files.writeString(clone.resolve(log), given.replaceFirst("}\\s*$", "  int mine;\n}\n"));
+    git(clone, "checkout", "origin/HEAD", "--", "coursekit/lessons");
+
+    assertThat(update(clone)).contains("! " + log + " replaces a given file");
+  }
+
   private Path cloneAt(String version) {
     assumeTrue(
         new Git(COURSE).run("cat-file", "-e", version + "^{commit}").isGood(),
