@@ -26,14 +26,14 @@ public final class CompileScreen {
   private final Path root;
   private final Path module;
   private final List<CompileError> errors;
-  private final Git git;
+  private final LastCommit git;
 
   /// @param errors at least one, in the compiler's order
   public CompileScreen(Path root, Path module, List<CompileError> errors) {
     this.root = root;
     this.module = module;
     this.errors = errors.stream().map(error -> error.inOriginal(module)).toList();
-    git = new Git(root);
+    git = new LastCommit(root);
   }
 
   /// Reads the compiler's list from the standard input.

@@ -14,8 +14,6 @@ import java.util.concurrent.TimeUnit;
 
 /// What git knows of the learner's repository. Where there is no git, or no repository, it knows nothing.
 public final class Git {
-  private static final int PATIENCE_SECONDS = 5;
-
   /// What came of a call.
   ///
   /// @param code git's exit code; -1 where there is no git, or it took too long
@@ -34,18 +32,6 @@ public final class Git {
     this.root = root;
   }
 
-  /// The files below `folder` that are not as they were at the last commit.
-  List<String> changed(String folder) {
-    return lines("diff", "--name-only", "--relative", "HEAD", "--", folder);
-  }
-
-  /// The files that the last commit has below `folder` and that are called `name`.
-  List<String> committed(String folder, String name) {
-    return lines("ls-tree", "-r", "--name-only", "HEAD", "--", folder).stream()
-        .filter(path -> path.endsWith("/" + name))
-        .toList();
-  }
-
   /// The commit of `branch` whose files were copied to start this repository, which has a history
   /// of its own. Of equal matches it is the oldest, because merging a change twice loses nothing.
   public Optional<String> copiedFrom(String branch) {
@@ -54,19 +40,9 @@ public final class Git {
         : Optional.empty();
   }
 
-  private List<String> lines(String... arguments) {
-    Answer answer =
-        run(
-            ProcessBuilder.Redirect.PIPE,
-            ProcessBuilder.Redirect.DISCARD,
-            PATIENCE_SECONDS,
-            arguments);
-    return answer.isGood() ? answer.text().lines().toList() : List.of();
-  }
-
   /// Calls git and waits as long as a fetch may take.
   public Answer run(String... arguments) {
-    return run(ProcessBuilder.Redirect.PIPE, ProcessBuilder.Redirect.PIPE, 600, arguments);
+    return run(ProcessBuilder.Redirect.PIPE, ProcessBuilder.Redirect.PIPE, arguments);
   }
 
   /// Calls git with standard input, and returns its output without any warnings.
@@ -82,7 +58,6 @@ public final class Git {
             run(
                 ProcessBuilder.Redirect.from(in),
                 ProcessBuilder.Redirect.to(errors),
-                600,
                 arguments);
         if (!answer.isGood()) {
           throw new IOException(
@@ -103,7 +78,6 @@ public final class Git {
   private Answer run(
       ProcessBuilder.Redirect input,
       ProcessBuilder.Redirect errors,
-      int seconds,
       String... arguments) {
     var command = new ArrayList<>(List.of("git", "-C", root.toString()));
     command.addAll(List.of(arguments));
@@ -116,7 +90,7 @@ public final class Git {
               .start();
       git.getOutputStream().close();
       String text = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      boolean ended = git.waitFor(seconds, TimeUnit.SECONDS);
+      boolean ended = git.waitFor(600, TimeUnit.SECONDS);
       return new Answer(ended ? git.exitValue() : -1, text);
     } catch (IOException | UncheckedIOException e) {
       return new Answer(-1, String.valueOf(e.getMessage()));

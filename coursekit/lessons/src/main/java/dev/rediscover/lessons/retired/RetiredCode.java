@@ -7,7 +7,7 @@ import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.progress.MemberTokens;
 import dev.rediscover.lessons.progress.StateFile;
-import dev.rediscover.lessons.update.Placeholders;
+import dev.rediscover.lessons.source.Starter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -37,7 +37,7 @@ public class RetiredCode {
     this.module = module;
     this.source = source;
     for (Map.Entry<String, Path> starter : new RetiredSources(module).starters().entrySet()) {
-      placeholders.put(starter.getKey(), Placeholders.in(StateFile.text(starter.getValue())));
+      placeholders.put(starter.getKey(), Starter.placeholders(StateFile.text(starter.getValue())));
       String text = source.apply(starter.getKey());
       if (!text.isEmpty()) {
         mine.put(starter.getKey(), text);
@@ -116,7 +116,7 @@ public class RetiredCode {
 
   private int remaining(String path, String id) {
     String text = mine.get(path);
-    return text == null ? total(path, id) : Collections.frequency(Placeholders.in(text), id);
+    return text == null ? total(path, id) : Collections.frequency(Starter.placeholders(text), id);
   }
 
   /// A class that has become given code delegates to the current exercise, and so does a copy of

@@ -17,6 +17,11 @@ public final class Graft {
       Pattern.compile("(?m)^import (?:static )?[\\w.]*\\.(\\w+|\\*);$");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^package .*;$");
 
+  // The updater runs this class without the test kit, which has Marked and Identifiers.
+  private static final String MARK = "\\s*// (exercise|solution) \\S+ (begin|end)(: .*)?\\s*";
+  private static final String NO_CODE =
+      "(?<!/)//(?!/).*|/\\*(?!\\*)(?s:.*?)\\*/|'\\\\?.'|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
+
   private final String into;
   private final String from;
   private final List<Member> there;
@@ -84,7 +89,7 @@ public final class Graft {
   /// The text of `from` without the marks of a solution.
   private String code(int begin, int end) {
     String text = from.substring(begin, end);
-    return String.join("\n", text.lines().filter(line -> !Marked.isMark(line)).toList());
+    return String.join("\n", text.lines().filter(line -> !line.matches(MARK)).toList());
   }
 
   /// The comment above a member, and the indentation of its first line.
@@ -101,7 +106,7 @@ public final class Graft {
         above = from.lastIndexOf('\n', from.lastIndexOf("/*", begin - 2)) + 1;
         line = from.substring(above, begin - 1).strip();
       }
-      if (!line.startsWith("//") && !line.startsWith("/*") || Marked.isMark(line)) {
+      if (!line.startsWith("//") && !line.startsWith("/*") || line.matches(MARK)) {
         break;
       }
       begin = above;
@@ -129,7 +134,8 @@ public final class Graft {
 
   /// `text` with the imports of `other` that it uses and lacks.
   private static String withImports(String text, String other) {
-    var used = Identifiers.in(IMPORT.matcher(text).replaceAll(""));
+    String code = IMPORT.matcher(text).replaceAll("").replaceAll(NO_CODE, " ");
+    List<String> used = List.of(code.split("\\P{javaJavaIdentifierPart}+"));
     var missing = new StringBuilder();
     Matcher imports = IMPORT.matcher(other);
     while (imports.find()) {

@@ -3,7 +3,8 @@ package dev.rediscover.lessons.update;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Finds the placeholders of unfinished exercises in a source file.
+/// Finds the placeholders of unfinished exercises in a source file. It repeats
+/// `Starter.placeholders`, because the updater runs without the test kit.
 public final class Placeholders {
   private static final Pattern COMMENT_OR_PLACEHOLDER =
       Pattern.compile(

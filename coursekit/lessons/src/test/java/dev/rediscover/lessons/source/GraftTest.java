@@ -59,6 +59,20 @@ class GraftTest {
   }
 
   @Test
+  void importOfANameInACommentOrString_isNotAdded() {
+    String from =
+        """
+        import java.util.Map;
+        import java.util.Set;
+        class Toy {
+          // Not a Set.
+          Object counts = Map.of('"', /* Set */ "http://a \\" Set");
+        }
+        """;
+    assertThat(graft(from, "counts")).contains("util.Map;").doesNotContain("util.Set;");
+  }
+
+  @Test
   void classInsideTheClass_comesAsOne() {
     String from =
         "class Toy {\n  record Pair(int a, int b) {\n    int sum() { return a + b; }\n  }\n}\n";
