@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>coursekit/testkit</module>
     <module>coursekit/lessons</module>
     <module>coursekit/raft</module>
     <module>coursekit/simulator</module>
@@ -166,6 +167,11 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>2.14.0</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rediscover</groupId>
+        <artifactId>coursekit-testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.rediscover</groupId>
@@ -379,7 +385,7 @@
               <use>false</use>
               <additionalJOptions>
                 <option>-J-XX:TieredStopAtLevel=1</option>
-                <option>-J-XX:+UseSerialGC</option>
+                <option>-J-XX:ActiveProcessorCount=1</option>
                 <option>--no-fonts</option>
               </additionalJOptions>
             </configuration>
@@ -763,7 +769,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Maven was started by an older JDK: .mvn/course.bsh finds a JDK 25 for the compiler and the tests. -->
+      <!-- Maven was started by an older JDK: .mvn/jdk.bsh finds a JDK 25 for the compiler and the tests. -->
       <id>find-jdk-25</id>
       <activation>
         <jdk>(,25)</jdk>
@@ -794,7 +800,8 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <!-- Makes the serial collector the default, which the user's choice may replace. -->
+                <arg>-J-XX:ActiveProcessorCount=1</arg>
               </compilerArgs>
             </configuration>
           </plugin>

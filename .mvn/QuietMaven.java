@@ -27,6 +27,12 @@ public final class QuietMaven {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(arguments));
     command.addAll(1, List.of("-B", "-q"));
+    // If Maven has called ./course, desk.bsh names its installation and its options.
+    String home = System.getenv().getOrDefault("COURSE_MAVEN_HOME", "");
+    if (!home.isEmpty()) {
+      command.set(0, Path.of(home, "bin", arguments[0]).toString());
+    }
+    command.addAll(1, System.getenv().getOrDefault("COURSE_MAVEN_OPTIONS", "").lines().toList());
     if (Files.exists(LOG)) {
       // Maven would otherwise remember for a day that a mirror lacked a file.
       command.add("-U");

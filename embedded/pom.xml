@@ -130,7 +130,7 @@
 
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-lessons</artifactId>
+      <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-lessons</artifactId>
+      <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-lessons</artifactId>
+      <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

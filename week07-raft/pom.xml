@@ -58,7 +58,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-lessons</artifactId>
+      <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>coursekit-lessons</artifactId>
-  <description>What every test of the course stands on; it brings the test libraries with it.</description>
+  <description>The ./course program. It includes the test kit and its libraries.</description>
 
   <properties>
     <forkCount>2</forkCount>
@@ -17,25 +17,8 @@
 
   <dependencies>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
-    <dependency>
-      <!-- The time limit of a property needs it; jqwik itself has it at run time only. -->
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik-engine</artifactId>
+      <groupId>dev.rediscover</groupId>
+      <artifactId>coursekit-testkit</artifactId>
     </dependency>
     <dependency>
       <!-- The command line of ./course. -->
@@ -49,39 +32,4 @@
       <version>4.6.0</version>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Here properties loop on purpose. -->
-            <rediscover.property.seconds>2</rediscover.property.seconds>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <!-- ./course prepare: Surefire downloads its JUnit provider only when it has a class to run. -->
-      <id>prepare</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>false</skip>
-              <skipTests>false</skipTests>
-              <testClassesDirectory>${project.build.outputDirectory}</testClassesDirectory>
-              <test>Exercise</test>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

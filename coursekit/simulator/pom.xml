@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-lessons</artifactId>
+      <artifactId>coursekit-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

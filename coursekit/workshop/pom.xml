@@ -165,6 +165,10 @@
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
+      <artifactId>coursekit-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-lessons</artifactId>
     </dependency>
     <dependency>

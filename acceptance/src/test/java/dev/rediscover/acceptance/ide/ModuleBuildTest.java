@@ -37,7 +37,7 @@ final class ModuleBuildTest {
   @Test
   void mavenAndItsTestJvmsUseTheCollectorOfTheEnvironment() {
     CommandResult result =
-        maven("test", "-pl", "coursekit/lessons", "-Dtest=Maven4CompatibilityTest")
+        maven("test", "-pl", "coursekit/testkit", "-Dtest=Maven4CompatibilityTest")
             .in(CLONE)
             .env("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC -Xlog:gc:stderr")
             .run();

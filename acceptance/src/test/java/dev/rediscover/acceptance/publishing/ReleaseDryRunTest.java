@@ -124,7 +124,7 @@ final class ReleaseDryRunTest {
     Path group = unzip(registry.requests.getFirst().file("bundle")).resolve("dev/rediscover");
     assertThat(group.toFile().list())
         .contains("final", "rediscover-embedded", "rediscover-plugin-api")
-        .doesNotContain("coursekit-lessons")
+        .doesNotContain("coursekit-")
         .allSatisfy(name -> assertIsComplete(group.resolve(name, version, name + "-" + version)));
     assertThat(shell(group, "unzip -l rediscover-embedded/*/*" + version + ".jar"))
         .contains("dev/rediscover/shaded/io/netty/");

@@ -10,7 +10,7 @@ public final class HandoutLayout {
   /// The file that marks a handout, with the keys `week`, `cohort`, `url` and `references`.
   public static final String PROPERTIES = "coursekit/handout.properties";
 
-  /// The jar that replaces a module's sources. `.mvn/handout.bsh` unpacks it during the build.
+  /// The jar that replaces a module's sources. `.mvn/course.bsh` unpacks it during the build.
   public static final String COMPILED = "src/main/compiled.jar";
 
   /// The folder of a reference module that holds its **outlines**: the starter files, with empty

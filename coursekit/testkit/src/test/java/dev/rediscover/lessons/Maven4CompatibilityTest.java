@@ -12,14 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class Maven4CompatibilityTest {
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "collector.bsh",
-        "course.bsh",
-        "desk.bsh",
-        "given.bsh",
-        "handout.bsh",
-        "logging.bsh"
-      })
+      strings = {"course.bsh", "desk.bsh", "given.bsh", "jdk.bsh", "listener.bsh", "logging.bsh"})
   void script_usesNothingThatMaven4Broke(String name) throws IOException {
     String code = Files.readString(Path.of("..", "..", ".mvn", name)).replaceAll("//.*", "");
     assertThat(code)

@@ -55,10 +55,7 @@ public final class Git {
       try {
         Files.writeString(in.toPath(), input);
         Answer answer =
-            run(
-                ProcessBuilder.Redirect.from(in),
-                ProcessBuilder.Redirect.to(errors),
-                arguments);
+            run(ProcessBuilder.Redirect.from(in), ProcessBuilder.Redirect.to(errors), arguments);
         if (!answer.isGood()) {
           throw new IOException(
               new String(Files.readAllBytes(errors.toPath()), StandardCharsets.UTF_8).strip());
@@ -76,9 +73,7 @@ public final class Git {
   }
 
   private Answer run(
-      ProcessBuilder.Redirect input,
-      ProcessBuilder.Redirect errors,
-      String... arguments) {
+      ProcessBuilder.Redirect input, ProcessBuilder.Redirect errors, String... arguments) {
     var command = new ArrayList<>(List.of("git", "-C", root.toString()));
     command.addAll(List.of(arguments));
     try {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +34,10 @@ final class Build {
     BuildRecord record = record(module);
     var properties = new TreeMap<>(record.testProperties());
     properties.putAll(options);
-    return new Workspace(catalog.root(), module, record.testLibraries(), properties);
+    // The worker that runs the tests is in the tools, on which a week does not depend.
+    var libraries = new LinkedHashSet<>(record.testLibraries());
+    libraries.add(catalog.root().resolve("coursekit/lessons/target/classes"));
+    return new Workspace(catalog.root(), module, List.copyOf(libraries), properties);
   }
 
   /// Builds the dependencies of a module unless they are current.
@@ -75,18 +79,13 @@ final class Build {
   /// Runs Maven on some modules with the chosen layers, and returns its exit status.
   int maven(List<Path> modules, List<String> arguments) {
     String program = Programs.IS_WINDOWS ? "mvn.cmd" : "mvn";
-    String home = options.getOrDefault("maven.home", "");
-    var command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", ".mvn/QuietMaven.java"));
-    command.add(home.isEmpty() ? program : Path.of(home, "bin", program).toString());
+    var command =
+        new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", ".mvn/QuietMaven.java", program));
     command.add("-pl");
     command.add(String.join(",", modules.stream().map(catalog::name).toList()));
     options.forEach((name, value) -> {
       if (LayerOptions.isLayer(name) || name.equals("maven.repo.local")) {
         command.add("-D" + name + "=" + value);
-      } else if (name.equals("maven.settings") && Files.isRegularFile(Path.of(value))) {
-        command.addAll(List.of("-s", value));
-      } else if (name.equals("maven.offline") && value.equals("true")) {
-        command.add("-o");
       }
     });
     command.addAll(arguments);

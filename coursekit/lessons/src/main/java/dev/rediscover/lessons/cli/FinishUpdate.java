@@ -4,7 +4,7 @@ import dev.rediscover.lessons.update.Update;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/// Runs [Update#finish] for `.mvn/course.bsh`, because a learner may use only Maven.
+/// Runs [Update#finish] as a program, for scripts written against release 1.3.0.
 @NullMarked
 public final class FinishUpdate {
   private FinishUpdate() {}

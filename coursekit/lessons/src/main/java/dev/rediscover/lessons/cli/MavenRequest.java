@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Interprets the course's `-D` options for `.mvn/desk.bsh`, once Maven has compiled the tools. It
+/// Interprets the course's `-D` options for `.mvn/desk.bsh`, which calls `./course --maven`. It
 /// runs a command such as `-Dreset=1.2`, or checks a selection and finds the modules to test.
 @NullMarked
 public final class MavenRequest {
   private static final List<String> COMMANDS =
       List.of("watch", "blame", "reset", "compare", "update", "mock");
+  private static final String WORKSHOP_PROFILES =
+      ".*\\b(course|grade|gradescope|handout|starters|seeds|pit)\\b.*";
 
   private final Catalog catalog;
   private final Map<String, String> options;
@@ -27,7 +29,8 @@ public final class MavenRequest {
 
   private final boolean hasGoal;
 
-  /// @param options the user's properties, and `course.modules` and `course.goals` from the script
+  /// @param options the user's properties, and the script's `course.modules`, `course.goals` and
+  ///     `course.profiles`
   MavenRequest(Path root, Map<String, String> options) {
     catalog = new Catalog(root);
     this.options = options;
@@ -35,24 +38,23 @@ public final class MavenRequest {
     hasGoal = !options.getOrDefault("course.goals", "").isEmpty();
   }
 
-  /// Exits with status 0 if the build may go on.
-  ///
-  /// @param args the repository, and a properties file with the request. The file is overwritten
-  ///     with the modules to test, one on each line
+  /// @param args the repository, and a properties file with the request
   public static void main(String[] args) throws IOException {
-    Path file = Path.of(args[1]);
-    var request = new MavenRequest(Path.of(args[0]), PropertyFiles.read(file));
-    Files.write(file, List.of());
+    System.exit(answer(Path.of(args[0]), Path.of(args[1])));
+  }
+
+  /// Overwrites the request with the modules to test, one on each line, and returns 0 if the build
+  /// may go on. After a command, only the root is left.
+  static int answer(Path root, Path file) {
+    var request = new MavenRequest(root, PropertyFiles.read(file));
     try {
       Optional<List<String>> command = request.command();
-      if (command.isPresent()) {
-        var context = new Context(request.catalog, request.options);
-        System.exit(Course.execute(context, command.get().toArray(String[]::new)));
-      }
-      Files.write(file, request.modules());
-    } catch (UsageError e) {
+      Files.write(file, command.isPresent() ? List.of(".") : request.modules());
+      var context = new Context(request.catalog, request.options);
+      return command.map(words -> Course.execute(context, words.toArray(String[]::new))).orElse(0);
+    } catch (UsageError | IOException e) {
       System.out.println(e.getMessage());
-      System.exit(1);
+      return 1;
     }
   }
 
@@ -94,7 +96,11 @@ public final class MavenRequest {
   /// The modules to test, as `-pl` takes them; empty if the build is to stay as it is.
   List<String> modules() {
     LayerOptions.check(catalog, options);
-    if (!Selection.isAmong(options) || "true".equals(options.get("course.workshop"))) {
+    // The workshop has its own meanings for -Dweek and -Dstage.
+    boolean isWorkshop =
+        named.contains("coursekit/workshop")
+            || options.getOrDefault("course.profiles", "").matches(WORKSHOP_PROFILES);
+    if (!Selection.isAmong(options) || isWorkshop) {
       // A handout's other modules have no tests.
       boolean isAllOfHandout = catalog.isHandout() && named.isEmpty();
       return isAllOfHandout ? catalog.modules().stream().map(catalog::name).toList() : List.of();

@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
@@ -36,7 +39,7 @@ public final class ToolsJar {
       // After an update, this is the first code of the new version that runs.
       Update.finish(Path.of(args[0])).forEach(System.out::println);
       try {
-        pack(module.resolve("target/classes"), manifest(record), jar);
+        pack(List.of(module.resolveSibling("testkit"), module), manifest(record), jar);
       } catch (IOException e) {
         // Windows does not replace a jar that is in use.
         System.err.println("Cannot write " + jar + ": " + e);
@@ -48,7 +51,9 @@ public final class ToolsJar {
 
   private static Manifest manifest(BuildRecord record) {
     var libraries = new StringJoiner(" ");
-    record.runtimeLibraries().forEach(library -> libraries.add(library.toUri().toASCIIString()));
+    record.runtimeLibraries().stream()
+        .filter(Files::isRegularFile)
+        .forEach(library -> libraries.add(library.toUri().toASCIIString()));
     var manifest = new Manifest();
     Attributes main = manifest.getMainAttributes();
     main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -58,14 +63,13 @@ public final class ToolsJar {
     return manifest;
   }
 
-  private static void pack(Path classes, Manifest manifest, Path jar) throws IOException {
+  private static void pack(List<Path> modules, Manifest manifest, Path jar) throws IOException {
     Path next = Files.createTempFile(Files.createDirectories(jar.getParent()), "course", ".tmp");
     try {
-      try (var out = new JarOutputStream(Files.newOutputStream(next), manifest);
-          Stream<Path> files = Files.walk(classes)) {
-        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-          out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
-          Files.copy(file, out);
+      try (var out = new JarOutputStream(Files.newOutputStream(next), manifest)) {
+        var names = new HashSet<String>();
+        for (Path module : modules) {
+          add(module.resolve("target/classes"), names, out);
         }
       }
       // The JVM does not renew a class data archive whose jar has changed.
@@ -73,6 +77,21 @@ public final class ToolsJar {
       Files.move(next, jar, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(next);
+    }
+  }
+
+  private static void add(Path classes, Set<String> names, JarOutputStream out) throws IOException {
+    try (Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        String name = classes.relativize(file).toString().replace('\\', '/');
+        if (names.add(name)) {
+          out.putNextEntry(new JarEntry(name));
+          Files.copy(file, out);
+        } else {
+          // Maven keeps the old copy of a resource that an update has moved to the test kit.
+          Files.delete(file);
+        }
+      }
     }
   }
 }

@@ -77,6 +77,7 @@ public final class BoardRun implements AutoCloseable {
         return path;
       }
     } else if (isJar(tools) && path.remove(lessons)) {
+      path.remove(workspace.root().resolve("coursekit/testkit/target/classes"));
       // Last, so that the module's versions of the libraries precede those in its manifest.
       path.add(tools);
     }

@@ -47,7 +47,7 @@ class MavenRequestTest {
           test week=2 pl=solutions/project                 | solutions/project
           test exercise=2.1 pl=week01-cache,week02-ttl-lru | week02-ttl-lru
           test week=4 pl=solutions/week03-replication      | solutions/week03-replication
-          test week=week09 course.workshop                 | ''
+          test week=week09 course.profiles=full,course     | ''
           test layers=mine pl=final                        | ''
           """)
   void options_nameACommandOrModules(String line, String expected) {

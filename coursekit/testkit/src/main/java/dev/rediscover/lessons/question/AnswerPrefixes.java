@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 public final class AnswerPrefixes {
   /// The path of the checksums in the repository.
   public static final String FILE =
-      "coursekit/lessons/src/main/resources/dev/rediscover/lessons/question/prefixes.txt";
+      "coursekit/testkit/src/main/resources/dev/rediscover/lessons/question/prefixes.txt";
 
   private static final int CHECKSUM_DIGITS = 4;
 

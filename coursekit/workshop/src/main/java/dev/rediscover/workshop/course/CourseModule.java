@@ -185,7 +185,7 @@ public record CourseModule(
   /// The list of the tests as they come with the course: see
   /// [dev.rediscover.lessons.CourseTests].
   public Path testList() {
-    return root.resolve("coursekit/lessons/src/main/resources/dev/rediscover/lessons")
+    return root.resolve("coursekit/testkit/src/main/resources/dev/rediscover/lessons")
         .resolve(CourseTests.resource(folderName()));
   }
 
@@ -193,7 +193,7 @@ public record CourseModule(
   public boolean hasTestList() {
     return !isServer()
         && Files.isDirectory(home().resolve("src/test"))
-        && Files.isDirectory(root.resolve("coursekit/lessons"));
+        && Files.isDirectory(root.resolve("coursekit/testkit"));
   }
 
   /// All files of a tree by their path in it, sorted; nothing if there is no such tree.

@@ -58,7 +58,7 @@ final class HandoutFiles {
 
   /// The modules that keep their main sources.
   private static final List<String> TOOLS =
-      List.of("coursekit/lessons", SharedRaft.MODULE, "coursekit/simulator");
+      List.of("coursekit/testkit", "coursekit/lessons", SharedRaft.MODULE, "coursekit/simulator");
 
   /// The modules that `./serve` builds. They and their dependencies are included compiled.
   private static final List<String> SERVER = List.of("final", "benchmark");

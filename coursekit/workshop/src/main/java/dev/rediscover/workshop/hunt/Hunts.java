@@ -43,7 +43,7 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
   public Path file() {
     return module
         .root()
-        .resolve("coursekit/lessons/src/main/resources/dev/rediscover/lessons/question")
+        .resolve("coursekit/testkit/src/main/resources/dev/rediscover/lessons/question")
         .resolve(HuntPack.resource(module.firstWeek()));
   }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record GeneratedProfile(CourseModule module) {
   public Path file() {
-    Path resources = module.root().resolve("coursekit/lessons/src/main/resources");
+    Path resources = module.root().resolve("coursekit/testkit/src/main/resources");
     return resources.resolve(ReferenceProfile.resource(module.folderName()));
   }
 

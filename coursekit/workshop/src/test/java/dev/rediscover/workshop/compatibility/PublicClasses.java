@@ -21,6 +21,7 @@ final class PublicClasses {
           "solutions/week05-sharding",
           "solutions/week07-raft",
           "solutions/exercises",
+          "coursekit/testkit",
           "coursekit/lessons",
           "coursekit/raft",
           "coursekit/simulator",

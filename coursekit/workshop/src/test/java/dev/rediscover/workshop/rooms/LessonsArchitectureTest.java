@@ -13,8 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Keeps import cycles out of `coursekit/lessons`. It reads class files, so it does not see the use
-/// of a constant that the compiler inlines.
+/// Keeps import cycles out of the test kit and `./course`. It reads class files, so it does not see
+/// the use of a constant that the compiler inlines.
 class LessonsArchitectureTest {
   private static final String ROOT = "dev.rediscover.lessons";
 
@@ -69,8 +69,12 @@ class LessonsArchitectureTest {
   @BeforeAll
   @Timeout(120)
   static void importClasses() {
-    Path folder = Repository.root().resolve("coursekit/lessons/target/classes");
-    classes = new ClassFileImporter().importPath(folder);
+    Path root = Repository.root();
+    classes =
+        new ClassFileImporter()
+            .importPaths(
+                root.resolve("coursekit/testkit/target/classes"),
+                root.resolve("coursekit/lessons/target/classes"));
   }
 
   private static String layerOf(JavaClass type) {

@@ -15,7 +15,7 @@ class RetiredIsolationTest {
   @Test
   void releasedClasses_haveNoOtherUserOutsideThePackage() {
     Stream<String> users =
-        Stream.of("lessons", "workshop")
+        Stream.of("testkit", "lessons", "workshop")
             .map(module -> Repository.root().resolve("coursekit/" + module + "/src/main/java"))
             .flatMap(sources -> Texts.walk(sources).stream())
             .filter(file -> !file.resolveSibling("").endsWith("lessons/retired"))
