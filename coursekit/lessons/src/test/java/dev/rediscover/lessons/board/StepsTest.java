@@ -3,6 +3,7 @@ package dev.rediscover.lessons.board;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
@@ -125,7 +126,7 @@ class StepsTest {
             all.earlier(),
             all.position());
     String text = new Board(run, Lesson.read(module), around).text();
-    return BoardTest.portable(text).replaceAll("\\s+", " ");
+    return text.replace(CourseCommand.PROGRAM, "./course").replaceAll("\\s+", " ");
   }
 
   @Test
