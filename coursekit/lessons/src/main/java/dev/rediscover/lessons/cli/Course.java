@@ -3,7 +3,6 @@ package dev.rediscover.lessons.cli;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.build.Nearest;
 import dev.rediscover.lessons.project.ServerError;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -34,11 +33,7 @@ public final class Course {
 
   /// The launcher names the repository in the system property `course.root`.
   public static void main(String[] args) {
-    boolean isMaven = args.length == 2 && args[0].equals("--maven");
-    System.exit(
-        isMaven
-            ? MavenRequest.answer(Context.root(), Path.of(args[1]))
-            : execute(Context.of(Context.root()), args));
+    System.exit(execute(Context.of(Context.root()), args));
   }
 
   static int execute(Context context, String... args) {

@@ -57,7 +57,7 @@ public final class ToolsJar {
     var manifest = new Manifest();
     Attributes main = manifest.getMainAttributes();
     main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    main.put(Attributes.Name.MAIN_CLASS, ToolsJar.class.getPackageName() + ".Course");
+    main.put(Attributes.Name.MAIN_CLASS, ToolsJar.class.getPackageName() + ".Main");
     main.put(Attributes.Name.CLASS_PATH, libraries.toString());
     main.putValue("Enable-Native-Access", "ALL-UNNAMED");
     return manifest;
