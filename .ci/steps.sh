@@ -6,7 +6,7 @@
 inputs_of() {
   ignores=(
     '*.md' docs book .ci/soak acceptance distribution deploy python Dockerfile
-    'week*' retired exercises/src solutions/exercises '*/system-design/*'
+    'week*' coursekit/retired exercises/src solutions/exercises '*/system-design/*'
     coursekit/workshop coursekit/lint-exempt.txt 'coursekit/*/src/test/*' 'solutions/week*/src/test/*'
   )
   reads=('*pom.xml' '*.mvn/*')
@@ -17,7 +17,7 @@ inputs_of() {
       ;;
     project)
       ignores+=(final embedded plugin-api examples benchmark)
-      reads+=(exercises/project retired/project)
+      reads+=(exercises/project coursekit/retired/project)
       ;;
     *) ignores=() ;;
   esac

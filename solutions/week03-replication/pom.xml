@@ -61,7 +61,7 @@
 
   <profiles>
     <profile>
-      <!-- See retired/README.md. A handout has this module only in compiled form. -->
+      <!-- See coursekit/retired/README.md. A handout has this module only in compiled form. -->
       <id>retired</id>
       <activation>
         <file>
@@ -81,7 +81,7 @@
                 </goals>
                 <configuration>
                   <sources>
-                    <source>${shared.tests}/retired/week03-replication/src/test/java</source>
+                    <source>${shared.tests}/coursekit/retired/week03-replication/src/test/java</source>
                   </sources>
                 </configuration>
               </execution>

@@ -75,7 +75,7 @@
 
   <profiles>
     <profile>
-      <!-- See retired/README.md. A handout has this module only in compiled form. -->
+      <!-- See coursekit/retired/README.md. A handout has this module only in compiled form. -->
       <id>retired</id>
       <activation>
         <file>
@@ -95,8 +95,8 @@
                 </goals>
                 <configuration>
                   <sources>
-                    <source>${shared.tests}/retired/week07-raft/src/given/java</source>
-                    <source>${shared.tests}/retired/week07-raft/src/solution/java</source>
+                    <source>${shared.tests}/coursekit/retired/week07-raft/src/given/java</source>
+                    <source>${shared.tests}/coursekit/retired/week07-raft/src/solution/java</source>
                   </sources>
                 </configuration>
               </execution>
@@ -107,7 +107,7 @@
                 </goals>
                 <configuration>
                   <sources>
-                    <source>${shared.tests}/retired/week07-raft/src/test/java</source>
+                    <source>${shared.tests}/coursekit/retired/week07-raft/src/test/java</source>
                   </sources>
                 </configuration>
               </execution>

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// A week's folder in `retired`, which holds the released versions of its replaced exercises. See
-/// `retired/README.md`. Most modules have no such folder. New code uses `RetiredExercises`.
+/// A week's folder in `coursekit/retired`, which holds the released versions of its replaced
+/// exercises. Most modules have no such folder. New code uses `RetiredExercises`.
 ///
 /// @param module the learner's module
 @NullMarked
 public record RetiredSources(Path module) {
   public Path home() {
-    return module.resolveSibling("retired").resolve(String.valueOf(module.getFileName()));
+    return module.resolveSibling("coursekit/retired/" + module.getFileName());
   }
 
   public Path given() {

@@ -8,17 +8,22 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/// Restores the learner's edits to files that an update has moved to `retired` or `coursekit/raft`.
-/// Git's merge either carries such an edit along into that folder or drops it.
+/// Restores the learner's edits to files that an update has moved to `coursekit/retired` or
+/// `coursekit/raft`. Git's merge either carries such an edit along into that folder or drops it.
 public final class RetiredWork {
-  private static final String SOURCE = "retired/([^/]+)/src/(?:starter|given)/(java/.*)";
+  /// Release 1.3.0 has this folder at the root.
+  private static final String FOLDER = "(?:coursekit/)?retired";
+
+  private static final String SOURCE = FOLDER + "/([^/]+)/src/(?:starter|given)/(java/.*)";
   private static final String REPLACEMENT = "$1/src/main/$2";
   private static final String SHARED = "coursekit/raft/src/main/java/";
   private static final String PROJECT = "exercises/project/src/main/java/";
@@ -49,29 +54,35 @@ public final class RetiredWork {
     git = new Git(root);
     clone = new WorkingCopy(root);
     base = git.run("merge-base", merge + "^1", merge + "^2").text().strip();
+    // A file that only followed its folder into coursekit was retired by an earlier update.
+    List<String> deleted = MovedSource.changed(git, "D", base, merge + "^2").toList();
     MovedSource.changed(git, "A", base, merge + "^2")
-        .filter(RetiredWork::isMoved)
+        .filter(path -> isMoved(path) && !deleted.contains(path.replaceFirst("^coursekit/", "")))
         .forEach(this::inspect);
   }
 
   /// Whether a version of the course has retired the exercise in this file of `src/main/java`.
   public static boolean isRetired(Git git, String course, String path) {
-    return git.run("cat-file", "-e", course + ":" + starterOf(path)).isGood();
+    return starter(git, course, path).isPresent();
   }
 
   /// Whether the learner's file is work on a retired exercise, which replaces the given file by
   /// design. An edited copy of the given file has more lines in common with that file.
   static boolean isSolution(Git git, String course, String path, String mine, String given) {
-    Git.Answer starter = git.run("show", course + ":" + starterOf(path));
-    return starter.isGood() && commonLines(mine, starter.text()) > commonLines(mine, given);
+    return commonLines(mine, starter(git, course, path).orElse("")) > commonLines(mine, given);
   }
 
   private static long commonLines(String a, String b) {
     return a.lines().distinct().filter(Set.copyOf(b.lines().toList())::contains).count();
   }
 
-  private static String starterOf(String path) {
-    return "retired/" + path.replace("/src/main/", "/src/starter/");
+  private static Optional<String> starter(Git git, String course, String path) {
+    String file = "retired/" + path.replace("/src/main/", "/src/starter/");
+    return Stream.of(":coursekit/", ":")
+        .map(parent -> git.run("show", course + parent + file))
+        .filter(Git.Answer::isGood)
+        .map(Git.Answer::text)
+        .findFirst();
   }
 
   private static boolean isMoved(String path) {
@@ -124,7 +135,7 @@ public final class RetiredWork {
     if (!edits.isEmpty()) {
       MovedSource.changed(git, "M", merge + "^2", merge)
           .filter(path ->
-              (path.matches("(retired|week[^/]+/src/update)/.*") || isMoved(path))
+              (path.matches("(" + FOLDER + "|week[^/]+/src/update)/.*") || isMoved(path))
                   && isUntouched.test(path))
           .forEach(path -> {
             clone.must("checkout", merge + "^2", "--", path);
@@ -133,8 +144,8 @@ public final class RetiredWork {
     }
     if (edits.stream().anyMatch(edit -> !edit.path.startsWith(PROJECT))) {
       report.add("The course has replaced exercises that you have worked on.");
-      report.add(
-          "Those that you have solved keep their points. To continue, read retired/README.md.");
+      report.add("Those that you have solved keep their points.");
+      report.add("To continue, read coursekit/retired/README.md.");
     }
     return staged;
   }
@@ -146,7 +157,7 @@ public final class RetiredWork {
 
   /// Adds the retired and shared classes to the learner's sources, which are keyed by path.
   public static void addClasses(Git git, UnaryOperator<String> read, Map<String, String> sources) {
-    for (String path : git.run("ls-files", "--", "retired", SHARED).text().lines().toList()) {
+    for (String path : git.run("ls-files", "--", "*retired/*", SHARED).text().lines().toList()) {
       String own = ownPath(path);
       if (isMoved(path) && !sources.containsKey(MovedSource.given(own))) {
         sources.computeIfAbsent(own, _ -> read.apply(path));

@@ -46,7 +46,7 @@ class NextExerciseTest {
   @Test
   void partwayThroughTheRetiredWeek7_theNewWeekStartsAtItsBeginning() throws IOException {
     Path week7 = catalog.root().resolve("week07-raft");
-    String starters = "retired/week07-raft/src/starter/java";
+    String starters = "coursekit/retired/week07-raft/src/starter/java";
     CoursePages.copyFolder(starters, catalog.root().resolve(starters));
     Path sources = week7.resolve("src/main/java");
     CoursePages.copyFolder(starters, sources);

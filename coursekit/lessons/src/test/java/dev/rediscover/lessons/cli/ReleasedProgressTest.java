@@ -67,7 +67,7 @@ class ReleasedProgressTest {
           List.of(
               "solutions/week02-ttl-lru/src/main",
               "solutions/exercises/src/main/java/dev/rediscover/drills/lru",
-              "retired/week07-raft/src/starter")) {
+              "coursekit/retired/week07-raft/src/starter")) {
         CoursePages.copyFolder(folder, root.resolve(folder));
       }
     }

@@ -65,7 +65,7 @@ class CloneUpdateTest {
     assertThat(Update.finish(clone)).isEmpty();
     assertThat(git(clone, "status", "--porcelain")).isEmpty();
 
-    assertThat(git(clone, "diff", "origin/HEAD", "--", "retired")).isEmpty();
+    assertThat(git(clone, "diff", "origin/HEAD", "--", "coursekit/retired")).isEmpty();
     assertThat(solved).hasSizeGreaterThan(20);
     var warnings =
         Pattern.compile(
@@ -79,7 +79,7 @@ class CloneUpdateTest {
     }
     for (String path : solved) {
       String mine = Files.readString(clone.resolve(path));
-      String retired = "retired/" + path.replace("/main/", "/starter/");
+      String retired = "coursekit/retired/" + path.replace("/main/", "/starter/");
       String starter =
           git(
               clone,
@@ -188,6 +188,31 @@ class CloneUpdateTest {
     assertThat(update(clone)).contains("! " + log + " replaces a given file");
   }
 
+  /// `./course update` runs compiled classes, which look for `retired` at the root after the merge.
+  @Test
+  void solvedRetiredExercises_surviveTheMoveOfTheirFolder() throws Exception {
+    Path clone = cloneAt("f7e1e1f0f");
+    var solved = new ArrayList<String>();
+    for (String path : git(clone, "ls-files", "retired/week*/src/solution/*").lines().toList()) {
+      solved.add(path.replaceAll("^retired/|\\.txt$", "").replace("/solution/", "/main/"));
+      Place.write(clone.resolve(solved.getLast()), Files.readString(clone.resolve(path)));
+    }
+    String classes = folder.resolve("updater").toString();
+    String sources = clone.resolve("coursekit/lessons/src/main/java").toString();
+    String[] build = {"-d", classes, "-sourcepath", sources, clone.resolve(PROGRAM).toString()};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, build)).isZero();
+
+    assertThat(java(clone, "-cp", classes, "dev.rediscover.lessons.desk.Update", "."))
+        .contains("Updated to the version")
+        .doesNotContain(" ! ");
+
+    assertThat(Update.finish(clone)).isEmpty();
+    assertThat(clone.resolve("retired")).doesNotExist();
+    assertThat(git(clone, "diff", "--name-only", "origin/HEAD").lines())
+        .hasSizeGreaterThan(10)
+        .hasSameElementsAs(solved);
+  }
+
   private Path cloneAt(String version) {
     assumeTrue(
         new Git(COURSE).run("cat-file", "-e", version + "^{commit}").isGood(),
@@ -239,12 +264,16 @@ class CloneUpdateTest {
   }
 
   private static String update(Path clone) throws IOException, InterruptedException {
+    return java(clone, PROGRAM, ".");
+  }
+
+  private static String java(Path clone, String... arguments)
+      throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of(arguments));
     Process update =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", PROGRAM, ".")
-            .directory(clone.toFile())
-            .redirectErrorStream(true)
-            .start();
+        new ProcessBuilder(command).directory(clone.toFile()).redirectErrorStream(true).start();
     String output = new String(update.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(update.waitFor()).as(output).isZero();
     return output;

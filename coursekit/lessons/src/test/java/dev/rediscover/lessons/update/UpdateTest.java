@@ -424,7 +424,7 @@ class UpdateTest {
     Path mine = cloned(course);
     ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
     Files.delete(course.resolve(COUNTER));
-    String retired = "retired/" + COUNTER.replace("main", "starter");
+    String retired = "coursekit/retired/" + COUNTER.replace("main", "starter");
     ToyRepository.write(course.resolve(retired), starter(ToyRepository.SOLUTION));
     goOn(course);
 

@@ -16,8 +16,8 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
-/// Chooses between the current and the retired tests of a replaced exercise, as `retired/README.md`
-/// describes. Tests that are named, or started by an IDE, always run. JUnit loads it as a service.
+/// Chooses between the current and the retired tests of a replaced exercise, as their page says.
+/// Tests that are named, or started by an IDE, always run. JUnit loads it as a service.
 @NullMarked
 public final class RetiredFilter implements PostDiscoveryFilter {
   private final RetiredExercises retired;

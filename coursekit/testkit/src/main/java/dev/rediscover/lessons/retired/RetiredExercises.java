@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record RetiredExercises(Path module) {
   /// The page that explains them to a learner.
-  public static final String GUIDE = "retired/README.md";
+  public static final String GUIDE = "coursekit/retired/README.md";
 
   /// Where an older updater leaves the student's versions in a handout's module.
   public static final String CARRIED = "src/update/java/";

@@ -111,7 +111,7 @@ public record CourseModule(
   /// The released reference of the replaced exercises, by the path of the learner's file.
   public Map<String, Path> retiredSolutions() {
     var sources = new TreeMap<String, Path>();
-    files(root.resolve("retired/" + folderName() + "/src/solution/java"))
+    files(root.resolve("coursekit/retired/" + folderName() + "/src/solution/java"))
         .forEach((path, file) -> sources.put(path.replaceFirst("\\.txt$", ""), file));
     return sources;
   }

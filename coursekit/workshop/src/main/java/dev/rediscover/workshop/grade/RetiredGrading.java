@@ -133,7 +133,8 @@ final class RetiredGrading {
     return Optional.of(
         String.join(", ", ids)
             + ": not solved here. If you solved them before ./course update, it has moved"
-            + " your code to retired/. Run ./course board to move it back, and submit again.");
+            + " your code to coursekit/retired/. Run ./course board to move it back, and submit"
+            + " again.");
   }
 
   /// The submitted files to compile.

@@ -130,7 +130,7 @@ public final class HandoutCommand {
     for (CourseModule module : course.taught()) {
       if (retired.allows(module.name())) {
         out.accept("The class keeps the retired exercises of " + module.name() + ".");
-      } else if (repository.hasReleased(module.show(module.retired().home()))) {
+      } else if (repository.hasRetired(module)) {
         out.accept(
             "This release withdraws the retired exercises of "
                 + module.name()

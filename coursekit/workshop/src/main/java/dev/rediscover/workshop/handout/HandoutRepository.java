@@ -71,7 +71,7 @@ final class HandoutRepository {
     starters.forEach(path -> query.add(module.show(module.starterMain()) + "/java/" + path));
     boolean hadStarters = !git(folder, query.toArray(String[]::new)).isEmpty();
     if (!hadStarters
-        && hasReleased(module.show(module.retired().home()))
+        && hasRetired(module)
         && git(folder, "rev-parse", "--is-shallow-repository").equals("true")) {
       throw new IllegalArgumentException(
           folder
@@ -79,6 +79,12 @@ final class HandoutRepository {
               + " run git fetch --unshallow there");
     }
     return hadStarters;
+  }
+
+  /// Whether the last release has a module's retired exercises, which 1.3.0 put at the root.
+  boolean hasRetired(CourseModule module) {
+    return hasReleased(module.show(module.retired().home()))
+        || hasReleased("retired/" + module.name());
   }
 
   /// Whether the last release has a file or folder.

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -50,9 +51,13 @@ final class UnfinishedUpdate {
 
     for (Map.Entry<String, Path> file : module.retired().sources().entrySet()) {
       String path = file.getKey();
+      String shipped = module.show(file.getValue());
       Item carried = contents.files().get(home + RetiredExercises.CARRIED + path);
-      if (!Besides.differs(carried, file.getValue())) {
-        carried = contents.files().get(clone + module.show(file.getValue()));
+      // Release 1.3.0 has the folder at the root.
+      for (String place : List.of(shipped, shipped.substring("coursekit/".length()))) {
+        if (!Besides.differs(carried, file.getValue())) {
+          carried = contents.files().get(clone + place);
+        }
       }
       Item conflicting = dropped.remove(path);
       if (!isInPlace(path) && Besides.differs(carried, file.getValue())) {
@@ -81,7 +86,7 @@ final class UnfinishedUpdate {
     Pattern place =
         Pattern.compile(
             Pattern.quote(clone)
-                + "kept/[^/]+/(?:retired/)?"
+                + "kept/[^/]+/(?:(?:coursekit/)?retired/)?"
                 + Pattern.quote(module.name())
                 + "/src/(main|given|starter|update)/java/((?U)\\w[\\w/]*\\.java)");
     Map<String, Path> starters = module.retired().starters();

@@ -46,7 +46,7 @@ class ProjectGradingTest {
   private void submitReleasedRaft(String learner) {
     SharedRaft.givenSources(COURSE.root())
         .forEach((path, file) -> submit(learner, path.replace(PACKAGE, ""), Texts.read(file)));
-    Path retired = COURSE.root().resolve("retired/project/src/solution/java/" + PACKAGE);
+    Path retired = COURSE.root().resolve("coursekit/retired/project/src/solution/java/" + PACKAGE);
     Path log = PROJECT.solutionHome().resolve("proof/raft/1.2.0/PersistentLog.java.txt");
     submit(learner, "raft/Raft.java", Texts.read(retired.resolve("raft/Raft.java.txt")));
     submit(learner, "raft/PersistentLog.java", Texts.read(log));

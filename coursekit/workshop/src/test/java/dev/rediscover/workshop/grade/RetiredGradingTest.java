@@ -52,7 +52,7 @@ class RetiredGradingTest {
     var folder = new GradingFolder(root);
     ToyCourse toy = ToyWeek.in(folder.course());
     String digit = "/java/dev/rediscover/toy/Digit";
-    Path retired = folder.course().resolve("retired/week01-toy/src");
+    Path retired = folder.course().resolve("coursekit/retired/week01-toy/src");
     Texts.write(
         retired.resolve("starter" + digit + ".java"), DIGIT.replace(DELEGATION, PLACEHOLDER));
     Texts.write(retired.resolve("test" + digit + "Test.java"), TEST);

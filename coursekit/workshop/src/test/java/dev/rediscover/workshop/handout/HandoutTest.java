@@ -297,7 +297,8 @@ class HandoutTest {
 
   @Test
   void newCohortGetsNeitherTheRetiredExercisesNorTheirPoints() {
-    assertThat(new TestShell(handout).git("log", "--", "retired", "*/retired.zip")).isEmpty();
+    assertThat(new TestShell(handout).git("log", "--", "coursekit/retired", "*/retired.zip"))
+        .isEmpty();
     assertThat(RetiredPolicy.read(handout).entries()).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
   }

@@ -109,7 +109,7 @@ class ReleasedHandoutTest {
     assertThat(student.git("diff", "--name-only", handout.git("rev-parse", "HEAD")).lines())
         .containsExactly("notes.md", RECORDS, OWN, STORE);
     assertThat(student.folder().resolve(RECORDS)).content().contains("int mine;");
-    assertThat(student.folder().resolve("retired")).doesNotExist();
+    assertThat(student.git("ls-files", "retired", "coursekit/retired")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
   }
 
@@ -129,7 +129,7 @@ class ReleasedHandoutTest {
     new HandoutCommand(course, _ -> {}).run(handout.folder(), "7", "autumn-27", "", "");
 
     assertThat(handout.folder().resolve(week.show(week.retired().starter()))).isNotEmptyDirectory();
-    assertThat(handout.git("ls-files", "retired/week07-raft", "*/retired.zip")).isEmpty();
+    assertThat(handout.git("ls-files", "coursekit/retired/week07-raft", "*/retired.zip")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).containsExactly(week.name());
     assertThat(RetiredPolicy.read(handout.folder()).entries()).containsExactly(week.name());
     assertThat(course.taught())

@@ -115,7 +115,7 @@ class UnfinishedUpdateTest {
             "$JAVA_HOME/bin/java" \
             coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .
             mkdir -p kept
-            "$JAVA_HOME/bin/jar" cMf ../folder.zip kept retired week*
+            "$JAVA_HOME/bin/jar" cMf ../folder.zip kept coursekit/retired week*
             git clone --quiet --shared . ../clone
             """);
   }

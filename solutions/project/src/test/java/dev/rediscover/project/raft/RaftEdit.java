@@ -35,7 +35,8 @@ record RaftEdit(List<String> lines, Function<RaftEnvironment, ConsensusModule> f
   static List<RaftEdit> compileReleased(Predicate<String> isWanted)
       throws IOException, ReflectiveOperationException {
     Path folder = Path.of("proof/raft/1.2.0");
-    Path retired = Path.of("../../retired/project/src/solution/java", PACKAGE.split("\\."));
+    Path retired =
+        Path.of("../../coursekit/retired/project/src/solution/java", PACKAGE.split("\\."));
     var files = List.of(retired.resolve("Raft.java.txt"), folder.resolve("PersistentLog.java.txt"));
     return compile(folder, files, isWanted);
   }
