@@ -86,7 +86,7 @@ public final class RetiredWork {
   }
 
   private static boolean isMoved(String path) {
-    return path.matches(SOURCE) || path.startsWith(SHARED);
+    return path.matches(SOURCE) || (path.startsWith(SHARED) && path.endsWith(".java"));
   }
 
   /// The path at which the learner's version takes the place of a moved file.

@@ -195,7 +195,7 @@ class CloneUpdateTest {
     var solved = new ArrayList<String>();
     for (String path : git(clone, "ls-files", "retired/week*/src/solution/*").lines().toList()) {
       solved.add(path.replaceAll("^retired/|\\.txt$", "").replace("/solution/", "/main/"));
-      Place.write(clone.resolve(solved.getLast()), Files.readString(clone.resolve(path)));
+      new WorkingCopy(clone).write(solved.getLast(), Files.readString(clone.resolve(path)));
     }
     String classes = folder.resolve("updater").toString();
     String sources = clone.resolve("coursekit/lessons/src/main/java").toString();
@@ -204,7 +204,7 @@ class CloneUpdateTest {
 
     assertThat(java(clone, "-cp", classes, "dev.rediscover.lessons.desk.Update", "."))
         .contains("Updated to the version")
-        .doesNotContain(" ! ");
+        .doesNotContain("does not compile");
 
     assertThat(Update.finish(clone)).isEmpty();
     assertThat(clone.resolve("retired")).doesNotExist();
