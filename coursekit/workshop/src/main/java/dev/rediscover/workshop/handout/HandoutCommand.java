@@ -23,6 +23,12 @@ import org.jspecify.annotations.NullMarked;
 /// `./course handout DIR --week 2`.
 @NullMarked
 public final class HandoutCommand {
+  /// These files stop the compile checks of released updaters, which would report correct code.
+  private static final List<String> UPDATER_SHIMS =
+      List.of(
+          "exercises/project/src/main/update/SkipCompileCheck.java",
+          "coursekit/raft/src/main/java/skip-compile-check.txt");
+
   private final Course course;
   private final Consumer<String> out;
 
@@ -98,6 +104,7 @@ public final class HandoutCommand {
     adopt(retired, repository);
 
     Map<String, byte[]> files = HandoutFiles.of(course, settings, retired);
+    UPDATER_SHIMS.stream().filter(path -> !repository.needsShim(path)).forEach(files::remove);
     List<String> leaks = new SolutionSearch(course).inFiles(files);
     if (!leaks.isEmpty()) {
       throw new IllegalArgumentException(

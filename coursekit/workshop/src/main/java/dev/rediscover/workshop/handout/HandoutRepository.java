@@ -87,6 +87,11 @@ final class HandoutRepository {
         || hasReleased("retired/" + module.name());
   }
 
+  /// Whether a student may have the updater of 1.3.0 or earlier. Only later releases have a policy.
+  boolean needsShim(String path) {
+    return lastRelease().isPresent() && (hasReleased(path) || !hasReleased(RetiredPolicy.FILE));
+  }
+
   /// Whether the last release has a file or folder.
   boolean hasReleased(String path) {
     return lastRelease()

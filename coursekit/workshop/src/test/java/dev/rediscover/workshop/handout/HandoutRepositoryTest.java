@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
@@ -62,6 +63,18 @@ class HandoutRepositoryTest {
     CourseModule week = course.find("week03").orElseThrow();
     assertThatThrownBy(() -> new HandoutRepository(shallow).beganOnRetired(week))
         .hasMessageContaining("git fetch --unshallow");
+  }
+
+  @Test
+  void shimIsNeeded_onlyByAClassThatBeganOnAReleasedUpdater() {
+    var repository = new HandoutRepository(folder);
+    assertThat(repository.needsShim("shim")).isFalse();
+    release(1);
+    assertThat(repository.needsShim("shim")).isTrue();
+    release(2, RetiredPolicy.FILE, "shim");
+    assertThat(repository.needsShim("shim")).isTrue();
+    release(3, RetiredPolicy.FILE);
+    assertThat(repository.needsShim("shim")).isFalse();
   }
 
   @Test

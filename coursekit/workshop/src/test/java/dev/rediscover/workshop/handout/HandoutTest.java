@@ -299,6 +299,9 @@ class HandoutTest {
   void newCohortGetsNeitherTheRetiredExercisesNorTheirPoints() {
     assertThat(new TestShell(handout).git("log", "--", "coursekit/retired", "*/retired.zip"))
         .isEmpty();
+    assertThat(new TestShell(handout).git("log", "--", "*/SkipCompileCheck.java", "*-check.txt"))
+        .as("only released updaters need their shims")
+        .isEmpty();
     assertThat(RetiredPolicy.read(handout).entries()).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
   }
