@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/// Reads a whole file, with an unchecked exception.
+/// Reads and writes whole files, with unchecked exceptions.
 @NullMarked
 public final class FileBytes {
   private FileBytes() {}
@@ -16,6 +16,16 @@ public final class FileBytes {
       return Files.readAllBytes(file);
     } catch (IOException e) {
       throw new UncheckedIOException("can't read " + file, e);
+    }
+  }
+
+  /// Writes a text as UTF-8, and creates the folders that it needs.
+  public static void write(Path file, String text) {
+    try {
+      Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+      Files.writeString(file, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException("can't write " + file, e);
     }
   }
 }

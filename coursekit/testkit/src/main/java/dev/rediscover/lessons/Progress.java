@@ -7,7 +7,6 @@ import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.ProjectServer;
-import dev.rediscover.lessons.retired.RetiredCode;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,9 +28,9 @@ import java.util.function.UnaryOperator;
 ///
 /// @param results the last result of each exercise by its id
 /// @param stale the IDs of the stale results
-/// @param retired the results of the learner's [RetiredCode]; a pass there also counts as done
-public record Progress(
-    Map<String, Result> results, Set<String> stale, Map<String, Result> retired) {
+/// @param retired the results of the [RetiredExercises]; a pass there also counts as done
+public record Progress(Map<String, Result> results, Set<String> stale, Map<String, Result> retired)
+    implements RetiredExercises.Results {
   /// @param done whether all its checks passed
   /// @param points what that earned
   /// @param code the fingerprint of the code that was tested
@@ -61,45 +60,20 @@ public record Progress(
   public static Progress read(Path module, Map<String, String> options) {
     var results = new TreeMap<String, Result>(ExerciseId.IN_ORDER);
     var retired = new HashMap<String, Result>();
+    var old = new RetiredExercises(module);
     for (String line : StateFile.RESULTS.read(module, options)) {
       String[] words = line.split(" ");
       if (words.length == 4 && words[2].matches("\\d{1,6}")) {
         boolean passed = words[1].equals("done") || words[1].equals("stale");
-        Map<String, Result> kind = words[3].startsWith(RetiredCode.PREFIX) ? retired : results;
-        kind.put(words[0], new Result(passed, Integer.parseInt(words[2]), words[3]));
+        old.carryOver(words[0], passed, words[3])
+            .ifPresent(code ->
+                (RetiredExercises.isFingerprint(code) ? retired : results)
+                    .put(words[0], new Result(passed, Integer.parseInt(words[2]), code)));
       }
     }
     return results.isEmpty() && retired.isEmpty()
         ? new Progress(results)
-        : load(module, results, retired).against(CurrentCode.of(module, options));
-  }
-
-  /// The stored results, without the retired ones whose code has changed.
-  ///
-  /// A pass that a release up to 1.2.0 recorded becomes a retired result. The results of its steps
-  /// are dropped, because the current exercise has different steps.
-  private static Progress load(
-      Path module, Map<String, Result> current, Map<String, Result> stored) {
-    if (stored.isEmpty()
-        && current.values().stream().map(Result::code).noneMatch(LearnerCode::isLegacy)) {
-      return new Progress(current);
-    }
-    RetiredCode code = new RetiredExercises(module).code();
-    List<String> written = code.written();
-    String fingerprint = code.fingerprint();
-    var results = new HashMap<>(current);
-    var retired = new HashMap<>(stored);
-    retired.values().removeIf(result -> !result.code().equals(fingerprint));
-    current.forEach((id, result) -> {
-      if (LearnerCode.isLegacy(result.code())
-          && code.exercises().contains(ExerciseId.exercise(id))) {
-        results.remove(id);
-        if (result.done() && written.contains(id)) {
-          retired.put(id, new Result(true, result.points(), fingerprint));
-        }
-      }
-    });
-    return new Progress(results, Set.of(), retired);
+        : new Progress(results, Set.of(), retired).against(CurrentCode.of(module, options));
   }
 
   /// Stores the results of retired exercises whose tests were all selected.
@@ -108,7 +82,7 @@ public record Progress(
       return;
     }
     Progress before = read(module);
-    String fingerprint = new RetiredExercises(module).code().fingerprint();
+    String fingerprint = new RetiredExercises(module).fingerprint();
     var retired = new HashMap<>(before.retired());
     for (ExerciseResult exercise : tested) {
       if (exercise.state() != ExerciseResult.State.NOT_RUN) {
@@ -253,11 +227,13 @@ public record Progress(
   }
 
   /// Whether the retired version of an exercise has earned its points.
+  @Override
   public boolean hasRetiredPass(String id) {
     return retired.containsKey(id) && retired.get(id).done;
   }
 
   /// Whether the current version passes. A step without a result of its own has its exercise's.
+  @Override
   public boolean hasPassed(String id) {
     Result result = results.getOrDefault(id, results.get(ExerciseId.exercise(id)));
     return result != null && result.done && !isStale(id);

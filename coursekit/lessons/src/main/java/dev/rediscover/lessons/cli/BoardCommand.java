@@ -6,9 +6,9 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.board.ProgressNotes;
-import dev.rediscover.lessons.board.ReplacedExercises;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,8 +73,8 @@ final class BoardCommand implements Callable<Integer> {
     if (!notes.isEmpty()) {
       System.out.println("\n" + String.join("\n", notes));
     }
-    if (ReplacedExercises.isOpen(
-        next.module(), Progress.read(next.module(), options), next.exercise())) {
+    if (new RetiredExercises(next.module())
+        .isOpen(next.exercise(), Progress.read(next.module(), options))) {
       Lesson.Section section = catalog.lesson(next.module()).of(next.exercise());
       System.out.println("\nnext: " + next.exercise() + " " + section.title());
       System.out.println(Layout.row("read", catalog.name(next.module()) + "/" + section.place()));

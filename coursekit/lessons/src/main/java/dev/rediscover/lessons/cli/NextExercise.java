@@ -3,9 +3,9 @@ package dev.rediscover.lessons.cli;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
-import dev.rediscover.lessons.board.ReplacedExercises;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.OptionalStages;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -85,14 +85,15 @@ final class NextExercise {
     }
     String position = last.filter(ids::contains).orElse(ids.getFirst());
     List<String> open = ids.stream().filter(Predicate.not(progress::isDone)).toList();
+    var retired = new RetiredExercises(module);
     Optional<String> next =
-        new Syllabus(module).next(position, open).map(id -> ReplacedExercises.startFor(module, id));
+        new Syllabus(module).next(position, open).map(id -> retired.startFor(id, progress));
     return new Target(module, 0, next.orElse(ids.getLast()));
   }
 
   private static boolean isOpen(Target target) {
-    return ReplacedExercises.isOpen(
-        target.module(), Progress.read(target.module()), target.exercise());
+    return new RetiredExercises(target.module())
+        .isOpen(target.exercise(), Progress.read(target.module()));
   }
 
   private static boolean isOpenCore(Target target) {

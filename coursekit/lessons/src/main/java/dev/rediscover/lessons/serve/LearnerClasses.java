@@ -4,7 +4,6 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.compile.WeekStack;
 import dev.rediscover.lessons.project.ServerError;
-import dev.rediscover.lessons.retired.RetiredCode;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,9 +50,9 @@ public final class LearnerClasses {
     for (Path week : weeks.stream().filter(program::runsCodeOf).toList()) {
       Map<String, ExerciseState> written = ExerciseState.of(week);
       states.putAll(written);
-      RetiredCode old = new RetiredExercises(week).code();
+      var old = new RetiredExercises(week);
       addRetired(week, old);
-      boolean runsRetired = old.exercises().stream().anyMatch(retired::containsKey);
+      boolean runsRetired = old.served().stream().anyMatch(retired::containsKey);
       if (!runsRetired
           && parts.stream()
               .flatMap(part -> part.exercises().stream())
@@ -67,7 +66,7 @@ public final class LearnerClasses {
       ClassSet reference = server.weeks(String.valueOf(week.getFileName()));
       references.addAll(reference);
       add(
-          withoutRetired(ClassSet.read(stack.top()), week, old),
+          withoutRetired(ClassSet.read(stack.top()), old),
           reference,
           StarterMethods.read(root, week, reference));
     }
@@ -79,9 +78,9 @@ public final class LearnerClasses {
   }
 
   /// Notes the written retired exercises whose files replace given classes.
-  private void addRetired(Path week, RetiredCode old) {
+  private void addRetired(Path week, RetiredExercises old) {
     Map<String, Progress.Result> results = Progress.read(week, Map.of()).retired();
-    for (String id : old.written().stream().filter(id -> !old.givenFiles(id).isEmpty()).toList()) {
+    for (String id : old.served()) {
       Progress.Result last = results.get(id);
       if (last != null && !last.done()) {
         failedRetired.add(id);
@@ -121,12 +120,8 @@ public final class LearnerClasses {
 
   /// Drops the retired classes that no server uses, and those of unfinished or failed exercises.
   /// Their placeholders have the IDs of current exercises.
-  private ClassSet withoutRetired(ClassSet mine, Path week, RetiredCode old) {
-    var unused = new HashSet<>(new RetiredExercises(week).removedClasses().keySet());
-    old.started().stream()
-        .filter(id -> !retired.containsKey(id))
-        .map(old::givenFiles)
-        .forEach(unused::addAll);
+  private ClassSet withoutRetired(ClassSet mine, RetiredExercises old) {
+    Set<String> unused = old.unserved(retired.keySet());
     mine.all().stream()
         .map(type -> type.thisClass().asInternalName())
         .filter(name -> unused.contains(name.replaceFirst("\\$.*", "") + ".java"))

@@ -8,11 +8,12 @@ import dev.rediscover.lessons.Hints;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
-import dev.rediscover.lessons.board.ReplacedExercises;
 import dev.rediscover.lessons.project.OptionalStages;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.runner.EarlierStages;
 import dev.rediscover.lessons.workspace.Place;
 import dev.rediscover.lessons.workspace.Workspace;
@@ -101,7 +102,7 @@ final class WatchedWeek {
     List<String> open = ids.stream().filter(isDone.negate()).toList();
     return new Syllabus(module)
         .next(position, open)
-        .map(next -> ReplacedExercises.startFor(module, next))
+        .map(next -> new RetiredExercises(module).startFor(next, Progress.read(module)))
         .orElse(ids.getLast());
   }
 
@@ -205,7 +206,9 @@ final class WatchedWeek {
     String done = ExerciseId.exercise(id);
     List<String> open = ids.stream().filter(this::isOpen).filter(e -> !e.equals(done)).toList();
     Optional<String> next =
-        syllabus.next(done, open).map(later -> ReplacedExercises.startFor(module, later));
+        syllabus
+            .next(done, open)
+            .map(later -> new RetiredExercises(module).startFor(later, Progress.read(module)));
     if (next.equals(Optional.of(done))) {
       hands.say("Your old " + done + " passes, but the later exercises need its new version.");
       idle();

@@ -9,6 +9,7 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,7 +184,7 @@ final class NextStep {
 
   /// Suggests the failing step of an exercise, or else its first unfinished one.
   private List<String> suggest(String exercise, String note) {
-    String start = ReplacedExercises.startFor(run.folder(), exercise);
+    String start = new RetiredExercises(run.folder()).startFor(exercise, around.progress());
     if (!start.equals(exercise)) {
       return suggest(start, ", whose new version " + exercise + " needs");
     }

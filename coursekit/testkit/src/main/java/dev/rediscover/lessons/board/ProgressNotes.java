@@ -37,7 +37,7 @@ public final class ProgressNotes {
     LearnerCode code = CurrentCode.of(module, options);
     Stream<String> retired =
         new RetiredExercises(module)
-            .code().written().stream().filter(id -> !progress.retired().containsKey(id));
+            .written().stream().filter(id -> !progress.retired().containsKey(id));
     Stream<String> current =
         lesson.sections().keySet().stream()
             .filter(id -> !lesson.of(id).test().isEmpty() && !OptionalStages.contains(id))
@@ -65,8 +65,7 @@ public final class ProgressNotes {
 
   /// Explains the exercises among `ids` that the learner has begun only in their retired version.
   public static List<String> retired(Path module, Predicate<String> ids) {
-    List<String> begun =
-        new RetiredExercises(module).code().onlyRetired().stream().filter(ids).toList();
+    List<String> begun = new RetiredExercises(module).onlyRetired().stream().filter(ids).toList();
     if (begun.isEmpty()) {
       return List.of();
     }

@@ -5,11 +5,9 @@ import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.SelectionFilter;
 import dev.rediscover.lessons.TestMarks;
 import dev.rediscover.lessons.TestSelection;
-import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -20,10 +18,8 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 /// Tests that are named, or started by an IDE, always run. JUnit loads it as a service.
 @NullMarked
 public final class RetiredFilter implements PostDiscoveryFilter {
-  private final RetiredExercises retired;
   private final boolean keepsAll;
-  private final Set<String> withRetired = new HashSet<>();
-  private final Set<String> withoutCurrent = new HashSet<>();
+  private final BiPredicate<String, String> runs;
 
   /// Filters the tests of the module in the working directory.
   public RetiredFilter() {
@@ -31,27 +27,17 @@ public final class RetiredFilter implements PostDiscoveryFilter {
     String artifact = System.getProperty("rediscover.module", "");
     boolean isLearners = artifact.startsWith("mine-");
     TestSelection selection = SelectionFilter.selectionHere();
-    retired = new RetiredExercises(isLearners ? here : here.resolve("../../" + here.getFileName()));
+    var retired =
+        new RetiredExercises(isLearners ? here : here.resolve("../../" + here.getFileName()));
     keepsAll =
         artifact.isEmpty()
             || !System.getProperty("test", "").isEmpty()
             || (!isLearners && selection.isAll());
-    if (isLearners && !keepsAll && retired.isInUse()) {
-      choose(here, selection);
-    }
-  }
-
-  private void choose(Path module, TestSelection selection) {
-    Set<String> recorded = Progress.read(module).retired().keySet();
-    ExerciseSources current = ExerciseSources.of(module);
-    for (String id : retired.code().written()) {
-      if (selection.includes(id) && current.isUntouched(id)) {
-        withRetired.add(id);
-        withoutCurrent.add(id);
-      } else if (!recorded.contains(id)) {
-        withRetired.add(id);
-      }
-    }
+    // No retired test runs against the reference if some exercises are selected.
+    runs =
+        isLearners && !keepsAll
+            ? retired.chooseTests(selection::includes, () -> Progress.read(here).retired().keySet())
+            : (test, _) -> !retired.hasTest(test);
   }
 
   @Override
@@ -60,9 +46,6 @@ public final class RetiredFilter implements PostDiscoveryFilter {
       return FilterResult.included("no version to choose");
     }
     String id = TestMarks.exercise(source).map(Exercise::value).orElse("");
-    return FilterResult.includedIf(
-        retired.hasTest(source.getClassName())
-            ? withRetired.contains(id)
-            : !withoutCurrent.contains(id));
+    return FilterResult.includedIf(runs.test(source.getClassName(), id));
   }
 }

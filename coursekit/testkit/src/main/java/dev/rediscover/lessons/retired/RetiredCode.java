@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// What a learner has written for the retired versions of a module's exercises. The board and the
 /// grader both decide by it whether the retired tests apply.
@@ -31,6 +32,7 @@ public class RetiredCode {
   private final Map<String, List<String>> placeholders = new TreeMap<>();
 
   private final Map<String, String> mine = new TreeMap<>();
+  private @Nullable ExerciseSources current;
 
   /// @param source the learner's text for a path under the source root, or an empty string
   protected RetiredCode(Path module, UnaryOperator<String> source) {
@@ -64,22 +66,19 @@ public class RetiredCode {
 
   /// Those in which the learner has replaced a placeholder.
   public List<String> started() {
-    if (mine.isEmpty()) {
-      return List.of();
-    }
-    ExerciseSources current = ExerciseSources.of(module);
     return exercises().stream()
         .filter(id -> files(id).stream().anyMatch(path -> remaining(path, id) < total(path, id)))
-        .filter(id -> givenFiles(id).stream().noneMatch(path -> delegates(path, current.files(id))))
+        .filter(id -> givenFiles(id).stream().noneMatch(path -> delegates(path, id)))
         .toList();
   }
 
   /// Those that are started, while their current version is untouched.
   public List<String> onlyRetired() {
-    List<String> started = started();
-    return started.isEmpty()
-        ? started
-        : started.stream().filter(ExerciseSources.of(module)::isUntouched).toList();
+    return started().stream().filter(this::isOnlyVersion).toList();
+  }
+
+  boolean isOnlyVersion(String id) {
+    return current().isUntouched(id);
   }
 
   /// Those in which the learner has replaced every placeholder.
@@ -91,8 +90,7 @@ public class RetiredCode {
 
   /// Whether one is started, while all their current versions are untouched.
   boolean isOnlyCode() {
-    return !started().isEmpty()
-        && exercises().stream().allMatch(ExerciseSources.of(module)::isUntouched);
+    return !started().isEmpty() && exercises().stream().allMatch(this::isOnlyVersion);
   }
 
   /// Covers all retired files, because their exercises depend on each other.
@@ -104,6 +102,13 @@ public class RetiredCode {
   public List<String> givenFiles(String id) {
     Path given = module.resolve(SourcePaths.GIVEN);
     return files(id).stream().filter(path -> Files.exists(given.resolve(path))).toList();
+  }
+
+  private ExerciseSources current() {
+    if (current == null) {
+      current = ExerciseSources.of(module);
+    }
+    return current;
   }
 
   private List<String> files(String id) {
@@ -123,7 +128,8 @@ public class RetiredCode {
   /// it. The retired tests would then pass code that the current tests reject.
   ///
   /// A missing file stands for the given class only if the learner has the current exercise too.
-  private boolean delegates(String path, List<Path> currentFiles) {
+  private boolean delegates(String path, String id) {
+    List<Path> currentFiles = current().files(id);
     String text = mine.get(path);
     if (text == null) {
       return currentFiles.stream()

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.retired;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.RetiredSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ public record RetiredPolicy(Set<String> entries) {
         && !read(module.resolveSibling("")).allows(String.valueOf(module.getFileName()));
   }
 
-  public static RetiredPolicy parse(String text) {
+  static RetiredPolicy parse(String text) {
     return new RetiredPolicy(
         text.replace("\uFEFF", "")
             .lines()
@@ -57,17 +58,21 @@ public record RetiredPolicy(Set<String> entries) {
             .collect(Collectors.toSet()));
   }
 
-  public boolean allows(String module) {
+  boolean allows(String module) {
     return entries.contains(ALL) || entries.contains(module);
   }
 
   /// The modules that are listed by name.
-  public Set<String> listed() {
+  Set<String> listed() {
     return entries.stream().filter(entry -> !entry.equals(ALL)).collect(Collectors.toSet());
   }
 
+  void write(Path root) {
+    FileBytes.write(root.resolve(FILE), text());
+  }
+
   /// The content of the [#FILE].
-  public String text() {
+  String text() {
     var text = new StringBuilder(HEADER);
     new TreeSet<>(entries).forEach(entry -> text.append(entry).append('\n'));
     return text.toString();

@@ -1,3 +1,3 @@
-/// Exercises that were replaced, but that older clones still use. Other packages start from
-/// [dev.rediscover.lessons.retired.RetiredExercises]. This package is part of the test support.
+/// Exercises that were replaced, but that older clones still use. Other packages use only
+/// [dev.rediscover.lessons.retired.RetiredExercises] and the objects that it returns.
 package dev.rediscover.lessons.retired;

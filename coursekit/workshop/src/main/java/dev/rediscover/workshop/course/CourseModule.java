@@ -110,10 +110,7 @@ public record CourseModule(
 
   /// The released reference of the replaced exercises, by the path of the learner's file.
   public Map<String, Path> retiredSolutions() {
-    var sources = new TreeMap<String, Path>();
-    files(root.resolve("coursekit/retired/" + folderName() + "/src/solution/java"))
-        .forEach((path, file) -> sources.put(path.replaceFirst("\\.txt$", ""), file));
-    return sources;
+    return new RetiredExercises(root.resolve(folderName())).solutions();
   }
 
   /// The overview page; of the drills the list of their pages.

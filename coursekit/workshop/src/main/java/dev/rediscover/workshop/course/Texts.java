@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.course;
 
+import dev.rediscover.lessons.FileBytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -27,12 +28,7 @@ public final class Texts {
 
   /// Writes a text, and makes the folders that it needs.
   public static void write(Path file, String text) {
-    try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't write " + file, e);
-    }
+    FileBytes.write(file, text);
   }
 
   /// The regular files of a tree, sorted.

@@ -2,7 +2,7 @@ package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.SharedRaft;
-import dev.rediscover.lessons.retired.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.worker.WorkerPool;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
@@ -159,7 +159,7 @@ public final class AutograderPackage {
         add(page);
       }
     }
-    add(course.root().resolve(RetiredPolicy.FILE));
+    add(course.root().resolve(RetiredExercises.POLICY));
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));
     try (var bench = new Workbench(course, 1, Grade.LIST_SECONDS)) {
       for (CourseModule module : graded) {

@@ -329,6 +329,7 @@ final class Grading {
     boolean isThere = !sources.files().isEmpty() || !sources.problem().isEmpty();
     var exercises = new ArrayList<ExerciseGrade>();
     var retired = new RetiredGrading(module, sources.files());
+    var counted = new ArrayList<String>();
     byExercise.forEach((id, ofIt) -> {
       List<String> counting =
           ofIt.stream().map(Listed::test).filter(test -> !faults.containsKey(test)).toList();
@@ -342,13 +343,14 @@ final class Grading {
         own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
         var grade = ExerciseGrade.of(id, points, own, settings.partialPercent());
         List<Listed> old = retiredTests.getOrDefault(id, List.of());
-        grade = retired.better(grade, old, results, settings.partialPercent());
-        exercises.add(CompileErrors.explain(grade, judged.broken()));
+        var better = retired.better(grade, old, results, settings.partialPercent());
+        better.ifPresent(_ -> counted.add(id));
+        exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken()));
       }
     });
     var notes = new ArrayList<>(sources.notes());
     notes.addAll(judged.notes());
-    notes.addAll(retired.notes(exercises, sources.origin()));
+    notes.addAll(retired.notes(exercises, counted, sources.origin()));
     judged.broken().forEach(file -> notes.add(file.note()));
     return new WeekGrade(
         assignment.title(module),

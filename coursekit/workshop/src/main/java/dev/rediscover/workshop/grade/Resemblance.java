@@ -85,7 +85,7 @@ final class Resemblance {
     module
         .retired()
         .sources()
-        .forEach((path, file) -> base.put("retired/" + path, Texts.read(file)));
+        .forEach((path, file) -> base.put("earlier/" + path, Texts.read(file)));
     base.replaceAll((_, text) -> comparable(text));
     return base;
   }

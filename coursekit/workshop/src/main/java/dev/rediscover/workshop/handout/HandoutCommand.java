@@ -1,16 +1,14 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.retired.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Refusal;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -97,11 +95,11 @@ public final class HandoutCommand {
                 ? previous.map(HandoutSettings::hasAllReferences).orElse(true)
                 : isAll(references));
     previous.ifPresent(old -> requireSuccessor(old, settings));
-    RetiredPolicy retired = retiredPolicy(repository);
+    RetiredHandout retired = repository.retired(course);
     if (!settings.cohort().equals(ownCohort)) {
       createCohort(settings.cohort());
     }
-    adopt(retired, repository);
+    retired.adopt(out);
 
     Map<String, byte[]> files = HandoutFiles.of(course, settings, retired);
     UPDATER_SHIMS.stream().filter(path -> !repository.needsShim(path)).forEach(files::remove);
@@ -120,35 +118,6 @@ public final class HandoutCommand {
         repository.release(files, "Release " + settings.weeks())
             ? "Released " + settings.weeks() + " in " + target + ". Push it to your students."
             : target + " already has the current version of " + settings.weeks() + ".");
-  }
-
-  /// The retired exercises that the class began on, and those that the instructor has listed.
-  private RetiredPolicy retiredPolicy(HandoutRepository repository) {
-    var modules = new HashSet<>(RetiredPolicy.read(course.root()).listed());
-    course.taught().stream()
-        .filter(repository::beganOnRetired)
-        .map(CourseModule::name)
-        .forEach(modules::add);
-    return new RetiredPolicy(modules);
-  }
-
-  /// Records the policy in this copy, where the grader reads it.
-  private void adopt(RetiredPolicy retired, HandoutRepository repository) {
-    for (CourseModule module : course.taught()) {
-      if (retired.allows(module.name())) {
-        out.accept("The class keeps the retired exercises of " + module.name() + ".");
-      } else if (repository.hasRetired(module)) {
-        out.accept(
-            "This release withdraws the retired exercises of "
-                + module.name()
-                + " and their points, because the class did not begin on them."
-                + " To keep them, read docs/handout.md#retired-exercises before you push.");
-      }
-    }
-    if (!retired.equals(RetiredPolicy.read(course.root()))) {
-      Texts.write(course.root().resolve(RetiredPolicy.FILE), retired.text());
-      out.accept(RetiredPolicy.FILE + " has changed. Commit it, and grade with this copy.");
-    }
   }
 
   private int lastWeek() {

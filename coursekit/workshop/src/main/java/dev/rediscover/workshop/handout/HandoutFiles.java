@@ -5,9 +5,7 @@ import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.lessons.retired.RetiredExercises;
-import dev.rediscover.lessons.retired.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
@@ -16,7 +14,6 @@ import dev.rediscover.workshop.starter.StarterTree;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,17 +71,17 @@ final class HandoutFiles {
 
   private final Course course;
   private final HandoutSettings settings;
-  private final RetiredPolicy retired;
+  private final RetiredHandout retired;
   private final NavigableMap<String, byte[]> files = new TreeMap<>();
 
-  private HandoutFiles(Course course, HandoutSettings settings, RetiredPolicy retired) {
+  private HandoutFiles(Course course, HandoutSettings settings, RetiredHandout retired) {
     this.course = course;
     this.settings = settings;
     this.retired = retired;
   }
 
   /// The contents of all files by path. The course must have been compiled.
-  static Map<String, byte[]> of(Course course, HandoutSettings settings, RetiredPolicy retired) {
+  static Map<String, byte[]> of(Course course, HandoutSettings settings, RetiredHandout retired) {
     var handout = new HandoutFiles(course, settings, retired);
     handout.collect();
     return handout.files;
@@ -97,7 +94,6 @@ final class HandoutFiles {
       copy(course.root().resolve(tool).resolve("pom.xml"));
       copy(course.root().resolve(tool).resolve("src/main"), ".*");
     }
-    addRetired();
     var modules = new ArrayList<String>(settings.hasAllReferences() ? SERVER : List.of());
     var unreleased = new ArrayList<CourseModule>();
     for (CourseModule module : course.taught()) {
@@ -110,6 +106,7 @@ final class HandoutFiles {
         files.remove(pathOf(Hunts.of(module).file()));
       }
     }
+    retired.addTo(files, modules);
     addProject(CourseModule.project(course.root()));
     modules.add(ProjectTrack.MODULE);
 
@@ -119,34 +116,6 @@ final class HandoutFiles {
     put("pom.xml", pom.forHandout(included, unreleased));
     addRepositoryFiles();
     editPages();
-  }
-
-  private void addRetired() {
-    var included = new HashSet<String>();
-    for (CourseModule module : course.taught()) {
-      if (module.firstWeek() <= settings.week() && retired.allows(module.name())) {
-        included.add(module.name());
-        copy(module.retired().home(), "src/test/.*\\.java");
-        addRetiredSources(module);
-        copy(module.retired().home().resolveSibling("README.md"));
-      } else if (module.firstWeek() == 7) {
-        files.remove(pathOf(Hunts.of(module).file().resolveSibling(HuntPack.RETIRED)));
-      }
-    }
-    put(RetiredPolicy.FILE, new RetiredPolicy(included).text());
-  }
-
-  /// The updater of 1.2.0 or earlier lets git carry a student's work to the most similar new file.
-  /// That must be the copy in the module, so that a zip of `src` still has the work, and an extra
-  /// line therefore makes the file in `retired` less similar.
-  private void addRetiredSources(CourseModule module) {
-    module
-        .retired()
-        .sources()
-        .forEach((path, file) -> {
-          put(module.name() + "/" + RetiredExercises.CARRIED + path, Texts.read(file));
-          put(pathOf(file), Texts.read(file) + "\n");
-        });
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.

@@ -2,8 +2,10 @@ package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.build.Git;
-import dev.rediscover.lessons.retired.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredExercises;
+import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,49 +54,18 @@ final class HandoutRepository {
         HandoutSettings.parse(git(folder, "show", release.get() + ":" + HandoutLayout.PROPERTIES)));
   }
 
-  /// Whether the class began on a module's retired exercises. A release up to 1.3.0 does not record
-  /// that, so the answer is then whether any release had their starters as the students' files.
-  ///
-  /// @throws IllegalArgumentException if the answer is in commits that this clone lacks
-  boolean beganOnRetired(CourseModule module) {
-    Optional<String> release = lastRelease();
-    Set<String> starters = module.retired().starters().keySet();
-    if (release.isEmpty() || starters.isEmpty()) {
-      return false;
-    }
-    if (hasReleased(RetiredPolicy.FILE)) {
-      String text = git(folder, "show", release.get() + ":" + RetiredPolicy.FILE);
-      return RetiredPolicy.parse(text).allows(module.name());
-    }
-    var query = new ArrayList<>(List.of("rev-list", "--max-count=1", release.get(), "--"));
-    starters.forEach(path -> query.add(module.show(module.starterMain()) + "/java/" + path));
-    boolean hadStarters = !git(folder, query.toArray(String[]::new)).isEmpty();
-    if (!hadStarters
-        && hasRetired(module)
-        && git(folder, "rev-parse", "--is-shallow-repository").equals("true")) {
-      throw new IllegalArgumentException(
-          folder
-              + " lacks the history that shows which exercises the class began on:"
-              + " run git fetch --unshallow there");
-    }
-    return hadStarters;
-  }
-
-  /// Whether the last release has a module's retired exercises, which 1.3.0 put at the root.
-  boolean hasRetired(CourseModule module) {
-    return hasReleased(module.show(module.retired().home()))
-        || hasReleased("retired/" + module.name());
+  /// The retired exercises of the next release.
+  RetiredHandout retired(Course course) {
+    List<String> modules = course.taught().stream().map(CourseModule::name).toList();
+    return RetiredExercises.inHandout(
+        course.root(), modules, lastRelease(), arguments -> git(folder, arguments));
   }
 
   /// Whether a student may have the updater of 1.3.0 or earlier. Only later releases have a policy.
   boolean needsShim(String path) {
-    return lastRelease().isPresent() && (hasReleased(path) || !hasReleased(RetiredPolicy.FILE));
-  }
-
-  /// Whether the last release has a file or folder.
-  boolean hasReleased(String path) {
     return lastRelease()
-        .filter(release -> !git(folder, "ls-tree", release, path).isEmpty())
+        .map(release -> git(folder, "ls-tree", release, path, RetiredExercises.POLICY))
+        .filter(found -> found.contains(path) || !found.contains(RetiredExercises.POLICY))
         .isPresent();
   }
 

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.TextDecoder;
@@ -43,7 +44,8 @@ final class SourceFinder {
 
   /// Compiled classes, and the solutions and retired files that come with the course.
   private static final Pattern NOT_THEIRS =
-      Pattern.compile("(?:.*/)?(?:target|solutions|retired/week[^/]*/src)/.*");
+      Pattern.compile(
+          "(?:.*/)?(?:target|solutions|" + RetiredExercises.FOLDER + "/week[^/]*/src)/.*");
 
   private final CourseModule module;
   private final Contents contents;

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,16 +50,14 @@ final class UnfinishedUpdate {
 
     for (Map.Entry<String, Path> file : module.retired().sources().entrySet()) {
       String path = file.getKey();
-      String shipped = module.show(file.getValue());
-      Item carried = contents.files().get(home + RetiredExercises.CARRIED + path);
-      // Release 1.3.0 has the folder at the root.
-      for (String place : List.of(shipped, shipped.substring("coursekit/".length()))) {
-        if (!Besides.differs(carried, file.getValue())) {
-          carried = contents.files().get(clone + place);
+      Item carried = null;
+      for (String copy : module.retired().carriedCopies(path, clone, home)) {
+        if (carried == null && Besides.differs(contents.files().get(copy), file.getValue())) {
+          carried = contents.files().get(copy);
         }
       }
       Item conflicting = dropped.remove(path);
-      if (!isInPlace(path) && Besides.differs(carried, file.getValue())) {
+      if (!isInPlace(path) && carried != null) {
         items.put(path, carried);
       } else if (conflicting != null) {
         items.putIfAbsent(path, conflicting);
@@ -86,7 +83,7 @@ final class UnfinishedUpdate {
     Pattern place =
         Pattern.compile(
             Pattern.quote(clone)
-                + "kept/[^/]+/(?:(?:coursekit/)?retired/)?"
+                + ("kept/[^/]+/(?:" + RetiredExercises.FOLDER + "/)?")
                 + Pattern.quote(module.name())
                 + "/src/(main|given|starter|update)/java/((?U)\\w[\\w/]*\\.java)");
     Map<String, Path> starters = module.retired().starters();

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.variant;
 
 import dev.rediscover.lessons.Cohort;
-import dev.rediscover.lessons.retired.RetiredPolicy;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Problem;
@@ -59,8 +59,7 @@ public final class ClassCopy {
     }
     Map<Path, String> questions =
         Questions.of(course, (id, count) -> Cohort.pick(cohort, id, count + 1) - 1);
-    var retired = new RetiredPolicy(RetiredPolicy.read(course.root()).listed());
-    Texts.write(course.root().resolve(RetiredPolicy.FILE), retired.text());
+    RetiredExercises.restrictToClass(course.root());
     questions.forEach(Texts::write);
     Texts.write(pom, settings.replace(NOBODY, "<cohort>" + cohort + "</cohort>"));
     List<Problem> problems = WriteStarters.write(course, false, _ -> {});

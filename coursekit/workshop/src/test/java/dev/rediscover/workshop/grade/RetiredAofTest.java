@@ -65,12 +65,12 @@ class RetiredAofTest {
   @Test
   void baseCodeForJplag_hasTheRetiredStarters_inAscii() {
     assertThat(Resemblance.baseCode(WEEK))
-        .containsKeys(PACKAGE + "LogReader.java", "retired/" + PACKAGE + "LogReader.java")
+        .containsKeys(PACKAGE + "LogReader.java", "earlier/" + PACKAGE + "LogReader.java")
         .allSatisfy((path, text) -> assertThat(text).as(path).isASCII());
   }
 
   private static List<String> retired(Map<String, String> files) {
-    return Stream.of("3.1", "3.2").filter(new RetiredGrading(WEEK, files)::appliesTo).toList();
+    return Stream.of("3.1", "3.2").filter(WEEK.retired().in(files)::appliesTo).toList();
   }
 
   private static String current(String path) {

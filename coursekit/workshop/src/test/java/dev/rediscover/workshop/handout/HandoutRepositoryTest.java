@@ -55,13 +55,12 @@ class HandoutRepositoryTest {
         "retired/week07-raft/src/starter/java/dev/rediscover/raft/Election.java");
 
     assertThat(course.taught())
-        .filteredOn(new HandoutRepository(folder)::beganOnRetired)
         .extracting(CourseModule::name)
+        .filteredOn(new HandoutRepository(folder).retired(course)::beganOn)
         .containsExactly("week03-replication");
 
     new TestShell(shallow).git("clone", "--quiet", "--depth=1", folder.toUri().toString(), ".");
-    CourseModule week = course.find("week03").orElseThrow();
-    assertThatThrownBy(() -> new HandoutRepository(shallow).beganOnRetired(week))
+    assertThatThrownBy(() -> new HandoutRepository(shallow).retired(course))
         .hasMessageContaining("git fetch --unshallow");
   }
 

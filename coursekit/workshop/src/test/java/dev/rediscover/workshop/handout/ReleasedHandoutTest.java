@@ -128,14 +128,16 @@ class ReleasedHandoutTest {
 
     new HandoutCommand(course, _ -> {}).run(handout.folder(), "7", "autumn-27", "", "");
 
-    assertThat(handout.folder().resolve(week.show(week.retired().starter()))).isNotEmptyDirectory();
+    assertThat(handout.folder().resolve(week.show(week.retired().home()) + "/src/starter/java"))
+        .isNotEmptyDirectory();
     assertThat(handout.git("ls-files", "coursekit/retired/week07-raft", "*/retired.zip")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).containsExactly(week.name());
     assertThat(RetiredPolicy.read(handout.folder()).entries()).containsExactly(week.name());
     assertThat(course.taught())
         .as("what the next upgrade finds")
-        .filteredOn(new HandoutRepository(handout.folder())::beganOnRetired)
-        .containsExactly(week);
+        .extracting(CourseModule::name)
+        .filteredOn(new HandoutRepository(handout.folder()).retired(course)::beganOn)
+        .containsExactly(week.name());
     checkZipOfAnUnfinishedUpdate(student, week);
   }
 

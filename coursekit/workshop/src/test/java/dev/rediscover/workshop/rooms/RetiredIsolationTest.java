@@ -4,24 +4,54 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The tools reach retired exercises through `RetiredExercises`, not through the released classes.
+/// The rules for retired exercises are in `lessons.retired`, behind `RetiredExercises`.
 class RetiredIsolationTest {
-  private static final String RELEASED = "(?s).*\\b(RetiredSources|progress\\.RetiredCode)\\b.*";
-
   /// `ModuleSources` lists the retired source roots, and belongs to a lower layer.
   @Test
-  void releasedClasses_haveNoOtherUserOutsideThePackage() {
-    Stream<String> users =
-        Stream.of("testkit", "lessons", "workshop")
-            .map(module -> Repository.root().resolve("coursekit/" + module + "/src/main/java"))
-            .flatMap(sources -> Texts.walk(sources).stream())
-            .filter(file -> !file.resolveSibling("").endsWith("lessons/retired"))
-            .filter(file -> Texts.read(file).matches(RELEASED))
-            .map(file -> String.valueOf(file.getFileName()));
+  void classesBehindTheInterface_areUsedOnlyByReleasedNames() {
+    assertThat(filesWith("\\bRetired(Sources|Code|Policy)\\b"))
+        .containsExactlyInAnyOrder("ModuleSources", "RetiredSources", "RetiredCode");
+  }
 
-    assertThat(users).containsExactly("ModuleSources.java", "RetiredSources.java");
+  /// The updater must compile with the JDK alone, so it cannot use the package.
+  @Test
+  void folder_isNamedOnlyByItsReleasedClassAndTheUpdater() {
+    assertThat(filesWith("\"[^\"\\n]*\\bretired/"))
+        .containsExactlyInAnyOrder("RetiredSources", "RetiredWork");
+  }
+
+  /// The others are released names, or store or show the results of retired tests.
+  @Test
+  void rules_areNotAddedToOtherClasses() {
+    assertThat(filesWith("\\b(isRetired|hasRetiredPass)\\b"))
+        .containsExactlyInAnyOrder(
+            "BoardListener",
+            "Progress",
+            "Board",
+            "CheckResult",
+            "ExerciseResult",
+            "Story",
+            "Surroundings",
+            "WholeModule",
+            "RetiredWork",
+            "Update");
+  }
+
+  /// The names of the tools' classes outside the package whose source has a match.
+  private static List<String> filesWith(String regex) {
+    Pattern pattern = Pattern.compile(regex);
+    return Texts.find(
+            Repository.root().resolve("coursekit"),
+            folder -> Stream.of("retired", "src/test", "target").noneMatch(folder::endsWith),
+            ".java")
+        .stream()
+        .filter(file -> pattern.matcher(Texts.read(file)).find())
+        .map(file -> String.valueOf(file.getFileName()).replace(".java", ""))
+        .toList();
   }
 }

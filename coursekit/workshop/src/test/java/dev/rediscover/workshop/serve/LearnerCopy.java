@@ -86,7 +86,7 @@ final class LearnerCopy {
   void solveRetired() throws IOException {
     CourseModule week = Course.at(COURSE).taught().get(weeks.size() - 1);
     copy(week.starterGiven());
-    copy(week.retired().starter());
+    copy(week.retired().home().resolve("src/starter/java"));
     Path own = lastWeek().resolve(SourcePaths.MAIN);
     week.retiredSolutions()
         .forEach((path, file) -> Texts.write(own.resolve(path), Texts.read(file)));
