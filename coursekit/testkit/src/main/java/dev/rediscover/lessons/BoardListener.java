@@ -17,8 +17,6 @@ import dev.rediscover.lessons.limits.ExitWatch;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.SignOfLife;
 import dev.rediscover.lessons.retired.RetiredExercises;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -337,12 +335,8 @@ public final class BoardListener implements TestExecutionListener {
   }
 
   private static void write(Path target, String json) {
-    try {
-      if (Files.isDirectory(target)) {
-        Files.writeString(target.resolve("board.json"), json);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (Files.isDirectory(target)) {
+      FileBytes.write(target.resolve("board.json"), json);
     }
   }
 

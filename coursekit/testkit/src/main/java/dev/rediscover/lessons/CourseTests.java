@@ -1,11 +1,5 @@
 package dev.rediscover.lessons;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,18 +57,9 @@ public final class CourseTests {
 
   private static Map<String, String> known(String module) {
     Map<String, String> known = new TreeMap<>();
-    try (InputStream in = CourseTests.class.getResourceAsStream(resource(module))) {
-      if (in == null) {
-        return known;
-      }
-      var reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-      reader
-          .lines()
-          .map(line -> line.split("  ", 2))
-          .forEach(parts -> known.put(parts[1], parts[0]));
-      return known;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    FileBytes.resourceLines(CourseTests.class, resource(module))
+        .map(line -> line.split("  ", 2))
+        .forEach(parts -> known.put(parts[1], parts[0]));
+    return known;
   }
 }

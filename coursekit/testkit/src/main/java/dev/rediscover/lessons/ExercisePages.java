@@ -2,8 +2,6 @@ package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,10 +85,8 @@ public final class ExercisePages {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(f -> String.valueOf(f.getFileName()).matches(regex)).sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return FileBytes.list(folder).stream()
+        .filter(file -> String.valueOf(file.getFileName()).matches(regex))
+        .toList();
   }
 }

@@ -2,7 +2,6 @@ package dev.rediscover.lessons;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -89,11 +88,7 @@ public final class Fingerprint {
             throw e;
           }
         };
-    try {
-      Files.walkFileTree(folder, visitor);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> Files.walkFileTree(folder, visitor));
     files.sort(null);
     return List.copyOf(files);
   }

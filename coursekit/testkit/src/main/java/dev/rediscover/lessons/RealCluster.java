@@ -2,7 +2,6 @@ package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.source.TemporaryFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -67,21 +66,17 @@ public final class RealCluster implements AutoCloseable {
 
   /// As [#started(int, String)], with nodes of another kind.
   public static RealCluster started(int primaries, String password, Launcher launcher) {
+    RealCluster cluster = Unchecked.get(() -> new RealCluster(primaries, password, launcher));
     try {
-      RealCluster cluster = new RealCluster(primaries, password, launcher);
-      try {
-        for (int node = 0; node < cluster.nodes.length; node++) {
-          cluster.start(node);
-        }
-        cluster.awaitAll();
-      } catch (RuntimeException | Error e) {
-        cluster.close();
-        throw e;
+      for (int node = 0; node < cluster.nodes.length; node++) {
+        cluster.start(node);
       }
-      return cluster;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      cluster.awaitAll();
+    } catch (RuntimeException | Error e) {
+      cluster.close();
+      throw e;
     }
+    return cluster;
   }
 
   /// How many nodes there are.
@@ -107,32 +102,28 @@ public final class RealCluster implements AutoCloseable {
 
   /// Starts a node: again, after it was killed.
   public void start(int node) {
-    try {
-      Path own = Files.createDirectories(folder.resolve("" + node));
-      Path map = own.resolve("nodes.conf");
-      if (Files.notExists(map)) {
-        Files.writeString(map, mapOf(node));
-      }
-      nodes[node] =
-          launcher.launch(
-              ports[node],
-              "dir",
-              own.toString(),
-              "cluster-enabled",
-              "yes",
-              "cluster-port",
-              "" + busPorts[node],
-              "cluster-node-timeout",
-              "1000",
-              "repl-diskless-sync-delay",
-              "0",
-              "requirepass",
-              password,
-              "masterauth",
-              password);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Path own = folder.resolve("" + node);
+    Path map = own.resolve("nodes.conf");
+    if (Files.notExists(map)) {
+      FileBytes.write(map, mapOf(node));
     }
+    nodes[node] =
+        launcher.launch(
+            ports[node],
+            "dir",
+            own.toString(),
+            "cluster-enabled",
+            "yes",
+            "cluster-port",
+            "" + busPorts[node],
+            "cluster-node-timeout",
+            "1000",
+            "repl-diskless-sync-delay",
+            "0",
+            "requirepass",
+            password,
+            "masterauth",
+            password);
   }
 
   private static String id(int node) {

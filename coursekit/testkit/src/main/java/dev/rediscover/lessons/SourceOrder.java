@@ -1,9 +1,6 @@
 package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.limits.TestKind;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.util.Comparator;
 import java.util.List;
@@ -36,15 +33,9 @@ public final class SourceOrder implements MethodOrderer {
 
   private static List<String> methods(Class<?> type) {
     String file = type.getName().substring(type.getPackageName().length() + 1) + ".class";
-    try (InputStream bytes = type.getResourceAsStream(file)) {
-      if (bytes == null) {
-        return List.of();
-      }
-      return ClassFile.of().parse(bytes.readAllBytes()).methods().stream()
-          .map(method -> method.methodName().stringValue())
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return FileBytes.resource(type, file).stream()
+        .flatMap(bytes -> ClassFile.of().parse(bytes).methods().stream())
+        .map(method -> method.methodName().stringValue())
+        .toList();
   }
 }

@@ -57,11 +57,7 @@ public final class Wire implements AutoCloseable {
 
   /// How long a read waits for the next bytes.
   public Wire patience(Duration limit) {
-    try {
-      socket.setSoTimeout((int) limit.toMillis());
-    } catch (SocketException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> socket.setSoTimeout((int) limit.toMillis()));
     return this;
   }
 
@@ -72,12 +68,7 @@ public final class Wire implements AutoCloseable {
 
   /// Sends `bytes` in one write.
   public Wire send(byte[] bytes) {
-    try {
-      out.write(bytes);
-      out.flush();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> out.write(bytes));
     return this;
   }
 
@@ -117,11 +108,7 @@ public final class Wire implements AutoCloseable {
 
   /// Whether everything that has come until now was read.
   public boolean isSilent() {
-    try {
-      return in.available() == 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.get(in::available) == 0;
   }
 
   /// Reads exactly `count` bytes.
@@ -200,31 +187,19 @@ public final class Wire implements AutoCloseable {
 
   /// Says to the server that no more will be sent; replies can still be read.
   public Wire halfClose() {
-    try {
-      socket.shutdownOutput();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(socket::shutdownOutput);
     return this;
   }
 
   /// Vanishes: the server gets a reset instead of an orderly end.
   public void reset() {
-    try {
-      socket.setSoLinger(true, 0);
-    } catch (SocketException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> socket.setSoLinger(true, 0));
     close();
   }
 
   @Override
   public void close() {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(socket::close);
   }
 
   private int next(ByteArrayOutputStream sofar, String what) {

@@ -1,13 +1,12 @@
 package dev.rediscover.lessons.blame;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.workspace.Place;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,11 +47,8 @@ final class CompiledLayer {
     try (var jar = new ZipFile(jar().toFile())) {
       for (ZipEntry entry : jar.stream().toList()) {
         if (files.contains(entry.getName().replaceFirst("(\\$.*)?\\.class$", ".java"))) {
-          Path copy = folder.resolve(entry.getName());
-          Files.createDirectories(copy.getParent());
-          try (InputStream in = jar.getInputStream(entry)) {
-            Files.write(copy, in.readAllBytes());
-          }
+          FileBytes.write(
+              folder.resolve(entry.getName()), jar.getInputStream(entry).readAllBytes());
         }
       }
     } catch (IOException e) {

@@ -1,10 +1,10 @@
 package dev.rediscover.lessons.blame;
 
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.source.ExerciseCode;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.Marked;
@@ -14,8 +14,6 @@ import dev.rediscover.lessons.source.SourceMembers.Member;
 import dev.rediscover.lessons.workspace.DeskError;
 import dev.rediscover.lessons.workspace.Place;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,20 +142,14 @@ final class Layer {
   /// The Java texts of a folder by their path in it.
   private static Map<String, String> texts(Path folder) {
     var texts = new TreeMap<String, String>();
-    for (Path file : Fingerprint.files(folder)) {
-      if (file.toString().endsWith(".java")) {
-        texts.put(SourcePaths.pathIn(folder, file), Place.read(file));
-      }
-    }
+    new ModuleSources(List.of(folder))
+        .files()
+        .forEach((path, file) -> texts.put(path, Place.read(file)));
     return texts;
   }
 
   private static void write(Map<String, byte[]> classes, Path folder) {
-    try {
-      MemoryCompiler.write(classes, Files.createDirectories(folder));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> MemoryCompiler.write(classes, Files.createDirectories(folder)));
   }
 
   /// What to put where when our code replaces theirs.

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.blame;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.runner.PomSettings;
 import dev.rediscover.lessons.runner.TestPicker;
 import dev.rediscover.lessons.source.TemporaryFiles;
@@ -135,13 +136,9 @@ final class Trials {
 
   /// Makes an empty folder for the files of one search.
   static Path scratch(Path module) {
-    try {
-      Path folder = module.resolve("target/blame");
-      // The folders, too: an empty one would pass for classes that are there.
-      TemporaryFiles.delete(folder);
-      return Files.createDirectories(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path folder = module.resolve("target/blame");
+    // The folders, too: an empty one would pass for classes that are there.
+    TemporaryFiles.delete(folder);
+    return Unchecked.get(() -> Files.createDirectories(folder));
   }
 }

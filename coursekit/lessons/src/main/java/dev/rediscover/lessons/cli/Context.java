@@ -1,9 +1,6 @@
 package dev.rediscover.lessons.cli;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import dev.rediscover.lessons.progress.StateFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,17 +22,13 @@ record Context(Catalog catalog, Map<String, String> defaults) {
   static Context of(Path root) {
     var defaults = new TreeMap<String, String>();
     Path config = root.resolve(".mvn/maven.config");
-    try {
-      byte[] bytes = Files.exists(config) ? Files.readAllBytes(config) : new byte[0];
-      String text = new String(bytes, StandardCharsets.UTF_8).replaceAll("(?m)^\\s*#.*", "");
-      for (Matcher option = OPTION.matcher(text); option.find(); ) {
-        int name = option.group(1) == null ? 3 : 1;
-        String value = option.group(name + 1);
-        defaults.put(option.group(name), value == null ? "true" : value);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    String text = StateFile.text(config).replaceAll("(?m)^\\s*#.*", "");
+    for (Matcher option = OPTION.matcher(text); option.find(); ) {
+      int name = option.group(1) == null ? 3 : 1;
+      String value = option.group(name + 1);
+      defaults.put(option.group(name), value == null ? "true" : value);
     }
+
     return new Context(new Catalog(root), defaults);
   }
 

@@ -1,16 +1,12 @@
 package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Labs.Lab;
 import dev.rediscover.lessons.Layout;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /// Lists the labs of one week or track, with the descriptions in `labs.txt`.
@@ -57,15 +53,10 @@ final class LabList {
   }
 
   static List<Entry> described() {
-    try (InputStream in = Objects.requireNonNull(LabList.class.getResourceAsStream("labs.txt"))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split(" +", 3))
-          .map(columns -> new Entry(columns[0], columns[1], columns[2]))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return FileBytes.resourceLines(LabList.class, "labs.txt")
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split(" +", 3))
+        .map(columns -> new Entry(columns[0], columns[1], columns[2]))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
@@ -57,9 +58,7 @@ final class LanguageCommand implements Callable<Integer> {
       ServerStarters.create(catalog.root(), name, server.directory())
           .forEach(file -> System.out.println(Layout.row("created", catalog.name(file))));
     }
-    Path selection = catalog.project().resolve(ProjectServer.SELECTION);
-    Files.createDirectories(selection.getParent());
-    Files.writeString(selection, name + "\n");
+    FileBytes.write(catalog.project().resolve(ProjectServer.SELECTION), name + "\n");
     System.out.println("The stages now test the server in " + catalog.name(server.directory()));
     if (context.defaults().containsKey("server")) {
       System.out.println("! Remove -Dserver from .mvn/maven.config, because it takes precedence.");

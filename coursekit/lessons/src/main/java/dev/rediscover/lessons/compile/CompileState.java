@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.compile;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.SourcePaths;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -87,18 +87,12 @@ public record CompileState(
   }
 
   /// Whether the folder holds exactly the recorded classes.
-  boolean describes(Path folder) throws IOException {
-    int found = 0;
-    for (Path file : Fingerprint.files(folder)) {
-      if (file.toString().endsWith(".class")) {
-        Output known = classes.get(SourcePaths.pathIn(folder, file));
-        if (known == null || !known.content.equals(checksum(Files.readAllBytes(file)))) {
-          return false;
-        }
-        found++;
-      }
-    }
-    return found == classes.size();
+  boolean describes(Path folder) {
+    Map<String, byte[]> found = FileBytes.classesIn(folder);
+    return found.keySet().equals(classes.keySet())
+        && classes.entrySet().stream()
+            .allMatch(
+                known -> known.getValue().content.equals(checksum(found.get(known.getKey()))));
   }
 
   /// A checksum of everything that other modules and the tests can see of the classes.

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.desk;
 
 import dev.rediscover.lessons.DesignTrack;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.source.ExerciseCode;
 import dev.rediscover.lessons.source.Graft;
@@ -10,8 +11,6 @@ import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.lessons.update.Kept;
 import dev.rediscover.lessons.workspace.DeskError;
 import dev.rediscover.lessons.workspace.Place;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,13 +103,9 @@ public final class Reset {
 
   /// Writes a text with the line ends that the file had.
   static void write(Path file, Path like, String text) {
-    try {
-      boolean hasCrLf =
-          like != null && Files.readString(like, StandardCharsets.ISO_8859_1).contains("\r\n");
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, hasCrLf ? text.replace("\n", "\r\n") : text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    boolean hasCrLf =
+        like != null
+            && new String(FileBytes.read(like), StandardCharsets.ISO_8859_1).contains("\r\n");
+    FileBytes.write(file, hasCrLf ? text.replace("\n", "\r\n") : text);
   }
 }

@@ -1,12 +1,12 @@
 package dev.rediscover.lessons.mock;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.workspace.Place;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// What was asked and how it went, a line each in `kept/mock.txt`: the time in seconds since 1970, how many of how
 /// many points (`-` while nobody has said), the question.
@@ -70,7 +70,7 @@ final class MockRecord {
   }
 
   void revealed(int count) {
-    write(prompts, List.of(String.valueOf(count)));
+    FileBytes.write(prompts, count + "\n");
   }
 
   /// Notes how many points were in the last answer.
@@ -81,15 +81,6 @@ final class MockRecord {
   }
 
   private void write() {
-    write(file, lines.stream().map(Line::toString).toList());
-  }
-
-  private static void write(Path file, List<String> text) {
-    try {
-      Files.createDirectories(file.getParent());
-      Files.write(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    FileBytes.write(file, lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.runner;
 
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.JavaCommand;
@@ -91,11 +92,7 @@ public final class BoardRun implements AutoCloseable {
 
   /// Deletes the board of the last run, which says nothing about the next one.
   public static void forgetBoard(Workspace workspace) {
-    try {
-      Files.deleteIfExists(board(workspace));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> Files.deleteIfExists(board(workspace)));
   }
 
   private static Path board(Workspace workspace) {

@@ -1,14 +1,13 @@
 package dev.rediscover.lessons.runner;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.build.TestClasses;
 import dev.rediscover.lessons.build.TestPattern;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.nio.charset.StandardCharsets;
@@ -40,27 +39,23 @@ public final class TestPicker {
     }
     // JUnit would load every class, only to filter out most of them.
     var candidates = new HashSet<String>();
-    for (Path file : Fingerprint.files(testClasses)) {
-      String path = SourcePaths.pathIn(testClasses, file);
-      if (path.endsWith(".class") && mayTest(file, exercises, testClasses)) {
-        candidates.add(path.replaceFirst("[$.].*", "").replace('/', '.'));
-      }
-    }
+    FileBytes.classesIn(testClasses)
+        .forEach((path, bytes) -> {
+          if (mayTest(bytes, exercises, testClasses)) {
+            candidates.add(path.replaceFirst("[$.].*", "").replace('/', '.'));
+          }
+        });
     return tests.stream().filter(candidates::contains).toList();
   }
 
   /// Whether a class names one of the exercises, or may inherit tests from another class.
-  private static boolean mayTest(Path file, List<String> exercises, Path testClasses) {
-    try {
-      byte[] bytes = Files.readAllBytes(file);
-      ClassModel model = ClassFile.of().parse(bytes);
-      return exercises.stream().anyMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)
-          || Stream.concat(model.superclass().stream(), model.interfaces().stream())
-              .anyMatch(
-                  parent -> Files.exists(testClasses.resolve(parent.asInternalName() + ".class")));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static boolean mayTest(byte[] bytes, List<String> exercises, Path testClasses) {
+
+    ClassModel model = ClassFile.of().parse(bytes);
+    return exercises.stream().anyMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)
+        || Stream.concat(model.superclass().stream(), model.interfaces().stream())
+            .anyMatch(
+                parent -> Files.exists(testClasses.resolve(parent.asInternalName() + ".class")));
   }
 
   /// The test methods that match a pattern, or all test classes if the pattern is empty.

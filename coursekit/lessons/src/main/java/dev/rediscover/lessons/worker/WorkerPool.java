@@ -1,12 +1,12 @@
 package dev.rediscover.lessons.worker;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.lessons.worker.WorkerProcess.Attempt;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -50,11 +50,7 @@ public final class WorkerPool implements AutoCloseable {
     this.root = root.toAbsolutePath().normalize();
     this.limitSeconds = limitSeconds;
     this.threads = Executors.newFixedThreadPool(workers, Thread.ofPlatform().daemon().factory());
-    try {
-      this.scratch = Files.createTempDirectory("rediscover-workers");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    this.scratch = Unchecked.get(() -> Files.createTempDirectory("rediscover-workers"));
   }
 
   /// How many processes were started until now.

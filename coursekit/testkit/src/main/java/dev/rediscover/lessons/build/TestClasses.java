@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -35,9 +34,8 @@ public final class TestClasses {
 
   /// Reads all class files below a folder.
   public TestClasses(Path folder) {
-    List<Path> files = Fingerprint.files(folder);
-    for (Path file : files.stream().filter(each -> each.toString().endsWith(".class")).toList()) {
-      ClassModel model = ClassFile.of().parse(FileBytes.read(file));
+    for (byte[] bytes : FileBytes.classesIn(folder).values()) {
+      ClassModel model = ClassFile.of().parse(bytes);
       classes.put(model.thisClass().asInternalName(), model);
     }
   }

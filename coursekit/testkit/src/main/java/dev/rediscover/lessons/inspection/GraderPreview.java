@@ -2,7 +2,6 @@ package dev.rediscover.lessons.inspection;
 
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
@@ -97,12 +96,10 @@ public final class GraderPreview {
       sources.removeAll(SharedRaft.givenSources(module.resolve("../..")).keySet());
     }
     var own = new TreeMap<String, ClassModel>();
-    for (Path file : Fingerprint.files(module.resolve("target/classes"))) {
-      if (file.toString().endsWith(".class")) {
-        ClassModel model = ClassFile.of().parse(FileBytes.read(file));
-        if (sources.contains(source(model))) {
-          own.put(model.thisClass().asInternalName(), CallSubstitution.apply(model));
-        }
+    for (byte[] bytes : FileBytes.classesIn(module.resolve("target/classes")).values()) {
+      ClassModel model = ClassFile.of().parse(bytes);
+      if (sources.contains(source(model))) {
+        own.put(model.thisClass().asInternalName(), CallSubstitution.apply(model));
       }
     }
     return own;

@@ -2,10 +2,8 @@ package dev.rediscover.lessons.inspection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
@@ -87,15 +85,11 @@ public final class ReferenceProfile {
 
   /// The generated profile. A module that is never graded has none.
   static Optional<ReferenceProfile> generated(String module) {
-    try (InputStream in = ReferenceProfile.class.getResourceAsStream("/" + resource(module))) {
-      if (in == null) {
-        return Optional.empty();
-      }
-      List<String> lines = new String(in.readAllBytes(), UTF_8).lines().toList();
-      return Optional.of(new ReferenceProfile(new HashSet<>(lines)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    List<String> lines =
+        FileBytes.resourceLines(ReferenceProfile.class, "/" + resource(module)).toList();
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ReferenceProfile(new HashSet<>(lines)));
   }
 
   String text() {

@@ -1,10 +1,8 @@
 package dev.rediscover.lessons.limits;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.build.TestBytecode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -73,14 +71,11 @@ public enum TestKind {
     if (!binaryName.startsWith(test.getPackageName())) {
       return Optional.empty();
     }
-    try (InputStream in = test.getResourceAsStream("/" + name + ".class")) {
-      return Optional.ofNullable(in == null ? null : in.readAllBytes())
-          .filter(bytes ->
-              binaryName.equals(test.getName())
-                  || explores(new String(bytes, StandardCharsets.ISO_8859_1)))
-          .map(bytes -> ClassFile.of().parse(bytes));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+
+    return FileBytes.resource(test, "/" + name + ".class")
+        .filter(bytes ->
+            binaryName.equals(test.getName())
+                || explores(new String(bytes, StandardCharsets.ISO_8859_1)))
+        .map(bytes -> ClassFile.of().parse(bytes));
   }
 }

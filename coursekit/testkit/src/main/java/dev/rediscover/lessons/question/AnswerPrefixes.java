@@ -1,10 +1,7 @@
 package dev.rediscover.lessons.question;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -35,16 +32,11 @@ public final class AnswerPrefixes {
 
   /// The stored checksums of the answer with this hash; empty if there are none.
   static List<String> stored(String hash) {
-    try (InputStream in = AnswerPrefixes.class.getResourceAsStream("prefixes.txt")) {
-      String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return text.lines()
-          .filter(line -> line.startsWith(hash + " "))
-          .findFirst()
-          .map(line -> parts(line.substring(hash.length() + 1)))
-          .orElse(List.of());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return FileBytes.resourceLines(AnswerPrefixes.class, "prefixes.txt")
+        .filter(line -> line.startsWith(hash + " "))
+        .findFirst()
+        .map(line -> parts(line.substring(hash.length() + 1)))
+        .orElse(List.of());
   }
 
   /// Says where a wrong answer first differs from the one with these checksums.

@@ -1,6 +1,9 @@
 package dev.rediscover.lessons.question;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.Unchecked;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -49,26 +53,21 @@ public record HuntPack(
     int week = ExerciseId.week(exercise);
     // A module that takes two weeks has the number of its first one.
     for (int first = week; first >= week - 1; first--) {
-      try (InputStream in = HuntPack.class.getResourceAsStream(resource(first))) {
-        if (in != null) {
-          HuntPack pack = read(in);
-          if (pack.wrong.containsKey(exercise)) {
-            return pack;
-          }
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+      Optional<HuntPack> pack = packed(resource(first));
+      if (pack.isPresent() && pack.get().wrong.containsKey(exercise)) {
+        return pack.get();
       }
     }
     throw new IllegalStateException("nothing is packed for the hunt of exercise " + exercise);
   }
 
   static HuntPack retired() {
-    try (InputStream in = HuntPack.class.getResourceAsStream("hunts/" + RETIRED)) {
-      return read(in);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return packed("hunts/" + RETIRED).orElseThrow();
+  }
+
+  private static Optional<HuntPack> packed(String resource) {
+    return FileBytes.resource(HuntPack.class, resource)
+        .map(bytes -> Unchecked.get(() -> read(new ByteArrayInputStream(bytes))));
   }
 
   /// Reads a zip file.

@@ -1,8 +1,7 @@
 package dev.rediscover.workshop.course;
 
 import dev.rediscover.lessons.DesignTrack;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.FileBytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,15 +39,11 @@ public record Course(Path root, List<CourseModule> modules) {
   }
 
   private static List<String> weekFolders(Path top) {
-    try (Stream<Path> list = Files.list(top)) {
-      return list.filter(folder -> Files.exists(folder.resolve("pom.xml")))
-          .map(folder -> folder.getFileName().toString())
-          .filter(name -> WEEK.matcher(name).matches())
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't list " + top, e);
-    }
+    return FileBytes.list(top).stream()
+        .filter(folder -> Files.exists(folder.resolve("pom.xml")))
+        .map(folder -> folder.getFileName().toString())
+        .filter(name -> WEEK.matcher(name).matches())
+        .toList();
   }
 
   private static int weekOf(String folder) {

@@ -3,12 +3,9 @@ package dev.rediscover.workshop.course;
 import dev.rediscover.lessons.FileBytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,31 +39,14 @@ public final class Texts {
 
   /// The files with a suffix in the accepted folders of a tree, sorted.
   public static List<Path> find(Path tree, Predicate<Path> isEntered, String suffix) {
-    var files = new ArrayList<Path>();
-    try {
-      Files.walkFileTree(
-          tree,
-          new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes about) {
-              return isEntered.test(folder)
-                  ? FileVisitResult.CONTINUE
-                  : FileVisitResult.SKIP_SUBTREE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes about) {
-              if (file.toString().endsWith(suffix)) {
-                files.add(file);
-              }
-              return FileVisitResult.CONTINUE;
-            }
-          });
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't list " + tree, e);
+    if (!Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+      return tree.toString().endsWith(suffix) ? List.of(tree) : List.of();
     }
-    files.sort(null);
-    return files;
+    List<Path> entries = isEntered.test(tree) ? FileBytes.list(tree) : List.of();
+    return entries.stream()
+        .flatMap(entry -> find(entry, isEntered, suffix).stream())
+        .sorted()
+        .toList();
   }
 
   /// When the newest file of a tree was written, in milliseconds; 0 if there is none.

@@ -1,7 +1,9 @@
 package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.worker.WorkerPool;
 import dev.rediscover.workshop.course.Course;
@@ -14,7 +16,6 @@ import dev.rediscover.workshop.judge.Kit;
 import dev.rediscover.workshop.proof.Workbench;
 import dev.rediscover.workshop.score.Settings;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -25,7 +26,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -108,9 +108,7 @@ public final class AutograderPackage {
 
   private void addScripts() throws IOException {
     for (String name : List.of("setup.sh", "run_autograder", "grader.sh")) {
-      try (InputStream in = AutograderPackage.class.getResourceAsStream("/gradescope/" + name)) {
-        addScript(name, Objects.requireNonNull(in, name).readAllBytes());
-      }
+      addScript(name, FileBytes.resource(getClass(), "/gradescope/" + name).orElseThrow());
     }
     for (String name : List.of("find-jdk25.sh", "collector.sh")) {
       addScript(name, Files.readAllBytes(course.root().resolve(".mvn").resolve(name)));
@@ -187,18 +185,14 @@ public final class AutograderPackage {
   }
 
   private Path target(Path path) {
-    return zip.resolve(COURSE).resolve(slashes(course.root().relativize(path)));
+    return zip.resolve(COURSE).resolve(SourcePaths.pathIn(course.root(), path));
   }
 
   private static void copy(Path from, Path to) throws IOException {
     for (Path file : Texts.walk(from)) {
-      Path target = to.resolve(slashes(from.relativize(file)));
+      Path target = to.resolve(SourcePaths.pathIn(from, file));
       Files.createDirectories(target.getParent());
       Files.copy(file, target);
     }
-  }
-
-  private static String slashes(Path path) {
-    return path.toString().replace('\\', '/');
   }
 }

@@ -1,14 +1,14 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The git repository of a handout. It never receives an object from the course's repository.
@@ -71,35 +70,26 @@ final class HandoutRepository {
 
   /// Commits the files, and returns whether they differ from the last release.
   boolean release(Map<String, byte[]> files, String subject) {
+    Path staging = Unchecked.get(() -> Files.createTempDirectory("handout"));
     try {
-      Path staging = Files.createTempDirectory("handout");
-      try {
-        if (!commit(staging, files, subject)) {
-          return false;
-        }
-        merge(staging, subject);
-        return true;
-      } finally {
-        TemporaryFiles.delete(staging);
+      if (!commit(staging, files, subject)) {
+        return false;
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      merge(staging, subject);
+      return true;
+    } finally {
+      TemporaryFiles.delete(staging);
     }
   }
 
-  private boolean commit(Path staging, Map<String, byte[]> files, String subject)
-      throws IOException {
+  private boolean commit(Path staging, Map<String, byte[]> files, String subject) {
     git(staging, "init", "--quiet");
     Optional<String> previous = lastRelease();
     if (previous.isPresent()) {
       git(staging, "fetch", "--quiet", "--update-shallow", folder.toString(), "HEAD");
       git(staging, "update-ref", "HEAD", previous.get());
     }
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      Path copy = staging.resolve(file.getKey());
-      Files.createDirectories(copy.getParent());
-      Files.write(copy, file.getValue());
-    }
+    files.forEach((path, bytes) -> FileBytes.write(staging.resolve(path), bytes));
     // The user's own git settings must neither ignore jars nor commit CRLF line endings.
     git(staging, "-c", "core.autocrlf=input", "-c", "core.safecrlf=false", "add", "--force", ".");
     git(staging, "update-index", "--chmod=+x", "course", "serve", "compare");
@@ -110,9 +100,13 @@ final class HandoutRepository {
     return true;
   }
 
-  private void merge(Path staging, String subject) throws IOException {
+  private void merge(Path staging, String subject) {
     if (!isRepository()) {
-      git(Files.createDirectories(folder), "init", "--quiet", "--initial-branch=main");
+      git(
+          Unchecked.get(() -> Files.createDirectories(folder)),
+          "init",
+          "--quiet",
+          "--initial-branch=main");
     }
     git(folder, "fetch", "--quiet", staging.toString(), "HEAD");
     try {
@@ -150,11 +144,8 @@ final class HandoutRepository {
     if (!Files.isDirectory(folder)) {
       return !Files.exists(folder);
     }
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.allMatch(entry -> entry.endsWith(".git")) && !hasCommits();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return FileBytes.list(folder).stream().allMatch(entry -> entry.endsWith(".git"))
+        && !hasCommits();
   }
 
   /// Runs git under the identity that the handout is configured with, or a default one.

@@ -1,8 +1,7 @@
 package dev.rediscover.workshop.handout;
 
-import java.io.IOException;
+import dev.rediscover.lessons.Unchecked;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
@@ -18,11 +17,7 @@ import org.jspecify.annotations.NullMarked;
 record HandoutSettings(int week, String cohort, String url, boolean hasAllReferences) {
   static HandoutSettings parse(String text) {
     var values = new Properties();
-    try {
-      values.load(new StringReader(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> values.load(new StringReader(text)));
     return new HandoutSettings(
         Integer.parseInt(values.getProperty("week", "0").strip()),
         values.getProperty("cohort", ""),

@@ -1,6 +1,8 @@
 package dev.rediscover.workshop.hunt;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
@@ -100,12 +102,7 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
     if (mutants.isEmpty() || kept().map(HuntPack::madeFrom).equals(Optional.of(sources()))) {
       return false;
     }
-    try {
-      Files.createDirectories(file().getParent());
-      Files.write(file(), Packer.pack(this).toBytes());
-      return true;
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't write " + file(), e);
-    }
+    FileBytes.write(file(), Unchecked.get(() -> Packer.pack(this)).toBytes());
+    return true;
   }
 }

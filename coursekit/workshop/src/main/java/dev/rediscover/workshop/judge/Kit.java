@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.TestRun;
 import dev.rediscover.project.raft.ConsensusModule;
@@ -89,12 +90,9 @@ public final class Kit implements AutoCloseable {
 
   /// Whether an entry of the class path is the module with the given Raft types and the host.
   public static boolean isGivenRaft(Path entry) {
-    try {
-      return Files.exists(entry)
-          && Files.isSameFile(entry, JavaCommand.locationOf(ConsensusModule.class));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Files.exists(entry)
+        && Unchecked.get(
+            () -> Files.isSameFile(entry, JavaCommand.locationOf(ConsensusModule.class)));
   }
 
   private static Path copy(Path path, Path folder, int number) {
@@ -141,8 +139,8 @@ public final class Kit implements AutoCloseable {
   Optional<String> serverClasspath(Path server) {
     var all = new ArrayList<Path>(List.of(server));
     all.addAll(libraries);
-    String joined = String.join(File.pathSeparator, all.stream().map(Path::toString).toList());
-    return isProject ? Optional.of(joined) : Optional.empty();
+
+    return isProject ? Optional.of(JavaCommand.join(all)) : Optional.empty();
   }
 
   /// The library that lets others rewrite classes while they run, if the tests have it.
@@ -167,7 +165,7 @@ public final class Kit implements AutoCloseable {
     var all = new ArrayList<Path>(classpath);
     all.addAll(earlier);
     all.addAll(List.of(submission));
-    return String.join(File.pathSeparator, all.stream().map(Path::toString).toList());
+    return JavaCommand.join(all);
   }
 
   @Override

@@ -1,15 +1,14 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.GraderFailure;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The folder for a grader's temporary files: some 100 MB. Its name tells which process it belongs to.
 final class Scratch {
@@ -21,10 +20,9 @@ final class Scratch {
   /// Makes one, and deletes what a grader has left behind that was killed.
   static Path make() throws IOException {
     Path own = Files.createTempDirectory(PREFIX + ProcessHandle.current().pid() + "-").toRealPath();
-    try (Stream<Path> beside = Files.list(own.getParent())) {
-      List<Path> left = beside.filter(Scratch::isLeft).toList();
-      left.forEach(TemporaryFiles::delete);
-    }
+    FileBytes.list(own.getParent()).stream()
+        .filter(Scratch::isLeft)
+        .forEach(TemporaryFiles::delete);
     return own;
   }
 

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.lint;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.JavaStyle;
@@ -139,15 +140,13 @@ public final class Lint {
     }
   }
 
-  private static List<String> classFolders() throws IOException {
+  private static List<String> classFolders() {
     List<Path> modules = new ArrayList<>();
     for (String name : List.of("final", "benchmark", "embedded", "plugin-api")) {
       modules.add(Repository.root().resolve(name));
     }
     for (String parent : List.of("coursekit", "solutions")) {
-      try (Stream<Path> children = Files.list(Repository.root().resolve(parent))) {
-        children.sorted().forEach(modules::add);
-      }
+      modules.addAll(FileBytes.list(Repository.root().resolve(parent)));
     }
     return modules.stream()
         .flatMap(module -> Stream.of("target/classes", "target/test-classes").map(module::resolve))

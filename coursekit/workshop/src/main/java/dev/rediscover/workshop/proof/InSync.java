@@ -133,9 +133,7 @@ final class InSync implements Proof {
       CourseModule module, Map<String, String> texts, List<Problem> problems) {
     var classpath = new ArrayList<File>();
     module.below().forEach(earlier -> classpath.add(earlier.classes().toFile()));
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-      classpath.add(new File(entry));
-    }
+    classpath.addAll(MemoryCompiler.ownClasspath());
     var all = new TreeMap<>(texts);
     module
         .retired()
@@ -148,7 +146,7 @@ final class InSync implements Proof {
       return 0;
     }
     Set<String> starters = VisibleMembers.of(starter.classes().values());
-    Set<String> solutions = VisibleMembers.of(classFiles(module));
+    Set<String> solutions = VisibleMembers.of(FileBytes.classesIn(module.classes()).values());
     var missing = new TreeSet<>(solutions);
     missing.removeAll(starters);
     for (String member : missing) {
@@ -156,15 +154,5 @@ final class InSync implements Proof {
           Problem.at(module.name(), member + " is visible in the solution and not in the starter"));
     }
     return starters.size();
-  }
-
-  private static List<byte[]> classFiles(CourseModule module) {
-    if (!Files.isDirectory(module.classes())) {
-      return List.of();
-    }
-    return Texts.walk(module.classes()).stream()
-        .filter(file -> file.toString().endsWith(".class"))
-        .map(FileBytes::read)
-        .toList();
   }
 }

@@ -1,7 +1,9 @@
 package dev.rediscover.workshop.proof;
 
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.Job;
 import dev.rediscover.lessons.worker.JobResult;
 import dev.rediscover.lessons.worker.Listed;
@@ -12,8 +14,6 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.starter.StarterTree;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -165,14 +165,8 @@ public final class Workbench implements AutoCloseable {
               + " coursekit/workshop/pom.xml?\n"
               + compiled.error().indent(4));
     }
-    try {
-      for (Path old : Files.isDirectory(folder) ? Texts.walk(folder) : List.<Path>of()) {
-        Files.delete(old);
-      }
-      MemoryCompiler.write(compiled.classes(), folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't write the tests of " + module.name(), e);
-    }
+    TemporaryFiles.delete(folder);
+    Unchecked.run(() -> MemoryCompiler.write(compiled.classes(), Files.createDirectories(folder)));
     return folder;
   }
 

@@ -5,8 +5,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.Unchecked;
 import java.io.Writer;
 import java.net.URI;
 import java.util.ArrayList;
@@ -95,10 +94,6 @@ public final class MemberTokens {
         (JavacTask)
             JAVAC.getTask(
                 Writer.nullWriter(), FILES, _ -> {}, List.of("-proc:none"), null, List.of(file));
-    try {
-      return task.parse().iterator().next();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.get(task::parse).iterator().next();
   }
 }

@@ -2,10 +2,9 @@ package dev.rediscover.workshop.starter;
 
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class DesignOriginals {
     for (Path copy : stale) {
       String text = wanted.get(copy);
       if (text == null) {
-        delete(copy);
+        Unchecked.run(() -> Files.delete(copy));
       } else {
         Texts.write(copy, text);
       }
@@ -52,13 +51,5 @@ public final class DesignOriginals {
         .filter(Files::exists)
         .forEach(file -> copies.put(DesignTrack.original(labs.root(), file), Texts.read(file)));
     return copies;
-  }
-
-  private static void delete(Path file) {
-    try {
-      Files.delete(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -41,9 +41,6 @@ public record GeneratedProfile(CourseModule module) {
 
   private String text() {
     return Inspector.profileText(
-        Texts.walk(classes()).stream()
-            .filter(file -> file.toString().endsWith(".class"))
-            .map(file -> ClassFile.of().parse(FileBytes.read(file)))
-            .toList());
+        FileBytes.classesIn(classes()).values().stream().map(ClassFile.of()::parse).toList());
   }
 }

@@ -2,14 +2,13 @@ package dev.rediscover.workshop.starter;
 
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,25 +119,20 @@ public final class WriteStarters {
     ///
     /// @return how many of them changed
     int write(WorkGuard guard) {
-      try {
-        int written = 0;
-        for (Path file : changed()) {
-          Files.delete(file);
+      int written = 0;
+      for (Path file : changed()) {
+        Unchecked.run(() -> Files.delete(file));
+        written++;
+      }
+      for (Map.Entry<Path, byte[]> entry : files.entrySet()) {
+        Path file = entry.getKey();
+        if (!Files.exists(file)) {
+          FileBytes.write(file, entry.getValue());
           written++;
         }
-        for (Map.Entry<Path, byte[]> entry : files.entrySet()) {
-          Path file = entry.getKey();
-          if (!Files.exists(file)) {
-            Files.createDirectories(file.getParent());
-            Files.write(file, entry.getValue());
-            written++;
-          }
-          guard.wrote(file, entry.getValue());
-        }
-        return written;
-      } catch (IOException e) {
-        throw new UncheckedIOException("can't write the starter of " + module.name(), e);
+        guard.wrote(file, entry.getValue());
       }
+      return written;
     }
   }
 }

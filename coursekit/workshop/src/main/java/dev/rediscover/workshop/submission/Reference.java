@@ -3,7 +3,6 @@ package dev.rediscover.workshop.submission;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.inspection.RecordMembers;
 import dev.rediscover.lessons.inspection.ReferenceProfile;
-import dev.rediscover.workshop.course.Texts;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
@@ -23,19 +22,11 @@ final class Reference {
   /// @param folder the solution's classes
   Reference(Path folder) {
     var classes = new ArrayList<ClassModel>();
-    for (Path file : Texts.walk(folder)) {
-      if (file.toString().endsWith(".class")) {
-        classes.add(read(file));
-      }
+    for (byte[] bytes : FileBytes.classesIn(folder).values()) {
+      classes.add(ClassFile.of().parse(bytes));
+      files.put(classes.getLast().thisClass().asInternalName(), bytes);
     }
     profile = ReferenceProfile.of(classes);
-  }
-
-  private ClassModel read(Path file) {
-    byte[] bytes = FileBytes.read(file);
-    ClassModel model = ClassFile.of().parse(bytes);
-    files.put(model.thisClass().asInternalName(), bytes);
-    return model;
   }
 
   ReferenceProfile profile() {

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Texts;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
 /// What one person has handed in: a folder, a clone, or a zip with or without a folder around everything.
@@ -113,13 +113,9 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   private static List<Path> entries(Path folder) {
-    try (Stream<Path> list = Files.list(folder)) {
-      return list.filter(one -> !one.getFileName().toString().matches("\\..*|__MACOSX"))
-          .sorted()
-          .collect(Collectors.toCollection(ArrayList::new));
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't list the submissions in " + folder, e);
-    }
+    return FileBytes.list(folder).stream()
+        .filter(one -> !one.getFileName().toString().matches("\\..*|__MACOSX"))
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private List<Path> entries() {
@@ -196,14 +192,11 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
 
   /// Some platforms hand out a folder for each person with the uploaded zips in it: one for each week, or a
   /// second that replaces the first. The newest with the module counts.
-  private Sources archiveInside(CourseModule module) throws IOException {
-    List<Path> archives;
-    try (Stream<Path> list = Files.list(place)) {
-      archives =
-          list.filter(one -> Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS) && isArchive(one))
-              .sorted()
-              .toList();
-    }
+  private Sources archiveInside(CourseModule module) {
+    List<Path> archives =
+        FileBytes.list(place).stream()
+            .filter(one -> Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS) && isArchive(one))
+            .toList();
     Sources best = nothing("");
     var unread = new ArrayList<>(archives);
     for (Path archive : archives) {
