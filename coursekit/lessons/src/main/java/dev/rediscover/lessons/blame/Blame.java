@@ -228,7 +228,10 @@ public final class Blame {
             .findFirst();
     out.accept("");
     out.accept(
-        shortName(test) + " fails with your " + layer.name() + ", and passes with the reference.");
+        TestResult.shortName(test)
+            + " fails with your "
+            + layer.name()
+            + ", and passes with the reference.");
     if (guilty.isEmpty()) {
       out.accept("Replacing a single exercise does not fix it, so test the whole module:");
       out.accept(Layout.row("all", CourseCommand.of("test", layer.name())));
@@ -274,10 +277,6 @@ public final class Blame {
   }
 
   private static String command(String module, String test, String flags) {
-    return CourseCommand.replay(module, "", shortName(test), flags);
-  }
-
-  private static String shortName(String test) {
-    return test.substring(test.lastIndexOf('.', test.indexOf('#')) + 1);
+    return CourseCommand.replay(module, "", TestResult.shortName(test), flags);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.cli;
 
+import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.Processes;
 import java.io.File;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs other programs on this command's terminal.
@@ -35,9 +35,8 @@ final class Programs {
     command.addAll(main);
     var builder = new ProcessBuilder(command);
     // In the environment, the class path does not count against the command line's length.
-    String path =
-        classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-    builder.environment().put("CLASSPATH", path);
+
+    builder.environment().put("CLASSPATH", JavaCommand.join(classPath));
     return builder;
   }
 

@@ -88,7 +88,7 @@ public final class MemoryCompiler {
     var diagnostics = new DiagnosticCollector<JavaFileObject>();
     var output = new HashMap<String, ByteArrayOutputStream>();
     var units = new ArrayList<JavaFileObject>();
-    sources.forEach((path, text) -> units.add(new Source(path, text)));
+    sources.forEach((path, text) -> units.add(SimpleJavaFileObject.forSource(uriOf(path), text)));
     var rest = new StringWriter();
     boolean done =
         javac
@@ -138,20 +138,6 @@ public final class MemoryCompiler {
   private static URI uriOf(String path) {
     String quoted = URLEncoder.encode(path, StandardCharsets.UTF_8);
     return URI.create("string:///" + quoted.replace("+", "%20").replace("%2F", "/"));
-  }
-
-  private static final class Source extends SimpleJavaFileObject {
-    private final String text;
-
-    Source(String path, String text) {
-      super(uriOf(path), Kind.SOURCE);
-      this.text = text;
-    }
-
-    @Override
-    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-      return text;
-    }
   }
 
   private static final class Memory extends ForwardingJavaFileManager<StandardJavaFileManager> {

@@ -115,13 +115,7 @@ public final class SourceMembers {
   private static List<Member> parse(
       String text, List<Diagnostic<? extends JavaFileObject>> errors) {
     JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
-    var source =
-        new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {
-          @Override
-          public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-          }
-        };
+    var source = SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), text);
     var task =
         (JavacTask)
             javac.getTask(

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.worker;
 
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.worker.Wire.Said;
 import java.io.BufferedInputStream;
@@ -183,15 +183,8 @@ public final class Worker {
 
   private static Map<String, String> everything(Job job) throws IOException {
     var all = new LinkedHashMap<String, String>();
-    for (Path tree : job.allSources()) {
-      if (Files.isDirectory(tree)) {
-        for (Path file : Fingerprint.files(tree)) {
-          String path = tree.relativize(file).toString().replace('\\', '/');
-          if (path.endsWith(".java")) {
-            all.put(path, Files.readString(file).replace("\r\n", "\n"));
-          }
-        }
-      }
+    for (var source : new ModuleSources(job.allSources().reversed()).files().entrySet()) {
+      all.put(source.getKey(), Files.readString(source.getValue()).replace("\r\n", "\n"));
     }
     all.putAll(job.sources());
     return all;

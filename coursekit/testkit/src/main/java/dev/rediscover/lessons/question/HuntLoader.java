@@ -8,7 +8,7 @@ import java.util.Map;
 /// other class of the course as it is, but loaded once more, so that it sees the packed ones.
 ///
 /// Assertions are on, whatever the JVM was started with.
-final class HuntLoader extends ClassLoader {
+public final class HuntLoader extends ClassLoader {
   private static final String COURSE = "dev.rediscover.";
   private static final String LESSONS = COURSE + "lessons.";
 
@@ -16,7 +16,7 @@ final class HuntLoader extends ClassLoader {
   private final ClassLoader learners;
 
   /// @param learners who has the test's own class
-  HuntLoader(Map<String, byte[]> packed, ClassLoader learners) {
+  public HuntLoader(Map<String, byte[]> packed, ClassLoader learners) {
     super(learners);
     this.packed = packed;
     this.learners = learners;

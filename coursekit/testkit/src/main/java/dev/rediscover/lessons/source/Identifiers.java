@@ -2,8 +2,10 @@ package dev.rediscover.lessons.source;
 
 import java.util.HashSet;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The names that a Java text uses: in its code, and in the links of its doc comments.
 ///
@@ -13,69 +15,25 @@ public final class Identifiers {
   private static final Pattern LINK =
       Pattern.compile("\\[([^\\]]+)\\]|\\{@link(?:plain)?\\s+([^}]+)\\}|@(?:throws|see)\\s+(\\S+)");
 
-  private final String text;
-  private final Set<String> names = new HashSet<>();
-  private int at;
+  /// A comment or a literal, which may be unterminated.
+  private static final Pattern NOT_CODE =
+      Pattern.compile("(?s)//[^\n]*+|/\\*.*?(?:\\*/|\\z)|(\"\"\"|\"|')(?:\\\\.|(?!\\1).)*+\\1?");
 
-  private Identifiers(String text) {
-    this.text = text;
-  }
+  private Identifiers() {}
 
   /// The names that `text` uses.
   public static Set<String> in(String text) {
-    var identifiers = new Identifiers(text);
-    identifiers.scan();
-    return identifiers.names;
-  }
-
-  private void scan() {
-    var code = new StringBuilder();
-    while (at < text.length()) {
-      if (text.startsWith("//", at)) {
-        comment(text.startsWith("///", at), "\n");
-      } else if (text.startsWith("/*", at)) {
-        comment(text.startsWith("/**", at), "*/");
-      } else if (text.startsWith("\"\"\"", at)) {
-        skipQuoted("\"\"\"");
-      } else if (text.charAt(at) == '"' || text.charAt(at) == '\'') {
-        skipQuoted(text.substring(at, at + 1));
-      } else {
-        code.append(text.charAt(at++));
-        continue;
-      }
-      code.append(' ');
-    }
-    addAll(code);
-  }
-
-  private void comment(boolean doc, String endMark) {
-    int end = text.indexOf(endMark, at + 2);
-    end = end < 0 ? text.length() : end + endMark.length();
-    if (doc) {
-      Matcher links = LINK.matcher(text.substring(at, end));
-      while (links.find()) {
-        for (int group = 1; group <= links.groupCount(); group++) {
-          if (links.group(group) != null) {
-            addAll(links.group(group));
-          }
-        }
-      }
-    }
-    at = end;
-  }
-
-  private void skipQuoted(String quote) {
-    at += quote.length();
-    while (at < text.length() && !text.startsWith(quote, at)) {
-      at += text.charAt(at) == '\\' ? 2 : 1;
-    }
-    at += quote.length();
-  }
-
-  private void addAll(CharSequence code) {
-    Matcher matcher = NAME.matcher(code);
-    while (matcher.find()) {
-      names.add(matcher.group());
-    }
+    Stream<String> links =
+        NOT_CODE
+            .matcher(text)
+            .results()
+            .map(MatchResult::group)
+            .filter(skipped -> skipped.startsWith("///") || skipped.startsWith("/**"))
+            .flatMap(comment -> LINK.matcher(comment).results())
+            .map(link -> link.group().replaceFirst("^\\{?@\\w+", ""));
+    return Stream.concat(Stream.of(NOT_CODE.matcher(text).replaceAll(" ")), links)
+        .flatMap(code -> NAME.matcher(code).results())
+        .map(MatchResult::group)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 }

@@ -206,18 +206,12 @@ public record CourseModule(
 
   /// The sources of the reference by their path under `src/main/java`.
   public Map<String, Path> solutionSources() {
-    return javaIn(solutionMain().resolve("java"));
+    return new ModuleSources(List.of(solutionMain().resolve("java"))).files();
   }
 
   /// The sources of the tests by their path under `src/test/java`, retired ones included.
   public Map<String, Path> testSources() {
     return new ModuleSources(List.of(tests(), retired().tests())).files();
-  }
-
-  private static Map<String, Path> javaIn(Path tree) {
-    Map<String, Path> files = files(tree);
-    files.keySet().removeIf(path -> !path.endsWith(".java"));
-    return files;
   }
 
   /// A path as people say it: from the root on.

@@ -4,7 +4,6 @@ import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.worker.Job;
 import dev.rediscover.lessons.worker.JobResult;
-import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.CourseModule;
@@ -66,7 +65,7 @@ final class DesignLabs {
   /// On the starter, each lab fails at least one assertion, and no test fails in any other way.
   /// Each page shows what its lab prints.
   static Finding red(CourseModule module, Workbench bench) {
-    Map<String, List<String>> labs = testsByLab(module, bench);
+    Map<String, List<String>> labs = bench.testsByExercise(module);
     List<String> all = labs.values().stream().flatMap(List::stream).toList();
     var outputs = new LabOutputs(module);
     var sources = new TreeMap<>(starter(module));
@@ -106,17 +105,6 @@ final class DesignLabs {
             + Texts.count(all.size(), "test")
             + " by an assertion",
         problems);
-  }
-
-  /// The names of the tests of each lab.
-  static Map<String, List<String>> testsByLab(CourseModule module, Workbench bench) {
-    var labs = new TreeMap<String, List<String>>();
-    for (Listed test : bench.tests(module)) {
-      if (!test.exercise().isEmpty()) {
-        labs.computeIfAbsent(test.exercise(), _ -> new ArrayList<>()).add(test.test());
-      }
-    }
-    return labs;
   }
 
   /// The starter's sources by their path under `src/main/java`.

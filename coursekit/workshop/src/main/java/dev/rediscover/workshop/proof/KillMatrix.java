@@ -104,7 +104,7 @@ final class KillMatrix implements Proof {
     if (module.isDrills() || module.isDesign()) {
       Set<String> ids =
           module.isDesign()
-              ? DesignLabs.testsByLab(module, bench).keySet()
+              ? bench.testsByExercise(module).keySet()
               : bench.tree(module).exercises().keySet();
       for (String id : ids) {
         long own = mutants.stream().filter(mutant -> isOf(id, mutant, module, bench)).count();

@@ -27,7 +27,7 @@ final class LessonsAreTrue implements Proof {
       return Finding.notBuilt();
     }
     if (module.isDesign()) {
-      Map<String, List<String>> labs = DesignLabs.testsByLab(module, bench);
+      Map<String, List<String>> labs = bench.testsByExercise(module);
       String proved = Texts.count(labs.size(), "design") + ": pages, labs and tests agree";
       return Finding.of(proved, DesignPage.checkAll(module, labs));
     }

@@ -87,12 +87,7 @@ public final class Workbench implements AutoCloseable {
   }
 
   private List<Listed> listed(CourseModule module) {
-    List<Listed> known = tests.get(module);
-    if (known == null) {
-      known = hasTests(module) ? list(module) : List.of();
-      tests.put(module, known);
-    }
-    return known;
+    return tests.computeIfAbsent(module, _ -> hasTests(module) ? list(module) : List.of());
   }
 
   /// The project's tests hide the optional stages unless they are asked for.
@@ -112,7 +107,9 @@ public final class Workbench implements AutoCloseable {
         byExercise.computeIfAbsent(test.exercise(), unused -> new ArrayList<>()).add(test.test());
       }
     }
-    byExercise.keySet().retainAll(tree(module).exercises().keySet());
+    if (!module.isDesign()) {
+      byExercise.keySet().retainAll(tree(module).exercises().keySet());
+    }
     return byExercise;
   }
 

@@ -20,19 +20,15 @@ final class LearnerPage {
     }
     var body = new StringBuilder();
     body.append(
-        String.format(Locale.ROOT, "<p>%s of %s points.</p>\n", points(grades), max(grades)));
+        String.format(
+            Locale.ROOT,
+            "<p>%s of %s points.</p>\n",
+            Grades.number(grades.points()),
+            Grades.number(grades.pointsMax())));
     for (WeekGrade week : grades.weeks()) {
       week(body, week, exercise -> mistakes.of(grades.submission(), exercise));
     }
     return Html.page(name, body.toString());
-  }
-
-  private static String points(Grades grades) {
-    return Grades.number(grades.points());
-  }
-
-  private static String max(Grades grades) {
-    return Grades.number(grades.pointsMax());
   }
 
   private static void week(

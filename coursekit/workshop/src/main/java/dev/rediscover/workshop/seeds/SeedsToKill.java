@@ -33,7 +33,7 @@ public final class SeedsToKill {
   private static final long PATIENCE_SECONDS = 300;
 
   private final CourseModule module;
-  private final Job job;
+
   private final String lab;
   private final String seeds;
   private final MemoryCompiler compiler = new MemoryCompiler();
@@ -41,7 +41,7 @@ public final class SeedsToKill {
 
   private SeedsToKill(CourseModule module, Job job, String lab, String seeds) {
     this.module = module;
-    this.job = job;
+
     this.lab = lab;
     this.seeds = seeds;
     job.classpath().forEach(path -> classpath.add(path.toFile()));

@@ -2,14 +2,17 @@ package dev.rediscover.workshop.starter;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.build.Git;
 import dev.rediscover.workshop.course.Texts;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Knows which files hold somebody's work: neither committed nor written by the generator itself.
 final class WorkGuard {
@@ -32,7 +35,7 @@ final class WorkGuard {
     if (own.contains(fingerprint(file, FileBytes.read(file)))) {
       return false;
     }
-    String path = path(file);
+    String path = SourcePaths.pathIn(root, file);
     // git names a folder that is new as a whole by the folder alone: `week01-cache/src/`.
     return uncommitted.stream()
         .anyMatch(name -> name.equals(path) || name.endsWith("/") && path.startsWith(name));
@@ -48,37 +51,20 @@ final class WorkGuard {
     Texts.write(memory, String.join("\n", own.stream().sorted().toList()) + "\n");
   }
 
-  private String path(Path file) {
-    return root.relativize(file).toString().replace('\\', '/');
-  }
-
   private String fingerprint(Path file, byte[] bytes) {
     byte[] hash = Fingerprint.sha256().digest(bytes);
-    return HexFormat.of().formatHex(hash) + " " + path(file);
+    return HexFormat.of().formatHex(hash) + " " + SourcePaths.pathIn(root, file);
   }
 
   /// The paths that git calls changed or new. Without git nothing is known, and nothing refused.
   private static Set<String> uncommitted(Path root) {
     try {
-      Process git =
-          new ProcessBuilder("git", "status", "--porcelain", "-z", "--no-renames", "--", ".")
-              .directory(root.toFile())
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String out = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      var paths = new HashSet<String>();
-      if (git.waitFor() == 0) {
-        for (String entry : out.split("\0")) {
-          if (entry.length() > 3) {
-            paths.add(entry.substring(3));
-          }
-        }
-      }
-      return paths;
-    } catch (IOException e) {
-      return Set.of();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      String[] status = {"status", "--porcelain", "-z", "--no-renames", "--", "."};
+      return Stream.of(new Git(root).pipe("", status).split("\0"))
+          .filter(entry -> entry.length() > 3)
+          .map(entry -> entry.substring(3))
+          .collect(Collectors.toSet());
+    } catch (UncheckedIOException noRepository) {
       return Set.of();
     }
   }

@@ -61,18 +61,10 @@ public final class Compiler implements AutoCloseable {
     var isOverLimit = new AtomicBoolean();
     Thread alarm = Thread.ofVirtual().start(() -> watch(running, isOverLimit));
     try {
-      out.writeInt(sources.size());
-      for (Map.Entry<String, String> source : sources.entrySet()) {
-        Wire.text(out, source.getKey());
-        Wire.text(out, source.getValue());
-      }
+      Wire.map(out, sources);
       out.flush();
       String error = Wire.text(in);
-      Map<String, String> errorsByFile = new TreeMap<>();
-      for (int left = in.readInt(); left > 0; left--) {
-        String path = Wire.text(in);
-        errorsByFile.put(path, Wire.text(in));
-      }
+      Map<String, String> errorsByFile = Wire.map(in);
       Map<String, byte[]> classes = new TreeMap<>();
       for (int left = in.readInt(); left > 0; left--) {
         String name = Wire.text(in);

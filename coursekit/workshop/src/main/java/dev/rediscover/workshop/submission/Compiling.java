@@ -34,23 +34,15 @@ final class Compiling {
     var in = new DataInputStream(new BufferedInputStream(System.in));
     var out = new DataOutputStream(new BufferedOutputStream(System.out));
     while (true) {
-      Map<String, String> sources = new TreeMap<>();
+      Map<String, String> sources;
       try {
-        for (int left = in.readInt(); left > 0; left--) {
-          String path = Wire.text(in);
-          sources.put(path, Wire.text(in));
-        }
+        sources = new TreeMap<>(Wire.map(in));
       } catch (EOFException done) {
         return;
       }
       MemoryCompiler.Compiled compiled = compiler.compile(sources, classpath);
       Wire.text(out, compiled.error());
-      Map<String, List<String>> errors = errorsByFile(compiled);
-      out.writeInt(errors.size());
-      for (Map.Entry<String, List<String>> file : errors.entrySet()) {
-        Wire.text(out, file.getKey());
-        Wire.text(out, String.join("\n", file.getValue().stream().limit(ERRORS_SHOWN).toList()));
-      }
+      Wire.map(out, errorsByFile(compiled));
       out.writeInt(compiled.classes().size());
       for (Map.Entry<String, byte[]> one : compiled.classes().entrySet()) {
         Wire.text(out, one.getKey());
@@ -61,7 +53,7 @@ final class Compiling {
     }
   }
 
-  private static Map<String, List<String>> errorsByFile(MemoryCompiler.Compiled compiled) {
+  private static Map<String, String> errorsByFile(MemoryCompiler.Compiled compiled) {
     Map<String, List<String>> errors = new TreeMap<>();
     for (var error : compiled.errors()) {
       if (error.getSource() != null) {
@@ -72,6 +64,9 @@ final class Compiling {
             .add(place + ": " + error.getMessage(Locale.ROOT));
       }
     }
-    return errors;
+    var texts = new TreeMap<String, String>();
+    errors.forEach((path, all) ->
+        texts.put(path, String.join("\n", all.stream().limit(ERRORS_SHOWN).toList())));
+    return texts;
   }
 }

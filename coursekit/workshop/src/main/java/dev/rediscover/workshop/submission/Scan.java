@@ -7,6 +7,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,8 +21,6 @@ import java.util.function.Predicate;
 /// why. So an honest mistake costs the exercises that the method is in, and a clever one does nothing.
 final class Scan {
   private static final ClassDesc REFUSAL = ClassDesc.of("java.lang.SecurityException");
-  private static final ClassDesc STRING = ClassDesc.of("java.lang.String");
-  private static final ClassDesc VOID = ClassDesc.ofDescriptor("V");
 
   private final Inspector inspector;
   private final Reference reference;
@@ -88,7 +87,10 @@ final class Scan {
             code.new_(REFUSAL)
                 .dup()
                 .loadConstant(why)
-                .invokespecial(REFUSAL, "<init>", MethodTypeDesc.of(VOID, STRING))
+                .invokespecial(
+                    REFUSAL,
+                    "<init>",
+                    MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String))
                 .athrow());
   }
 }

@@ -175,7 +175,7 @@ final class SourceFinder {
       Matcher name = JAVA.matcher(FileNames.withoutCopySuffix(path));
       boolean isLoose = !IN_A_MODULE.matcher(path).matches() && !NOT_THEIRS.matcher(path).matches();
       if (isLoose && name.matches() && found.size() <= FILES_MAX) {
-        Matcher home = PACKAGE.matcher(text(file.getValue().beginning(BEGINNING)));
+        Matcher home = PACKAGE.matcher(TextDecoder.decode(file.getValue().beginning(BEGINNING)));
         String own =
             home.find()
                 ? home.group(1).replace('.', '/') + "/" + name.group(1)
@@ -210,12 +210,8 @@ final class SourceFinder {
         throw new IllegalArgumentException(
             "the submission is too large: the limit is " + file.getKey());
       }
-      texts.put(file.getKey(), text(text));
+      texts.put(file.getKey(), TextDecoder.decode(text));
     }
     return texts;
-  }
-
-  private static String text(byte[] bytes) {
-    return TextDecoder.decode(bytes);
   }
 }
