@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.NullMarked;
 
-/// Runs I/O where a checked exception cannot be thrown.
+/// Helps where a checked exception cannot be declared.
 @NullMarked
 public final class Unchecked {
   public interface Query<T> {
@@ -23,6 +23,12 @@ public final class Unchecked {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /// Throws any exception as it is. The return type lets the caller write `throw`.
+  @SuppressWarnings("unchecked")
+  public static <T extends Throwable> RuntimeException rethrown(Throwable thrown) throws T {
+    throw (T) thrown;
   }
 
   public static void run(Action action) {

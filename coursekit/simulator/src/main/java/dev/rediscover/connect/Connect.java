@@ -2,6 +2,7 @@ package dev.rediscover.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.lessons.Unchecked;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
@@ -164,17 +165,13 @@ final class Connect {
     }
   }
 
-  private interface Sender {
-    void send() throws IOException;
-  }
-
   /// Sending has its own thread, because a server stops reading while its replies go unread.
-  private static void inBackground(Sender sender) {
+  private static void inBackground(Unchecked.Action sender) {
     Thread.ofPlatform()
         .daemon()
         .start(() -> {
           try {
-            sender.send();
+            sender.run();
           } catch (IOException _) {
             // The reading thread reports the closed connection.
           }

@@ -1,30 +1,15 @@
 package dev.rediscover.history;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /// Where a search has been. Thread: one.
 final class Visited {
   /// What was done and what came of it. All up to `from` is done, so only what is behind it is kept.
-  private record Place(int from, long[] behind, Object value) {
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Place(int otherFrom, long[] otherBehind, Object otherValue)
-          && from == otherFrom
-          && Arrays.equals(behind, otherBehind)
-          && Objects.equals(value, otherValue);
-    }
-
-    @Override
-    public int hashCode() {
-      return 31 * (31 * from + Arrays.hashCode(behind)) + Objects.hashCode(value);
-    }
-  }
+  private record Place(int from, BitSet behind, Object value) {}
 
   /// Which commands without an answer were used up on the ways to a place.
   private final Map<Place, List<BitSet>> places = new HashMap<>();
@@ -34,7 +19,7 @@ final class Visited {
   /// @return false if the search was there before with no less left to try
   boolean isNew(BitSet done, BitSet used, Object value) {
     int from = done.nextClearBit(0);
-    long[] behind = done.get(from, Math.max(from, done.length())).toLongArray();
+    BitSet behind = done.get(from, Math.max(from, done.length()));
     List<BitSet> ways =
         places.computeIfAbsent(new Place(from, behind, value), _ -> new ArrayList<>(1));
     if (isCovered(used, ways)) {

@@ -4,12 +4,13 @@ import dev.rediscover.simulator.disk.Bytes;
 import dev.rediscover.simulator.disk.FileChange;
 import dev.rediscover.simulator.disk.Inode;
 import dev.rediscover.simulator.disk.NameChange;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// All disks that a power loss at one moment may leave, each a new disk, for tests that try them all.
 ///
@@ -34,31 +35,16 @@ public final class PowerLossImages implements Iterable<SimulatedDisk> {
     this.disk = disk;
     this.loss = loss;
     this.step = step;
-    Map<Inode, Boolean> known = new IdentityHashMap<>();
-    disk.durableNames().values().forEach(file -> known.put(file, true));
-    disk.pendingNames().stream()
-        .filter(change -> change.file() != null)
-        .forEach(change -> known.put(change.file(), true));
-    files = ordered(known);
+    // The order must not depend on the machine: by name, then as the files were made.
+    Stream<Inode> renamed =
+        disk.pendingNames().stream().map(NameChange::file).filter(Objects::nonNull);
+    files = Stream.concat(disk.durableNames().values().stream(), renamed).distinct().toList();
     choices = new long[files.size() + 1];
     int changes = disk.pendingNames().size();
     choices[0] = loss.reordersNames() ? 1L << Math.min(62, changes) : changes + 1;
     for (int i = 0; i < files.size(); i++) {
       choices[i + 1] = choices(files.get(i).pending());
     }
-  }
-
-  /// The files in an order that does not depend on the machine: by name, then as they were made.
-  private List<Inode> ordered(Map<Inode, Boolean> known) {
-    List<Inode> ordered = new ArrayList<>();
-    var all = new ArrayList<Inode>(disk.durableNames().values());
-    disk.pendingNames().forEach(change -> all.add(change.file()));
-    for (Inode file : all) {
-      if (file != null && known.remove(file) != null) {
-        ordered.add(file);
-      }
-    }
-    return ordered;
   }
 
   private long choices(List<FileChange> pending) {

@@ -167,7 +167,7 @@ public final class Check {
     } catch (Throwable thrown) {
       if (NotDone.in(thrown).isPresent()
           || thrown instanceof Error && !(thrown instanceof AssertionError)) {
-        throw sneaky(thrown);
+        throw Unchecked.rethrown(thrown);
       }
       var rows = new ArrayList<CheckFailed.Row>(before("did"));
       rows.addAll(Message.rows(thrown));
@@ -207,7 +207,7 @@ public final class Check {
           return;
         }
         if (NotDone.in(thrown).isPresent() || thrown instanceof VirtualMachineError) {
-          throw sneaky(thrown);
+          throw Unchecked.rethrown(thrown);
         }
         throw failed(expectedThrown(), describe(thrown), null, thrown);
       }
@@ -245,11 +245,5 @@ public final class Check {
     }
     rows.add(new CheckFailed.Row("rule", rule));
     return new CheckFailed(rows, accepts == null ? expectedValue : expected, actual, cause);
-  }
-
-  /// Throws what a lambda threw as it is, so that "not started" stays that.
-  @SuppressWarnings("unchecked")
-  static <T extends Throwable> RuntimeException sneaky(Throwable thrown) throws T {
-    throw (T) thrown;
   }
 }

@@ -112,7 +112,7 @@ public final class JupiterPatience implements ExecutionCondition, InvocationInte
     try {
       return invocation.proceed();
     } catch (Throwable thrown) {
-      throw Check.sneaky(thrown);
+      throw Unchecked.rethrown(thrown);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.blame;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.SourcePaths;
@@ -54,7 +55,7 @@ public final class Blame {
     String flags = workspace.property("rediscover.layers");
     layerFlags = flags.isEmpty() ? " -Dlayers=mine" : flags;
     scratch = Trials.scratch(module);
-    for (Path week : Place.modules(root)) {
+    for (Path week : ExercisePages.modules(root)) {
       if (!week.equals(module) && classPath.contains(week.resolve("target/classes"))) {
         layers.add(new Layer(root, week, classPath, scratch));
       }

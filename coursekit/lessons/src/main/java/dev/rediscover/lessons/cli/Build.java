@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,17 +61,15 @@ final class Build {
 
   /// Runs a build step while no other command does, since labs run in several terminals at once.
   <T> T exclusively(Supplier<T> step) {
-    try {
-      Path folder = Files.createDirectories(catalog.root().resolve("target"));
-      try (var lock =
-          FileChannel.open(
-              folder.resolve("course.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        if (lock.tryLock() == null) {
-          System.out.println("Waiting for another course command to finish its build ...");
-          lock.lock();
-        }
-        return step.get();
+    Path folder = Unchecked.get(() -> Files.createDirectories(catalog.root().resolve("target")));
+    try (var lock =
+        FileChannel.open(
+            folder.resolve("course.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (lock.tryLock() == null) {
+        System.out.println("Waiting for another course command to finish its build ...");
+        lock.lock();
       }
+      return step.get();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

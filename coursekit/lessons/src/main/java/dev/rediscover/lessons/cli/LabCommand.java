@@ -116,7 +116,7 @@ final class LabCommand implements Callable<Integer> {
     }
     var command = new ArrayList<>(QUIET_LIBRARIES);
     command.addAll(main);
-    ProcessBuilder java = Programs.java(ModuleTests.classPath(workspace), options, command);
+    ProcessBuilder java = Programs.java(workspace.classPath(), options, command);
     return Programs.run(java.directory(folder.toAbsolutePath().toFile()));
   }
 }

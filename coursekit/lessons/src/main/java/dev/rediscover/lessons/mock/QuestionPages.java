@@ -10,7 +10,6 @@ import dev.rediscover.lessons.mock.Question.Source;
 import dev.rediscover.lessons.page.Fold;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
-import dev.rediscover.lessons.workspace.Place;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ final class QuestionPages {
   /// All questions, week after week, then those of the drills and the systems, and the lines at the end.
   static List<Question> read(Path root) {
     var all = new ArrayList<Question>();
-    for (Path module : Place.modules(root)) {
+    for (Path module : ExercisePages.modules(root)) {
       if (DesignTrack.isModule(module)) {
         // Its pages are whole interviews, which DesignRound reads.
         continue;

@@ -4,7 +4,6 @@ import dev.rediscover.lessons.build.SelectionErrors;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.worker.Processes;
 import dev.rediscover.lessons.workspace.Workspace;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,11 +25,6 @@ public final class ModuleTests {
     List<String> error = new ModuleCompiler(workspace).compile();
     error.forEach(out);
     return error.isEmpty();
-  }
-
-  /// The class path of the module's tests and labs, in Maven's order.
-  public static List<Path> classPath(Workspace workspace) {
-    return workspace.classPath();
   }
 
   /// Compiles, then runs the tests that the properties select and prints their board.

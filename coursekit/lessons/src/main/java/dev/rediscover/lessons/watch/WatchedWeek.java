@@ -3,6 +3,7 @@ package dev.rediscover.lessons.watch;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Hints;
 import dev.rediscover.lessons.Layout;
@@ -15,7 +16,6 @@ import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.runner.EarlierStages;
-import dev.rediscover.lessons.workspace.Place;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -174,7 +174,7 @@ final class WatchedWeek {
 
   /// The command for the first week of the next module, if the repository has one.
   private Optional<String> nextWeek() {
-    List<Path> modules = Place.modules(workspace.root());
+    List<Path> modules = ExercisePages.modules(workspace.root());
     return modules.stream()
         .dropWhile(other -> !other.equals(module))
         .skip(1)

@@ -38,7 +38,7 @@ public record Place(Path root, Path module, String id, Lesson.Section section) {
   /// @throws DeskError if there is none
   public static Place of(Path root, String id) {
     var possible = new TreeMap<String, String>(ExerciseId.IN_ORDER);
-    for (Path module : modules(root)) {
+    for (Path module : ExercisePages.modules(root)) {
       Lesson lesson = Lesson.read(module);
       if (lesson.sections().containsKey(id) && !lesson.of(id).test().isEmpty()) {
         return new Place(root, module, id, lesson.of(id));
@@ -74,11 +74,6 @@ public record Place(Path root, Path module, String id, Lesson.Section section) {
             ? ". An exercise has a number, such as 1.2, and a drill a name:\n"
             : ". There are:\n")
         + String.join("\n", week > 0 || alike.isEmpty() ? near : alike);
-  }
-
-  /// The learner's modules, the weeks first.
-  public static List<Path> modules(Path root) {
-    return ExercisePages.modules(root);
   }
 
   /// The files in which a part of the exercise is to be written.

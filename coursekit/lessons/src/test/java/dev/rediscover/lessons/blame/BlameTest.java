@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.compile.SourceSet;
-import dev.rediscover.lessons.runner.ModuleTests;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.Starter;
@@ -121,8 +120,7 @@ class BlameTest {
     assertThat(new ModuleCompiler(workspace).compile()).isEmpty();
     // Maven would have built a module that is not the learner's.
     assertThat(new SourceSet(folder, second, false).compile(below, "")).isEmpty();
-    assertThat(new SourceSet(folder, second, true).compile(ModuleTests.classPath(workspace), ""))
-        .isEmpty();
+    assertThat(new SourceSet(folder, second, true).compile(workspace.classPath(), "")).isEmpty();
     new Blame(workspace, said::add).run("");
     return String.join("\n", said);
   }

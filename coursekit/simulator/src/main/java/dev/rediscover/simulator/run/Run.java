@@ -1,6 +1,7 @@
 package dev.rediscover.simulator.run;
 
 import dev.rediscover.lessons.NotDone;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.simulator.Event;
 import dev.rediscover.simulator.Halted;
 import dev.rediscover.simulator.Invariant;
@@ -264,7 +265,7 @@ public final class Run implements World {
   /// A node has thrown what no node may throw. An exercise that is not done is not a mistake.
   void threw(Node node, Throwable thrown) {
     if (NotDone.in(thrown).isPresent()) {
-      throw Sneaky.rethrown(thrown);
+      throw Unchecked.rethrown(thrown);
     }
     var violation =
         new Violation("no exception", "node " + node.id + " threw " + Frames.brief(thrown));

@@ -1,12 +1,12 @@
 package dev.rediscover.simulator.search;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.limits.SignOfLife;
 import dev.rediscover.simulator.Report;
 import dev.rediscover.simulator.Scenario;
 import dev.rediscover.simulator.run.Coverage;
 import dev.rediscover.simulator.run.Run;
 import dev.rediscover.simulator.run.RunResult;
-import dev.rediscover.simulator.run.Sneaky;
 import dev.rediscover.simulator.schedule.Seed;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class Sweep {
         worker.get();
       }
     } catch (ExecutionException failed) {
-      throw Sneaky.rethrown(failed.getCause());
+      throw Unchecked.rethrown(failed.getCause());
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", stopped);

@@ -1,8 +1,6 @@
 package dev.rediscover.simulator.viewer;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.FileBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
@@ -24,12 +22,10 @@ final class Html {
 
   /// A file of ours, as it is.
   Html resource(String name) {
-    try (InputStream in = Html.class.getResourceAsStream("/dev/rediscover/simulator/" + name)) {
-      out.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      return this;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] bytes =
+        FileBytes.resource(Html.class, "/dev/rediscover/simulator/" + name).orElseThrow();
+    out.append(new String(bytes, StandardCharsets.UTF_8));
+    return this;
   }
 
   static String escaped(String text) {

@@ -1,6 +1,8 @@
 package dev.rediscover.lessons.build;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor;
@@ -30,13 +32,9 @@ final class ClassIndex {
   /// @param places folders of sources or classes, and jars; what is not there is left out
   ClassIndex(List<Path> places) {
     for (Path place : places) {
-      try {
-        for (String file : files(place)) {
-          add(file);
-          addNested(place, file);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+      for (String file : Unchecked.get(() -> files(place))) {
+        add(file);
+        addNested(place, file);
       }
     }
   }
@@ -63,13 +61,13 @@ final class ClassIndex {
     }
   }
 
-  private void addNested(Path place, String file) throws IOException {
+  private void addNested(Path place, String file) {
     if (file.matches(OURS + "[\\w/]+(\\$[A-Z]\\w*)+\\.class")) {
       nested.add(file.replace(".class", "").replaceAll("[/$]", "."));
     } else if (file.matches(OURS + "[\\w/]+\\.java") && Files.isDirectory(place)) {
       String outer = file.replace(".java", "").replace('/', '.');
       NESTED
-          .matcher(Files.readString(place.resolve(file), StandardCharsets.ISO_8859_1))
+          .matcher(new String(FileBytes.read(place.resolve(file)), StandardCharsets.ISO_8859_1))
           .results()
           .forEach(type -> nested.add(outer + "." + type.group(1)));
     }

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.progress;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.io.File;
 import java.io.IOException;
@@ -77,14 +78,10 @@ public enum StateFile {
         // Read first, because another process may be moving the same file.
         List<String> added = lines(old);
         replace(file, Stream.concat(lines(file).stream(), added.stream()).toList());
-        try {
-          if (isDated) {
-            Files.setLastModifiedTime(file, FileTime.fromMillis(tested));
-          }
-          Files.deleteIfExists(old);
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
+        if (isDated) {
+          Unchecked.run(() -> Files.setLastModifiedTime(file, FileTime.fromMillis(tested)));
         }
+        Unchecked.run(() -> Files.deleteIfExists(old));
       }
     }
   }

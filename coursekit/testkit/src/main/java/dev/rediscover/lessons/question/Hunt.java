@@ -3,6 +3,7 @@ package dev.rediscover.lessons.question;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.NotDone;
+import dev.rediscover.lessons.Unchecked;
 import java.lang.reflect.InvocationTargetException;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ public final class Hunt {
 
   private void judgeRight(Throwable thrown) {
     if (NotDone.in(thrown).isPresent()) {
-      throw asItIs(thrown);
+      throw Unchecked.rethrown(thrown);
     }
     Check.rule("your test must pass on the correct implementation")
         .did("your test " + test + "(), with a solution that is right")
@@ -114,12 +115,6 @@ public final class Hunt {
       }
     }
     return thrown.toString();
-  }
-
-  /// Throws what the test threw, so that "not started" stays that.
-  @SuppressWarnings("unchecked")
-  private static <T extends Throwable> RuntimeException asItIs(Throwable thrown) throws T {
-    throw (T) thrown;
   }
 
   /// Runs the test with other classes in the place of the learner's.

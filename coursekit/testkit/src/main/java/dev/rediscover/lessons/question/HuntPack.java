@@ -3,22 +3,21 @@ package dev.rediscover.lessons.question;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.ZipBytes;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 
 /// The classes for the bug hunts of a module: our solution, and for each hunt the classes in which wrong ones
 /// differ. Compiled, and without the names of lines and variables.
@@ -37,9 +36,6 @@ public record HuntPack(
 
   private static final String MADE_FROM = "made-from";
   private static final String RIGHT = "right";
-
-  /// Zip files have no time zone, and the time of a pack means nothing.
-  private static final LocalDateTime NO_TIME = LocalDateTime.of(2025, 1, 1, 0, 0);
 
   /// The name of a module's pack among this package's resources.
   ///
@@ -96,29 +92,15 @@ public record HuntPack(
 
   /// The same as a zip file.
   public byte[] toBytes() {
-    var bytes = new ByteArrayOutputStream();
-    try (var zip = new ZipOutputStream(bytes)) {
-      put(zip, MADE_FROM, madeFrom.getBytes(StandardCharsets.UTF_8));
-      for (Map.Entry<String, byte[]> type : right.entrySet()) {
-        put(zip, RIGHT + "/" + type.getKey(), type.getValue());
+    var entries = new LinkedHashMap<String, byte[]>();
+    entries.put(MADE_FROM, madeFrom.getBytes(StandardCharsets.UTF_8));
+    right.forEach((type, bytes) -> entries.put(RIGHT + "/" + type, bytes));
+    wrong.forEach((hunt, variants) -> {
+      for (int i = 0; i < variants.size(); i++) {
+        String folder = hunt + "/" + i + "/";
+        variants.get(i).forEach((type, bytes) -> entries.put(folder + type, bytes));
       }
-      for (Map.Entry<String, List<Map<String, byte[]>>> hunt : wrong.entrySet()) {
-        for (int i = 0; i < hunt.getValue().size(); i++) {
-          for (Map.Entry<String, byte[]> type : hunt.getValue().get(i).entrySet()) {
-            put(zip, hunt.getKey() + "/" + i + "/" + type.getKey(), type.getValue());
-          }
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toByteArray();
-  }
-
-  private static void put(ZipOutputStream zip, String name, byte[] bytes) throws IOException {
-    var entry = new ZipEntry(name);
-    entry.setTimeLocal(NO_TIME);
-    zip.putNextEntry(entry);
-    zip.write(bytes);
+    });
+    return ZipBytes.of(entries, Deflater.DEFAULT_COMPRESSION);
   }
 }

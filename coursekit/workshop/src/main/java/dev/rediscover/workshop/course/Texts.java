@@ -51,13 +51,8 @@ public final class Texts {
 
   /// When the newest file of a tree was written, in milliseconds; 0 if there is none.
   public static long newestMillis(Path tree) {
-    long newest = 0;
-    if (Files.exists(tree)) {
-      for (Path file : walk(tree)) {
-        newest = Math.max(newest, file.toFile().lastModified());
-      }
-    }
-    return newest;
+    List<Path> files = Files.exists(tree) ? walk(tree) : List.of();
+    return files.stream().mapToLong(file -> file.toFile().lastModified()).max().orElse(0);
   }
 
   /// `1 test`, `2 tests`.

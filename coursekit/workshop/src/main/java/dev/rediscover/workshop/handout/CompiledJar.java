@@ -1,13 +1,11 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.ZipBytes;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.starter.StarterTree;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -18,13 +16,11 @@ import java.lang.classfile.MethodTransform;
 import java.lang.classfile.attribute.MethodParametersAttribute;
 import java.lang.classfile.attribute.StackMapTableAttribute;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.zip.Deflater;
 import org.jspecify.annotations.NullMarked;
 
 /// Packs a built module into a jar without the names of its local variables and parameters. File
@@ -35,8 +31,6 @@ import org.jspecify.annotations.NullMarked;
 final class CompiledJar {
   /// The packages of predictions and bug hunts, whose reference code returns the answers.
   private static final String QUESTIONS = "dev/rediscover/(hunt|prediction)/.*";
-
-  private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2025, 1, 1, 0, 0);
 
   private static final ClassFile CLASS_FILE =
       ClassFile.of(
@@ -90,18 +84,8 @@ final class CompiledJar {
   }
 
   private static byte[] pack(Map<String, byte[]> entries) {
-    var jar = new ByteArrayOutputStream();
-    try (var zip = new ZipOutputStream(jar)) {
-      for (Map.Entry<String, byte[]> file : entries.entrySet()) {
-        var entry = new ZipEntry(file.getKey());
-        entry.setTimeLocal(ENTRY_TIME);
-        zip.putNextEntry(entry);
-        zip.write(file.getKey().endsWith(".class") ? strip(file.getValue()) : file.getValue());
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return jar.toByteArray();
+    entries.replaceAll((path, bytes) -> path.endsWith(".class") ? strip(bytes) : bytes);
+    return ZipBytes.of(entries, Deflater.DEFAULT_COMPRESSION);
   }
 
   private static void copyWithStackMaps(MethodBuilder method, MethodElement element) {

@@ -8,9 +8,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.mutant.Mutant;
 import dev.rediscover.workshop.mutant.MutantFile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,11 +52,8 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
     if (!Files.exists(file())) {
       return Optional.empty();
     }
-    try (InputStream in = Files.newInputStream(file())) {
-      return Optional.of(HuntPack.read(in));
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't read " + file(), e);
-    }
+    var in = new ByteArrayInputStream(FileBytes.read(file()));
+    return Optional.of(Unchecked.get(() -> HuntPack.read(in)));
   }
 
   /// The fingerprint of what the pack is made from: code and changes, but not the comments.

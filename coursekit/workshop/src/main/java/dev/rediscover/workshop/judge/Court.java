@@ -179,12 +179,7 @@ public final class Court implements AutoCloseable {
   /// @return a result for each of them
   /// @throws RuntimeException if that can't be done, which is not the submission's fault
   public Map<String, TestResult> judge(Map<String, byte[]> classes) {
-    return judge(classes, Map.of());
-  }
-
-  /// The same for a project, whose stages start `server` in processes of its own.
-  public Map<String, TestResult> judge(Map<String, byte[]> classes, Map<String, byte[]> server) {
-    return judge(classes, server, List.of());
+    return judge(classes, Map.of(), List.of());
   }
 
   /// The same without some tests, which get no result.

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.ZipBytes;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,8 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.jar.JarOutputStream;
-import java.util.zip.ZipEntry;
+import java.util.zip.Deflater;
 
 /// Packs classes into jars.
 ///
@@ -76,17 +76,6 @@ final class Jars {
   }
 
   private static void write(Map<String, byte[]> files, Path jar) {
-    try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
-      out.setLevel(0);
-      for (Map.Entry<String, byte[]> file : files.entrySet()) {
-        var entry = new ZipEntry(file.getKey());
-        entry.setTime(0);
-        out.putNextEntry(entry);
-        out.write(file.getValue());
-        out.closeEntry();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't write " + jar, e);
-    }
+    FileBytes.write(jar, ZipBytes.of(files, Deflater.NO_COMPRESSION));
   }
 }

@@ -17,14 +17,9 @@ public record Workpiece(
     List<String> notes,
     Map<String, byte[]> server,
     List<BrokenFile> broken) {
-  /// A submission in which every file compiles.
-  public Workpiece(
-      Map<String, byte[]> classes, String error, List<String> notes, Map<String, byte[]> server) {
-    this(classes, error, notes, server, List.of());
-  }
 
   /// A submission without a server.
   public Workpiece(Map<String, byte[]> classes, String error, List<String> notes) {
-    this(classes, error, notes, Map.of());
+    this(classes, error, notes, Map.of(), List.of());
   }
 }
