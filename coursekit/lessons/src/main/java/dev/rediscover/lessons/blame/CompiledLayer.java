@@ -18,17 +18,10 @@ import org.jspecify.annotations.NullMarked;
 
 /// The reference solution of a week in a handout. It has no source, so [Blame] substitutes whole
 /// files of it instead of the methods of one exercise.
+///
+/// @param module the learner's folder of the week
 @NullMarked
-final class CompiledLayer {
-  private final Path root;
-  private final Path module;
-
-  /// @param module the learner's folder of the week
-  CompiledLayer(Path root, Path module) {
-    this.root = root;
-    this.module = module;
-  }
-
+record CompiledLayer(Path root, Path module) {
   Path jar() {
     return root.resolve("solutions").resolve(module.getFileName()).resolve(HandoutLayout.COMPILED);
   }

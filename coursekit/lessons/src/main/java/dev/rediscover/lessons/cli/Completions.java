@@ -14,13 +14,7 @@ import picocli.CommandLine.Command;
 /// they are iterated.
 @Command(name = "completion", description = "Print a completion script for bash and zsh.")
 @NullMarked
-final class Completions implements Runnable {
-  private final Supplier<CommandLine> parser;
-
-  Completions(Supplier<CommandLine> parser) {
-    this.parser = parser;
-  }
-
+record Completions(Supplier<CommandLine> parser) implements Runnable {
   @Override
   public void run() {
     System.out.print(AutoComplete.bash("course", parser.get()));

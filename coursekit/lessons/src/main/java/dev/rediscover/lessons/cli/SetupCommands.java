@@ -32,13 +32,7 @@ final class SetupCommands {
   }
 
   @Command(name = "prepare", description = "Download and build everything, to work offline.")
-  static final class PrepareCommand implements Runnable {
-    private final Context context;
-
-    PrepareCommand(Context context) {
-      this.context = context;
-    }
-
+  record PrepareCommand(Context context) implements Runnable {
     @Override
     public void run() {
       Catalog catalog = context.catalog();

@@ -16,8 +16,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the failed checks that the board shows in full: at most one for each fault.
+///
+/// @param printed the check whose screen is already in view, or null
+/// @param otherRows the rows that warnings and the tests' output take
 @NullMarked
-final class FailureScreens {
+record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed, int otherRows) {
   /// The rows for the reports and the board of a focused run. A 30-row terminal then has room for
   /// watch mode's keys and the cursor.
   private static final int SCREEN_ROWS = 28;
@@ -34,22 +37,6 @@ final class FailureScreens {
   private static final int NAMES_MAX = 3;
 
   private record Failure(ExerciseResult exercise, CheckResult check) {}
-
-  private final RunResult run;
-  private final Story story;
-  private final @Nullable CheckResult printed;
-  private final int otherRows;
-
-  /// Creates the screens of one run.
-  ///
-  /// @param printed the check whose screen is already in view, or null
-  /// @param otherRows the rows that warnings and the tests' output take
-  FailureScreens(RunResult run, Story story, @Nullable CheckResult printed, int otherRows) {
-    this.run = run;
-    this.printed = printed;
-    this.story = story;
-    this.otherRows = otherRows;
-  }
 
   /// The reports that have yet to be printed, and then the board.
   List<String> above(List<String> board) {

@@ -22,19 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The last lines of the board: the progress so far, and the exercise to work on next.
 @NullMarked
-final class NextStep {
-  private final RunResult run;
-  private final Lesson lesson;
-  private final Syllabus syllabus;
-  private final Surroundings around;
-
-  NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings around) {
-    this.run = run;
-    this.lesson = lesson;
-    this.syllabus = syllabus;
-    this.around = around;
-  }
-
+record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings around) {
   List<String> lines() {
     Optional<String> unfinished =
         run.isFocused()

@@ -81,6 +81,11 @@ public record CourseModule(
     return home().resolve("src/main");
   }
 
+  /// The texts of the Java files in [#starterMain], by their path under the source root.
+  public Map<String, String> starterSources() {
+    return Texts.read(new ModuleSources(List.of(starterMain().resolve("java"))).files());
+  }
+
   /// The given files of a week, which contain no exercise.
   public Path starterGiven() {
     return home().resolve("src/given");

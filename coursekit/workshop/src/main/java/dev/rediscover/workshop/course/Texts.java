@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,6 +23,13 @@ public final class Texts {
     } catch (IOException e) {
       throw new UncheckedIOException("can't read " + file, e);
     }
+  }
+
+  /// The texts of some files, under the same keys.
+  public static Map<String, String> read(Map<String, Path> files) {
+    var texts = new TreeMap<String, String>();
+    files.forEach((path, file) -> texts.put(path, read(file)));
+    return texts;
   }
 
   /// Writes a text, and makes the folders that it needs.

@@ -79,8 +79,7 @@ final class Resemblance {
   static Map<String, String> baseCode(CourseModule module) {
     var base = new TreeMap<>(StarterTree.of(module).starterTexts());
     if (module.isProject()) {
-      SharedRaft.givenSources(module.root())
-          .forEach((path, file) -> base.put(path, Texts.read(file)));
+      base.putAll(Texts.read(SharedRaft.givenSources(module.root())));
     }
     module
         .retired()

@@ -23,15 +23,9 @@ import org.jspecify.annotations.NullMarked;
 /// Each release is a commit on top of the previous release, and is then merged into the current
 /// branch, so commits that the instructor has added are kept.
 @NullMarked
-final class HandoutRepository {
+record HandoutRepository(Path folder) {
   /// The last line of the message of every release.
   private static final String TRAILER = "Generated-by: rediscover-handout";
-
-  private final Path folder;
-
-  HandoutRepository(Path folder) {
-    this.folder = folder;
-  }
 
   /// The settings of the last release, or empty if the folder is ready for a first one.
   ///

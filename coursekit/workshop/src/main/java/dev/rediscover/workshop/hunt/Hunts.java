@@ -29,11 +29,9 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
   /// Reads the module's lists.
   public static Hunts of(CourseModule module) {
     var mutants = new TreeMap<String, List<Mutant>>();
-    for (Path list : module.mutants()) {
-      for (Mutant mutant : MutantFile.read(module.show(list), Texts.read(list)).mutants()) {
-        if (!mutant.hunt().isEmpty()) {
-          mutants.computeIfAbsent(mutant.hunt(), _ -> new ArrayList<>()).add(mutant);
-        }
+    for (Mutant mutant : MutantFile.of(module).mutants()) {
+      if (!mutant.hunt().isEmpty()) {
+        mutants.computeIfAbsent(mutant.hunt(), _ -> new ArrayList<>()).add(mutant);
       }
     }
     return new Hunts(module, mutants);
@@ -80,13 +78,8 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
   }
 
   static Map<String, String> solution(CourseModule of) {
-    var texts = new TreeMap<String, String>();
-    of.solutionSources()
-        .forEach((path, file) -> {
-          if (!path.matches(QUESTIONS)) {
-            texts.put(path, Texts.read(file));
-          }
-        });
+    Map<String, String> texts = Texts.read(of.solutionSources());
+    texts.keySet().removeIf(path -> path.matches(QUESTIONS));
     return texts;
   }
 

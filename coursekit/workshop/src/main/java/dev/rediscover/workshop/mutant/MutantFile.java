@@ -1,6 +1,8 @@
 package dev.rediscover.workshop.mutant;
 
+import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.mutant.Mutant.Death;
 import dev.rediscover.workshop.mutant.Mutant.Edit;
 import java.util.ArrayList;
@@ -16,6 +18,15 @@ import java.util.regex.Pattern;
 public record MutantFile(List<Mutant> mutants, List<Problem> problems) {
   private static final Pattern WORD =
       Pattern.compile("(mistake|hunt|step|file|find|put|killed by|dies by|says):(?: (.*))?");
+
+  /// All lists of a module, as one.
+  public static MutantFile of(CourseModule module) {
+    List<MutantFile> lists =
+        module.mutants().stream().map(list -> read(module.show(list), Texts.read(list))).toList();
+    return new MutantFile(
+        lists.stream().flatMap(list -> list.mutants.stream()).toList(),
+        lists.stream().flatMap(list -> list.problems.stream()).toList());
+  }
 
   /// Reads a text.
   ///

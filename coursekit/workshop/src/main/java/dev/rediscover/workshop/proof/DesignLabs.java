@@ -36,7 +36,7 @@ final class DesignLabs {
         DesignTrack.pages(module.root()).stream()
             .flatMap(page -> ExercisePages.filesToEdit(page).stream())
             .toList();
-    Map<String, String> starter = starter(module);
+    Map<String, String> starter = module.starterSources();
     var paths = new TreeSet<>(starter.keySet());
     paths.addAll(module.solutionSources().keySet());
     for (String path : paths) {
@@ -68,7 +68,7 @@ final class DesignLabs {
     Map<String, List<String>> labs = bench.testsByExercise(module);
     List<String> all = labs.values().stream().flatMap(List::stream).toList();
     var outputs = new LabOutputs(module);
-    var sources = new TreeMap<>(starter(module));
+    var sources = new TreeMap<>(module.starterSources());
     sources.putAll(outputs.sources());
     List<String> toRun = Stream.concat(all.stream(), outputs.tests().stream()).toList();
     Job job = bench.job(module).withSources("the starter", sources).withTests(toRun);
@@ -105,13 +105,5 @@ final class DesignLabs {
             + Texts.count(all.size(), "test")
             + " by an assertion",
         problems);
-  }
-
-  /// The starter's sources by their path under `src/main/java`.
-  private static Map<String, String> starter(CourseModule module) {
-    var texts = new TreeMap<String, String>();
-    CourseModule.files(module.starterMain().resolve("java"))
-        .forEach((path, file) -> texts.put(path, Texts.read(file)));
-    return texts;
   }
 }

@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.source.MemoryCompiler;
@@ -10,9 +9,8 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
 import dev.rediscover.workshop.starter.GeneratedProfile;
 import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.workshop.starter.WriteStarters;
 import java.io.File;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Every starter is what the generator makes of its solution, and shows the same members.
@@ -102,14 +99,10 @@ final class InSync implements Proof {
   }
 
   static void compareTestList(CourseModule module, List<Problem> problems) {
-    if (!module.hasTestList()) {
-      return;
-    }
-    Path list = module.testList();
-    String there =
-        Files.exists(list) ? new String(FileBytes.read(list), StandardCharsets.UTF_8) : "";
-    if (!there.equals(CourseTests.list(module.home()))) {
-      problems.add(Problem.at(module.show(list), "does not list the tests as they are; " + REPAIR));
+    if (WriteStarters.hasStaleTestList(module)) {
+      problems.add(
+          Problem.at(
+              module.show(module.testList()), "does not list the tests as they are; " + REPAIR));
     }
   }
 
@@ -134,11 +127,8 @@ final class InSync implements Proof {
     var classpath = new ArrayList<File>();
     module.below().forEach(earlier -> classpath.add(earlier.classes().toFile()));
     classpath.addAll(MemoryCompiler.ownClasspath());
-    var all = new TreeMap<>(texts);
-    module
-        .retired()
-        .removedClasses()
-        .forEach((path, file) -> all.putIfAbsent(path, Texts.read(file)));
+    Map<String, String> all = Texts.read(module.retired().removedClasses());
+    all.putAll(texts);
     MemoryCompiler.Compiled starter = new MemoryCompiler().compile(all, classpath);
     if (!starter.error().isEmpty()) {
       problems.add(

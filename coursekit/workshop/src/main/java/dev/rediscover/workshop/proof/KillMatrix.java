@@ -11,7 +11,6 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.mutant.Editor;
 import dev.rediscover.workshop.mutant.Mutant;
 import dev.rediscover.workshop.mutant.MutantFile;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,17 +46,12 @@ final class KillMatrix implements Proof {
 
   @Override
   public Finding judge(CourseModule module, Workbench bench) {
-    List<Path> lists = module.mutants();
-    if (lists.isEmpty() && (module.isServer() || !bench.isBuilt(module))) {
+    if (module.mutants().isEmpty() && (module.isServer() || !bench.isBuilt(module))) {
       return Finding.notBuilt();
     }
-    var problems = new ArrayList<Problem>();
-    var mutants = new ArrayList<Mutant>();
-    for (Path list : lists) {
-      MutantFile file = MutantFile.read(module.show(list), Texts.read(list));
-      problems.addAll(file.problems());
-      mutants.addAll(file.mutants());
-    }
+    MutantFile lists = MutantFile.of(module);
+    var problems = new ArrayList<>(lists.problems());
+    var mutants = new ArrayList<>(lists.mutants());
     int size = mutants.size();
     problems.addAll(tooFew(module, bench, mutants));
     // Those that take longest come first, so that no worker is left alone with them.

@@ -146,8 +146,7 @@ public final class Workbench implements AutoCloseable {
   private Path compileTests(CourseModule module) {
     Path folder =
         course.root().resolve("coursekit/workshop/target/course").resolve(module.folderName());
-    var sources = new LinkedHashMap<String, String>();
-    module.testSources().forEach((path, file) -> sources.put(path, Texts.read(file)));
+    Map<String, String> sources = Texts.read(module.testSources());
     var classpath = new ArrayList<File>();
     classpath.add(module.classes().toFile());
     module.dependencyClasses().forEach(classes -> classpath.add(classes.toFile()));

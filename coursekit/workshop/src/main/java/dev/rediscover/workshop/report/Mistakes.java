@@ -10,7 +10,6 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.similarity.MemberTokens;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,13 +32,7 @@ public final class Mistakes {
 
   /// Knows the mutants of some modules.
   public Mistakes(List<CourseModule> modules) {
-    for (CourseModule module : modules) {
-      var own = new ArrayList<Mutant>();
-      for (Path list : module.mutants()) {
-        own.addAll(MutantFile.read(module.show(list), Texts.read(list)).mutants());
-      }
-      mutants.put(module, own);
-    }
+    modules.forEach(module -> mutants.put(module, MutantFile.of(module).mutants()));
   }
 
   /// Looks for the mistake behind an exercise's failures, and remembers it for the reports.

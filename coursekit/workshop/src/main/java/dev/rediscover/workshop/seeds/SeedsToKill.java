@@ -64,18 +64,16 @@ public final class SeedsToKill {
     String name = module.key() + "-" + lab.substring(lab.lastIndexOf('.') + 1) + ".txt";
     Path forTheBook = module.root().resolve("coursekit/workshop/target/course/kills").resolve(name);
     var report = new StringBuilder();
-    for (Path list : module.mutants()) {
-      for (Mutant mutant : MutantFile.read(module.show(list), Texts.read(list)).mutants()) {
-        Map<String, String> changed = changed(mutant);
-        if (changed.keySet().stream().allMatch(file -> file.startsWith(folder))
-            && mutant.death() != Mutant.Death.TIMEOUT) {
-          String found = found(changed);
-          System.out.printf(Locale.ROOT, "| %s | %s |%n", mutant.mistake(), found);
-          report.append("mistake: ").append(mutant.mistake()).append('\n');
-          report.append("seeds: ").append(found).append("\n\n");
-          // Each time: it takes minutes, and somebody may stop it.
-          Texts.write(forTheBook, report.toString());
-        }
+    for (Mutant mutant : MutantFile.of(module).mutants()) {
+      Map<String, String> changed = changed(mutant);
+      if (changed.keySet().stream().allMatch(file -> file.startsWith(folder))
+          && mutant.death() != Mutant.Death.TIMEOUT) {
+        String found = found(changed);
+        System.out.printf(Locale.ROOT, "| %s | %s |%n", mutant.mistake(), found);
+        report.append("mistake: ").append(mutant.mistake()).append('\n');
+        report.append("seeds: ").append(found).append("\n\n");
+        // Each time: it takes minutes, and somebody may stop it.
+        Texts.write(forTheBook, report.toString());
       }
     }
   }

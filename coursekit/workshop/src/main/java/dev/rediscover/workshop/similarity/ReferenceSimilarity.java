@@ -10,7 +10,6 @@ import dev.rediscover.workshop.similarity.MemberTokens.Gram;
 import dev.rediscover.workshop.starter.StarterTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +46,8 @@ public final class ReferenceSimilarity {
   public ReferenceSimilarity(CourseModule module, StarterTree tree) {
     Set<Gram> given = new HashSet<>();
     if (module.isProject()) {
-      starter = new HashMap<>();
-      CourseModule.files(module.starterMain().resolve("java"))
-          .forEach((path, file) -> starter.put(path, Texts.read(file)));
-      SharedRaft.givenSources(module.root())
-          .forEach((path, file) -> starter.put(path, Texts.read(file)));
+      starter = module.starterSources();
+      starter.putAll(Texts.read(SharedRaft.givenSources(module.root())));
       starter.values().forEach(text -> given.addAll(grams(text)));
       fingerprints = new TreeMap<>();
       var files = new ArrayList<>(module.solutionSources().values());

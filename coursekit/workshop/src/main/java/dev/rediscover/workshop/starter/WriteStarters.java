@@ -3,13 +3,13 @@ package dev.rediscover.workshop.starter;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,17 +89,16 @@ public final class WriteStarters {
   ///
   /// @return how many files changed
   private static int writeTestList(CourseModule module) {
-    if (!module.hasTestList()) {
+    if (!hasStaleTestList(module)) {
       return 0;
     }
-    Path list = module.testList();
-    String wanted = CourseTests.list(module.home());
-    if (Files.exists(list)
-        && Arrays.equals(FileBytes.read(list), wanted.getBytes(StandardCharsets.UTF_8))) {
-      return 0;
-    }
-    Texts.write(list, wanted);
+    Texts.write(module.testList(), CourseTests.list(module.home()));
     return 1;
+  }
+
+  public static boolean hasStaleTestList(CourseModule module) {
+    return module.hasTestList()
+        && !StateFile.text(module.testList()).equals(CourseTests.list(module.home()));
   }
 
   /// What is to be written into one module.

@@ -26,7 +26,7 @@ public final class ProjectIntake {
 
   private static final int NAME_MAX = 1_000;
 
-  private final Map<String, String> starter = new TreeMap<>();
+  private final Map<String, String> starter;
   private final Map<String, Path> given;
   private final List<String> stages;
   private final Reference reference;
@@ -36,12 +36,7 @@ public final class ProjectIntake {
   ///
   /// @param isTaken whether the tests, their libraries or the JDK have a class of this name
   public ProjectIntake(CourseModule module, Predicate<String> isTaken) {
-    CourseModule.files(module.starterMain().resolve("java"))
-        .forEach((path, file) -> {
-          if (path.endsWith(".java")) {
-            starter.put(path, Texts.read(file));
-          }
-        });
+    this.starter = module.starterSources();
     // The rules allow what the reference uses, and its Raft uses neither files nor sockets.
     this.reference = new Reference(module.classes().resolve(RAFT_PACKAGE));
     this.given = SharedRaft.givenSources(module.root());
