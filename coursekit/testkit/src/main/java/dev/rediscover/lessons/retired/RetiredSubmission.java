@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.retired;
 
 import dev.rediscover.lessons.progress.StateFile;
-import dev.rediscover.lessons.update.Placeholders;
+import dev.rediscover.lessons.source.Starter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,10 +28,10 @@ public final class RetiredSubmission {
     needed = retired.removedClasses();
     for (Map.Entry<String, Path> starter : retired.starters().entrySet()) {
       String path = starter.getKey();
-      if (!Collections.disjoint(started, Placeholders.in(StateFile.text(starter.getValue())))) {
+      if (!Collections.disjoint(started, Starter.placeholders(StateFile.text(starter.getValue())))) {
         needed.put(path, starter.getValue());
       } else if (!needed.containsKey(path)
-          && !Placeholders.in(files.getOrDefault(path, "")).isEmpty()) {
+          && !Starter.placeholders(files.getOrDefault(path, "")).isEmpty()) {
         // An old starter would count as an edit of the given file that has taken its place.
         submitted.remove(path);
       }
@@ -87,7 +87,7 @@ public final class RetiredSubmission {
     var current = new TreeMap<>(submitted);
     current.keySet().removeAll(retired.starters().keySet());
     List<String> open =
-        current.values().stream().map(Placeholders::in).flatMap(List::stream).toList();
+        current.values().stream().map(Starter::placeholders).flatMap(List::stream).toList();
     return started.isEmpty() && open.containsAll(ids);
   }
 
