@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.cli;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.serve.LearnerClasses;
 import dev.rediscover.lessons.serve.OwnRaftCluster;
 import dev.rediscover.lessons.serve.OwnRaftOptions;
@@ -64,7 +65,9 @@ final class ServeCommand implements Callable<Integer> {
       return 1;
     }
     ReferenceServer server = ReferenceServer.in(catalog.root());
-    LearnerClasses mine = build.exclusively(() -> compile(server, program));
+    Unchecked.Query<LearnerClasses> compile =
+        () -> new LearnerClasses(catalog.root(), catalog.weekModules(), server, program);
+    LearnerClasses mine = build.exclusively(() -> Unchecked.get(compile));
     mine.banner().forEach(System.out::println);
     try (var run = new ServerRun(catalog.root(), mine.classes())) {
       return launcher.run(arguments -> {
@@ -102,15 +105,6 @@ final class ServeCommand implements Callable<Integer> {
       } else if (i > 0 && flags.get(i - 1).equals("--dir") && !flags.get(i).startsWith("--")) {
         Files.createDirectories(Path.of(flags.get(i)));
       }
-    }
-  }
-
-  private LearnerClasses compile(ReferenceServer server, ServedProgram program) {
-    try {
-      return new LearnerClasses(
-          context.catalog().root(), context.catalog().weekModules(), server, program);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

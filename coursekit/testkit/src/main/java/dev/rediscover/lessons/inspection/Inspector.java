@@ -64,7 +64,7 @@ public final class Inspector {
     String type = used.type().stringValue();
     // A bootstrap method is not called by any instruction.
     return !type.startsWith("(Ljava/lang/invoke/MethodHandles$Lookup;")
-        && member("", used.owner().asInternalName(), used.name().stringValue(), type).isPresent();
+        && member("", used).isPresent();
   }
 
   /// Whether a class that main sources can name belongs to the weeks or the drills.
@@ -161,18 +161,8 @@ public final class Inspector {
 
   private Optional<String> wrong(String user, CodeElement element) {
     return switch (element) {
-      case InvokeInstruction call ->
-          member(
-              user,
-              call.owner().asInternalName(),
-              call.name().stringValue(),
-              call.type().stringValue());
-      case FieldInstruction field ->
-          member(
-              user,
-              field.owner().asInternalName(),
-              field.name().stringValue(),
-              field.type().stringValue());
+      case InvokeInstruction call -> member(user, call.method());
+      case FieldInstruction field -> member(user, field.field());
       case InvokeDynamicInstruction call -> dynamic(user, call);
       case NewObjectInstruction made -> type(made.className().asInternalName());
       case NewReferenceArrayInstruction made -> type(made.componentType().asInternalName());
@@ -204,6 +194,11 @@ public final class Inspector {
     return type.isClassOrInterface()
         ? descriptor.substring(1, descriptor.length() - 1)
         : descriptor;
+  }
+
+  private Optional<String> member(String user, MemberRefEntry used) {
+    String owner = used.owner().asInternalName();
+    return member(user, owner, used.name().stringValue(), used.type().stringValue());
   }
 
   /// A member, its class, and the classes in its type: `getClassLoader` is told by what it gives.

@@ -124,18 +124,11 @@ final class Resemblance {
   private static List<String> run(List<String> command, String failure) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
-    List<String> lines;
-    try (var in = process.inputReader()) {
-      lines = in.lines().toList();
+    List<String> lines = process.inputReader().readAllLines();
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IllegalArgumentException(failure + ":\n" + String.join("\n", lines));
     }
-    try {
-      if (process.waitFor() != 0) {
-        throw new IllegalArgumentException(failure + ":\n" + String.join("\n", lines));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+
     return lines;
   }
 }

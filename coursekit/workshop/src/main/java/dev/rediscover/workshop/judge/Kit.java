@@ -7,7 +7,6 @@ import dev.rediscover.project.raft.ConsensusModule;
 import dev.rediscover.workshop.course.CourseModule;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,16 +96,11 @@ public final class Kit implements AutoCloseable {
 
   private static Path copy(Path path, Path folder, int number) {
     Path jar = folder.resolve(number + "-" + path.getFileName() + (isJar(path) ? "" : ".jar"));
-    try {
-      if (!isJar(path)) {
-        Jars.packFolders(jar, path);
-      } else {
-        Files.copy(path, jar);
-      }
-      return jar;
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't copy " + path, e);
+    if (isJar(path)) {
+      return Unchecked.get(() -> Files.copy(path, jar));
     }
+    Jars.packFolders(jar, path);
+    return jar;
   }
 
   private static boolean isJar(Path path) {

@@ -1,9 +1,9 @@
 package dev.rediscover.workshop.report;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.Settings;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -78,10 +78,6 @@ public final class Reports {
   }
 
   private static void delete(Path file) {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't replace " + file, e);
-    }
+    Unchecked.run(() -> Files.deleteIfExists(file));
   }
 }
