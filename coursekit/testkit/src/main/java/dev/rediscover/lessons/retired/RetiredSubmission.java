@@ -28,7 +28,8 @@ public final class RetiredSubmission {
     needed = retired.removedClasses();
     for (Map.Entry<String, Path> starter : retired.starters().entrySet()) {
       String path = starter.getKey();
-      if (!Collections.disjoint(started, Starter.placeholders(StateFile.text(starter.getValue())))) {
+      if (!Collections.disjoint(
+          started, Starter.placeholders(StateFile.text(starter.getValue())))) {
         needed.put(path, starter.getValue());
       } else if (!needed.containsKey(path)
           && !Starter.placeholders(files.getOrDefault(path, "")).isEmpty()) {
