@@ -185,10 +185,6 @@ public final class SimulatedDisk {
     return life == number;
   }
 
-  Map<String, Inode> names() {
-    return names;
-  }
-
   Map<String, Inode> durableNames() {
     return durableNames;
   }

@@ -1,12 +1,10 @@
 package dev.rediscover.lessons.cli;
 
-import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.TestSelection;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks the options that select tests, and finds the modules that have those tests.

@@ -17,15 +17,11 @@ final class SetupCommands {
   private SetupCommands() {}
 
   @Command(name = "doctor", description = "Check your setup.")
-  static final class DoctorCommand implements Callable<Integer> {
-    private final Path root;
-
-    DoctorCommand(Context context) {
-      root = context.catalog().root();
-    }
+  record DoctorCommand(Context context) implements Callable<Integer> {
 
     @Override
     public Integer call() {
+      Path root = context.catalog().root();
       String doctor = root.resolve("coursekit/Doctor.java").toString();
       return Programs.run(Programs.java(List.of(), Map.of(), List.of(doctor, root.toString())));
     }

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.workspace.DeskError;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /// An interviewer: `mvn -Dmock` asks a question of the course and starts a clock, `-Dmock=answer` says what a good
 /// answer has, and `-Dmock=3` notes that three points of it were in yours.
@@ -156,22 +158,10 @@ public final class Mock {
 
   /// One by chance, of those that were asked least often.
   private <T> T pick(List<T> all, Function<T, String> text, Predicate<T> wanted) {
-    long fewest = Long.MAX_VALUE;
-    var best = new ArrayList<T>();
-    for (T question : all) {
-      long asked =
-          record.lines().stream()
-              .filter(line -> line.question().equals(text.apply(question)))
-              .count();
-      if (!wanted.test(question) || asked > fewest) {
-        continue;
-      }
-      if (asked < fewest) {
-        best.clear();
-        fewest = asked;
-      }
-      best.add(question);
-    }
+    List<String> history = record.lines().stream().map(MockRecord.Line::question).toList();
+    ToIntFunction<T> asked = question -> Collections.frequency(history, text.apply(question));
+    int fewest = all.stream().filter(wanted).mapToInt(asked).min().orElse(0);
+    List<T> best = all.stream().filter(wanted).filter(q -> asked.applyAsInt(q) == fewest).toList();
     return best.isEmpty() ? null : best.get(random.nextInt(best.size()));
   }
 

@@ -4,10 +4,10 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// One exercise after a run: its checks, the simplest first, and what they say together.
 ///
@@ -59,12 +59,9 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
   /// The results of the steps that have checks in this run, in order.
   List<ExerciseResult> steps() {
     var byId = new TreeMap<String, List<CheckResult>>(ExerciseId.IN_ORDER);
-    for (CheckResult check : checks) {
-      if (ExerciseId.isStep(check.id())) {
-        byId.computeIfAbsent(check.id(), _ -> new ArrayList<>()).add(check);
-      }
-    }
+    byId.putAll(checks.stream().collect(Collectors.groupingBy(CheckResult::id)));
     return byId.entrySet().stream()
+        .filter(step -> ExerciseId.isStep(step.getKey()))
         .map(step -> new ExerciseResult(step.getKey(), step.getValue()))
         .toList();
   }

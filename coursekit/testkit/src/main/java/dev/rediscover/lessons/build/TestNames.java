@@ -81,7 +81,9 @@ public final class TestNames {
             + meant.map(name -> ": did you mean " + name + "?").orElse("."));
     lines.add(
         meant
-            .map(name -> Layout.row("test", command(module, pattern.replace(wrong, name), flags)))
+            .map(name ->
+                Layout.row(
+                    "test", CourseCommand.replay(module, "", pattern.replace(wrong, name), flags)))
             .orElseGet(() -> Layout.row("it has", String.join(", ", possible))));
     return lines;
   }
@@ -101,9 +103,5 @@ public final class TestNames {
   private static String simpleName(String test) {
     String type = test.substring(0, test.indexOf('#'));
     return type.substring(type.lastIndexOf('.') + 1);
-  }
-
-  private static String command(String module, String pattern, String flags) {
-    return CourseCommand.replay(module, "", pattern, flags);
   }
 }

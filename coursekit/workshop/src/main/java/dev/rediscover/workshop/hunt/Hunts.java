@@ -57,7 +57,8 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
   /// The fingerprint of what the pack is made from: code and changes, but not the comments.
   public String sources() {
     var all = new StringBuilder();
-    solution().forEach((path, text) -> all.append(path).append('\n').append(withoutComments(text)));
+    solution(module)
+        .forEach((path, text) -> all.append(path).append('\n').append(withoutComments(text)));
     mutants.forEach(
         (id, ofIt) -> ofIt.forEach(mutant -> all.append(id).append(mutant.edits()).append('\n')));
     return Fingerprint.ofText(all.toString());
@@ -70,11 +71,6 @@ public record Hunts(CourseModule module, Map<String, List<Mutant>> mutants) {
             .map(String::strip)
             .filter(line -> !line.isEmpty() && !line.startsWith("//"))
             .toList());
-  }
-
-  /// The solution's sources by path, without those of the questions.
-  Map<String, String> solution() {
-    return solution(module);
   }
 
   static Map<String, String> solution(CourseModule of) {

@@ -36,7 +36,7 @@ final class Packer {
 
   /// @param folder for the right classes, on which the wrong ones are compiled
   private HuntPack pack(Path folder) throws IOException {
-    Map<String, String> solution = hunts.solution();
+    Map<String, String> solution = Hunts.solution(hunts.module());
     var sources = new TreeMap<>(solution);
     for (CourseModule earlier : hunts.module().below()) {
       sources.putAll(Hunts.solution(earlier));

@@ -174,15 +174,10 @@ public final class Court implements AutoCloseable {
     return modes.keySet().stream().filter(test -> modes.get(test) == Mode.OPEN).toList();
   }
 
-  /// Runs all tests that are some use here on the classes of a submission.
+  /// Runs all usable tests but the omitted ones on a submission, and returns a result for each.
   ///
-  /// @return a result for each of them
+  /// @param server the classes of a project, whose stages start them in processes of their own
   /// @throws RuntimeException if that can't be done, which is not the submission's fault
-  public Map<String, TestResult> judge(Map<String, byte[]> classes) {
-    return judge(classes, Map.of(), List.of());
-  }
-
-  /// The same without some tests, which get no result.
   public Map<String, TestResult> judge(
       Map<String, byte[]> classes, Map<String, byte[]> server, List<String> omitted) {
     return judge(

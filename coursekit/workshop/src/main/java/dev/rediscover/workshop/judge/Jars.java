@@ -1,9 +1,8 @@
 package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.ZipBytes;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.course.CourseModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
@@ -66,11 +65,8 @@ final class Jars {
   private static Map<String, byte[]> read(Path... folders) {
     Map<String, byte[]> files = new TreeMap<>();
     for (Path folder : folders) {
-      if (Files.isDirectory(folder)) {
-        for (Path file : Texts.walk(folder)) {
-          files.computeIfAbsent(SourcePaths.pathIn(folder, file), _ -> FileBytes.read(file));
-        }
-      }
+      CourseModule.files(folder)
+          .forEach((path, file) -> files.putIfAbsent(path, FileBytes.read(file)));
     }
     return files;
   }

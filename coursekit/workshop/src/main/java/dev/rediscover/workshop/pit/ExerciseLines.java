@@ -6,7 +6,6 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.pitest.bytecode.analysis.ClassTree;

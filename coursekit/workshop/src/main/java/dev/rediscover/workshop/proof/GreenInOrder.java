@@ -32,11 +32,6 @@ final class GreenInOrder implements Proof {
   private record Question(String exercise, String unneeded) {}
 
   @Override
-  public String name() {
-    return "order";
-  }
-
-  @Override
   public Finding judge(CourseModule module, Workbench bench) {
     if (module.isServer() || module.isDesign() || !bench.isBuilt(module)) {
       return Finding.notBuilt();
@@ -126,7 +121,7 @@ final class GreenInOrder implements Proof {
     }
     int green = 0;
     for (TestResult test : tests(result, names)) {
-      if (isGreen(test)) {
+      if (!test.isRed()) {
         green++;
       } else if (test.verdict() == Verdict.NOT_DONE && exercise.startsWith(test.exercise() + ".")) {
         problems.add(
@@ -165,7 +160,7 @@ final class GreenInOrder implements Proof {
       CourseModule module, Question question, JobResult result, List<Problem> problems) {
     boolean needed =
         !result.compiled()
-            || !tests(result, result.job().tests()).stream().allMatch(GreenInOrder::isGreen);
+            || tests(result, result.job().tests()).stream().anyMatch(TestResult::isRed);
     if (!needed) {
       problems.add(
           Problem.at(
@@ -177,10 +172,6 @@ final class GreenInOrder implements Proof {
                   question.unneeded())));
     }
     return needed;
-  }
-
-  private static boolean isGreen(TestResult test) {
-    return test.verdict() == Verdict.PASSED || test.verdict() == Verdict.SKIPPED;
   }
 
   private static List<TestResult> tests(JobResult result, List<String> names) {

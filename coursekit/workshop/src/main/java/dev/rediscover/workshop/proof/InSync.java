@@ -27,11 +27,6 @@ final class InSync implements Proof {
   static final String REPAIR = "run `mvn -q compile -Pstarters -pl coursekit/workshop`";
 
   @Override
-  public String name() {
-    return "sync";
-  }
-
-  @Override
   public Finding judge(CourseModule module, Workbench bench) {
     if (module.isDesign()) {
       return DesignLabs.sync(module);

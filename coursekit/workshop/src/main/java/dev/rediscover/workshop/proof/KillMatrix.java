@@ -40,11 +40,6 @@ final class KillMatrix implements Proof {
               + "|expected: <?(?:true|false)>?\\s+but was: <?(?:true|false)>?)?\\s*");
 
   @Override
-  public String name() {
-    return "mutants";
-  }
-
-  @Override
   public Finding judge(CourseModule module, Workbench bench) {
     if (module.mutants().isEmpty() && (module.isServer() || !bench.isBuilt(module))) {
       return Finding.notBuilt();

@@ -16,10 +16,6 @@ import java.util.Map;
 
 /// Every lesson names the code and the tests as they are, and has all its parts.
 final class LessonsAreTrue implements Proof {
-  @Override
-  public String name() {
-    return "lessons";
-  }
 
   @Override
   public Finding judge(CourseModule module, Workbench bench) {

@@ -6,7 +6,6 @@ import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.source.SourceMembers.Member;
-import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.lesson.LessonCheck;
@@ -53,7 +52,9 @@ final class MutantSteps {
     }
     if (edited.isEmpty()
         || bench.tests(module).stream()
-            .anyMatch(test -> killers.contains(test.test()) && edited.contains(stepOf(test)))) {
+            .anyMatch(test ->
+                killers.contains(test.test())
+                    && edited.contains(ExerciseId.ofStep(test.exercise(), test.step())))) {
       return Optional.empty();
     }
     String steps = String.join(" or ", edited);
@@ -110,9 +111,5 @@ final class MutantSteps {
       }
     }
     return region.exercise();
-  }
-
-  private static String stepOf(Listed test) {
-    return test.step() == 0 ? test.exercise() : test.exercise() + "." + test.step();
   }
 }

@@ -6,8 +6,6 @@ import java.util.List;
 
 /// Something that the course promises, and the program that holds it against the code.
 interface Proof {
-  /// The word for `-Dproof=`, and the first column of the table.
-  String name();
 
   /// Judges one module.
   Finding judge(CourseModule module, Workbench bench);

@@ -22,14 +22,17 @@ import java.util.function.Supplier;
 /// `skip` (a comma-separated list of proofs, such as `sync`, or rows, such as `mutants:week01`),
 /// `workers` (processes, default: one for each processor) and `limit` (seconds that a test may take).
 public final class Prove {
-  private static final List<Proof> PROOFS =
+  /// @param name the word for `-Dproof=`, and the first column of the table
+  private record Named(String name, Proof proof) {}
+
+  private static final List<Named> PROOFS =
       List.of(
-          new InSync(),
-          new RedForItsReason(),
-          new ReferenceIsGreen(),
-          new GreenInOrder(),
-          new KillMatrix(),
-          new LessonsAreTrue());
+          new Named("sync", new InSync()),
+          new Named("red", new RedForItsReason()),
+          new Named("green", new ReferenceIsGreen()),
+          new Named("order", new GreenInOrder()),
+          new Named("mutants", new KillMatrix()),
+          new Named("lessons", new LessonsAreTrue()));
   private static final String ROW = "%s %-8s %-10s %-82s %7s%n";
 
   private final PrintStream out;
@@ -82,32 +85,30 @@ public final class Prove {
       int workers,
       double limitSeconds,
       PrintStream out) {
-    List<Proof> proofs =
+    List<Named> proofs =
         PROOFS.stream().filter(proof -> only.isEmpty() || proof.name().equals(only)).toList();
     if (proofs.isEmpty()) {
-      List<String> names = PROOFS.stream().map(Proof::name).toList();
+      List<String> names = PROOFS.stream().map(Named::name).toList();
       throw new IllegalArgumentException("no proof \"" + only + "\"; there are " + names);
     }
     var prove = new Prove(skip, out);
     out.printf(Locale.ROOT, ROW, " ", "proof", "module", "what was proved", "seconds");
     try (var bench = new Workbench(course, workers, limitSeconds)) {
-      for (Proof proof : proofs) {
-        prove.run(proof, bench);
-      }
+      proofs.forEach(named -> prove.run(named.name(), named.proof(), bench));
     }
     prove.end(course);
     return prove.failed == 0;
   }
 
-  private void run(Proof proof, Workbench bench) {
-    if (skip.contains(proof.name())) {
+  private void run(String name, Proof proof, Workbench bench) {
+    if (skip.contains(name)) {
       return;
     }
     for (CourseModule module : bench.course().modules()) {
-      row(proof.name(), module.key(), () -> proof.judge(module, bench));
+      row(name, module.key(), () -> proof.judge(module, bench));
     }
     if (proof instanceof LessonsAreTrue) {
-      row(proof.name(), "all pages", () -> LessonsAreTrue.links(bench));
+      row(name, "all pages", () -> LessonsAreTrue.links(bench));
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.worker.Job;
 import dev.rediscover.lessons.worker.JobResult;
 import dev.rediscover.lessons.worker.TestResult;
@@ -21,11 +20,6 @@ final class RedForItsReason implements Proof {
 
   /// The name of the job on the whole starter.
   private static final String STARTER = "the starter";
-
-  @Override
-  public String name() {
-    return "red";
-  }
 
   @Override
   public Finding judge(CourseModule module, Workbench bench) {

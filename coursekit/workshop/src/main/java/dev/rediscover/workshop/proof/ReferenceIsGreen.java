@@ -11,10 +11,6 @@ import java.util.Locale;
 
 /// The reference passes every test: as the build's own reports say, or run here.
 final class ReferenceIsGreen implements Proof {
-  @Override
-  public String name() {
-    return "green";
-  }
 
   @Override
   public Finding judge(CourseModule module, Workbench bench) {

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,16 +27,15 @@ final class ClassPage {
       Gradebooks gradebooks) {
     var names = new StudentNames(findings.roster());
     var body = new StringBuilder();
-    body.append(
-        String.format(
-            Locale.ROOT,
-            """
-            <p>%s. <a href="gradebook.csv">gradebook.csv</a> has one row per student, and \
-            <a href="grades.csv">grades.csv</a> one per exercise. To import: \
-            <a href="gradebook-canvas.csv">Canvas</a>, <a href="gradebook-moodle.csv">Moodle</a>, \
-            <a href="gradebook-blackboard.csv">Blackboard</a>.</p>
-            """,
-            Texts.count(all.size(), "submission")));
+    Html.add(
+        body,
+        """
+        <p>%s. <a href="gradebook.csv">gradebook.csv</a> has one row per student, and \
+        <a href="grades.csv">grades.csv</a> one per exercise. To import: \
+        <a href="gradebook-canvas.csv">Canvas</a>, <a href="gradebook-moodle.csv">Moodle</a>, \
+        <a href="gradebook-blackboard.csv">Blackboard</a>.</p>
+        """,
+        Texts.count(all.size(), "submission"));
     body.append(FindingSections.list("Warnings", findings.warnings()));
     body.append(FindingSections.list("Before you import", gradebooks.warnings()));
     body.append(
@@ -54,7 +52,7 @@ final class ClassPage {
     mistakes(body, all, mistakes, names);
     alike(body, alike, names);
     if (!held.isEmpty()) {
-      body.append(String.format(Locale.ROOT, "<p><small>%s</small></p>\n", Html.text(held)));
+      Html.add(body, "<p><small>%s</small></p>\n", Html.text(held));
     }
     return Html.page("Grades: " + gradebooks.title(), body.toString());
   }
@@ -75,9 +73,7 @@ final class ClassPage {
     body.append(
         "<h2>Grader errors</h2>\n<p>These exercises are not scored. Fix the cause, then grade again.</p>\n");
     faults.forEach((message, where) ->
-        body.append(
-            String.format(
-                Locale.ROOT, "<p>%s:</p><pre>%s</pre>\n", Html.text(where), Html.text(message))));
+        Html.add(body, "<p>%s:</p><pre>%s</pre>\n", Html.text(where), Html.text(message)));
   }
 
   private static void exercises(StringBuilder body, List<Grades> all) {
@@ -91,15 +87,14 @@ final class ClassPage {
     }
     body.append("<h2>Exercises</h2>\n<div class=\"wide\"><table>\n<tr><th>exercise</th>");
     for (State state : State.values()) {
-      body.append(String.format(Locale.ROOT, "<th>%s</th>", state.word()));
+      Html.add(body, "<th>%s</th>", state.word());
     }
     body.append("</tr>\n");
     counts.forEach((exercise, states) -> {
-      body.append(String.format(Locale.ROOT, "<tr><td>%s</td>", Html.text(exercise)));
+      Html.add(body, "<tr><td>%s</td>", Html.text(exercise));
       for (State state : State.values()) {
         int count = states.getOrDefault(state, 0);
-        body.append(
-            String.format(Locale.ROOT, "<td class=\"number\">%s</td>", count == 0 ? "" : count));
+        Html.add(body, "<td class=\"number\">%s</td>", count == 0 ? "" : count);
       }
       body.append("</tr>\n");
     });
@@ -129,14 +124,13 @@ final class ClassPage {
         .sorted(Comparator.comparing(entry -> -entry.getValue().size()))
         .forEach(entry -> {
           String[] words = entry.getKey().split("\0", 2);
-          body.append(
-              String.format(
-                  Locale.ROOT,
-                  "<tr><td>%s</td><td>%s</td><td class=\"number\">%d</td><td>%s</td></tr>\n",
-                  Html.text(words[0]),
-                  Html.text(words[1]),
-                  entry.getValue().size(),
-                  names.html(entry.getValue())));
+          Html.add(
+              body,
+              "<tr><td>%s</td><td>%s</td><td class=\"number\">%d</td><td>%s</td></tr>\n",
+              Html.text(words[0]),
+              Html.text(words[1]),
+              entry.getValue().size(),
+              names.html(entry.getValue()));
         });
     body.append("</table>\n");
   }
@@ -149,13 +143,12 @@ final class ClassPage {
         "<h2>Similar submissions</h2>\n<p>Review both submissions first: short exercises have few distinct solutions.</p>\n"
             + "<table>\n<tr><th>submissions</th><th>similarity</th></tr>\n");
     for (Alike pair : alike) {
-      body.append(
-          String.format(
-              Locale.ROOT,
-              "<tr><td>%s; %s</td><td class=\"number\">%.0f %%</td></tr>\n",
-              names.html(pair.one()),
-              names.html(pair.other()),
-              100 * pair.share()));
+      Html.add(
+          body,
+          "<tr><td>%s; %s</td><td class=\"number\">%.0f %%</td></tr>\n",
+          names.html(pair.one()),
+          names.html(pair.other()),
+          100 * pair.share());
     }
     body.append("</table>\n");
   }

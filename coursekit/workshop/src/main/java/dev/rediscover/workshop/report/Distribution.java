@@ -62,14 +62,13 @@ final class Distribution {
     int most = Arrays.stream(counts).max().orElseThrow();
     var html = new StringBuilder();
     for (int i = 0; i < BINS; i++) {
-      html.append(
-          String.format(
-              Locale.ROOT,
-              "<div>%d<i style=\"height: %dpx\"></i><small>%d–<wbr>%d%%</small></div>\n",
-              counts[i],
-              Math.ceilDiv(HEIGHT_PIXELS * counts[i], most),
-              10 * i,
-              i == BINS - 1 ? 100 : 10 * i + 9));
+      Html.add(
+          html,
+          "<div>%d<i style=\"height: %dpx\"></i><small>%d–<wbr>%d%%</small></div>\n",
+          counts[i],
+          Math.ceilDiv(HEIGHT_PIXELS * counts[i], most),
+          10 * i,
+          i == BINS - 1 ? 100 : 10 * i + 9);
     }
     return html.toString();
   }

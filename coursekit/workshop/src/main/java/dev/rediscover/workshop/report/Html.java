@@ -74,4 +74,9 @@ final class Html {
   static String style(String state) {
     return state.replace(' ', '-');
   }
+
+  /// Appends formatted markup, in which the caller has escaped every [#text].
+  static void add(StringBuilder html, String format, Object... arguments) {
+    html.append(String.format(Locale.ROOT, format, arguments));
+  }
 }

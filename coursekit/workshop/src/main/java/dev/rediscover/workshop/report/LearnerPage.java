@@ -5,7 +5,6 @@ import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.WeekGrade;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,12 +18,11 @@ final class LearnerPage {
       return Html.page(name, "<p>This submission is not graded yet.</p>\n<pre>" + why + "</pre>\n");
     }
     var body = new StringBuilder();
-    body.append(
-        String.format(
-            Locale.ROOT,
-            "<p>%s of %s points.</p>\n",
-            Grades.number(grades.points()),
-            Grades.number(grades.pointsMax())));
+    Html.add(
+        body,
+        "<p>%s of %s points.</p>\n",
+        Grades.number(grades.points()),
+        Grades.number(grades.pointsMax()));
     for (WeekGrade week : grades.weeks()) {
       week(body, week, exercise -> mistakes.of(grades.submission(), exercise));
     }
@@ -33,23 +31,18 @@ final class LearnerPage {
 
   private static void week(
       StringBuilder body, WeekGrade week, Function<ExerciseGrade, Optional<String>> mistakes) {
-    body.append(String.format(Locale.ROOT, "<h2>%s</h2>\n", Html.text(week.week())));
+    Html.add(body, "<h2>%s</h2>\n", Html.text(week.week()));
     for (String line : week.late().lines(LatePenalty::describe)) {
       body.append("<p>" + Html.text(line) + ".</p>\n");
     }
     if (week.weight() != 1) {
-      body.append(
-          String.format(
-              Locale.ROOT,
-              "<p>The points below have a weight of %s in the total.</p>\n",
-              Grades.number(week.weight())));
+      Html.add(
+          body,
+          "<p>The points below have a weight of %s in the total.</p>\n",
+          Grades.number(week.weight()));
     }
     if (!week.problem().isEmpty()) {
-      body.append(
-          String.format(
-              Locale.ROOT,
-              "<p>No test could run:</p>\n<pre>%s</pre>\n",
-              Html.text(week.problem())));
+      Html.add(body, "<p>No test could run:</p>\n<pre>%s</pre>\n", Html.text(week.problem()));
     }
     if (!week.notes().isEmpty()) {
       body.append("<p>Please note:</p>\n<ul>\n");
@@ -58,20 +51,19 @@ final class LearnerPage {
     }
     body.append("<table>\n<tr><th>exercise</th><th>state</th><th>points</th><th>tests</th></tr>\n");
     for (ExerciseGrade exercise : week.exercises()) {
-      body.append(
-          String.format(
-              Locale.ROOT,
-              """
-              <tr><td>%s</td><td class="%s">%s</td><td class="number">%s of %s</td>\
-              <td class="number">%d of %d pass</td></tr>
-              """,
-              Html.text(exercise.exercise()),
-              Html.style(exercise.state().word()),
-              exercise.state().word(),
-              Grades.number(exercise.points()),
-              Grades.number(exercise.pointsMax()),
-              exercise.passed(),
-              exercise.results().size()));
+      Html.add(
+          body,
+          """
+          <tr><td>%s</td><td class="%s">%s</td><td class="number">%s of %s</td>\
+          <td class="number">%d of %d pass</td></tr>
+          """,
+          Html.text(exercise.exercise()),
+          Html.style(exercise.state().word()),
+          exercise.state().word(),
+          Grades.number(exercise.points()),
+          Grades.number(exercise.pointsMax()),
+          exercise.passed(),
+          exercise.results().size());
     }
     body.append("</table>\n");
     if (week.problem().isEmpty()) {
@@ -84,20 +76,12 @@ final class LearnerPage {
     if (exercise.state() == State.DONE || waits && !exercise.message().startsWith("it depends")) {
       return;
     }
-    body.append(
-        String.format(
-            Locale.ROOT,
-            "<h3>%s %s</h3>\n",
-            Html.text(exercise.exercise()),
-            exercise.state().word()));
+    Html.add(body, "<h3>%s %s</h3>\n", Html.text(exercise.exercise()), exercise.state().word());
     if (!exercise.test().isEmpty()) {
-      body.append(
-          String.format(Locale.ROOT, "<p><code>%s</code> says:</p>\n", Html.text(exercise.test())));
+      Html.add(body, "<p><code>%s</code> says:</p>\n", Html.text(exercise.test()));
     }
-    body.append(String.format(Locale.ROOT, "<pre>%s</pre>\n", Html.text(exercise.message())));
-    mistake.ifPresent(text ->
-        body.append(
-            String.format(
-                Locale.ROOT, "<p>Your code has this mistake: %s.</p>\n", Html.text(text))));
+    Html.add(body, "<pre>%s</pre>\n", Html.text(exercise.message()));
+    mistake.ifPresent(
+        text -> Html.add(body, "<p>Your code has this mistake: %s.</p>\n", Html.text(text)));
   }
 }

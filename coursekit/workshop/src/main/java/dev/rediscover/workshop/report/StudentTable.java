@@ -31,15 +31,14 @@ final class StudentTable {
     String max = Grades.number(GradebookRow.pointsMax(rows));
     for (GradebookRow row : rows) {
       String points = row.isKept() ? Html.text(row.total()) : row.total() + " of " + max;
-      html.append(
-          String.format(
-              Locale.ROOT,
-              "<tr><td>%s</td><td class=\"number\">%s</td>"
-                  + "<td class=\"late\">%s</td><td>%s</td></tr>\n",
-              student(row, flagged),
-              points,
-              late(row),
-              exercises(row)));
+      Html.add(
+          html,
+          "<tr><td>%s</td><td class=\"number\">%s</td>"
+              + "<td class=\"late\">%s</td><td>%s</td></tr>\n",
+          student(row, flagged),
+          points,
+          late(row),
+          exercises(row));
     }
     return html.append("</table>\n").toString();
   }

@@ -1,7 +1,9 @@
 package dev.rediscover.workshop.similarity;
 
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity.Match;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -48,11 +50,15 @@ enum Comparison {
     this.jointGrams = jointGrams;
   }
 
+  /// @param ownMethods the methods that the file declares, whose names its author can change
   List<String> tokens(Tree member, Set<String> ownMethods) {
-    return switch (this) {
-      case STRUCTURE -> StructureTokens.of(member, ownMethods);
-      case OPERATIONS -> OperationTokens.of(member, ownMethods);
-    };
+    var tokens = new ArrayList<String>();
+    var scanner =
+        this == STRUCTURE
+            ? new StructureTokens(ownMethods, tokens)
+            : new OperationTokens(ownMethods, tokens);
+    scanner.scan(member instanceof MethodTree method ? method.getBody() : member, null);
+    return tokens;
   }
 
   /// The exercises of one submission that reach a threshold.

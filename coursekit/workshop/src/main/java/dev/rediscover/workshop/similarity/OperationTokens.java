@@ -8,14 +8,12 @@ import com.sun.source.tree.InstanceOfTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.util.TreeScanner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -28,19 +26,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class OperationTokens extends TreeScanner<@Nullable Void, @Nullable Void> {
   private final Set<String> ownMethods;
-  private final List<String> tokens = new ArrayList<>();
+  private final List<String> tokens;
 
-  private OperationTokens(Set<String> ownMethods) {
+  OperationTokens(Set<String> ownMethods, List<String> tokens) {
     this.ownMethods = ownMethods;
-  }
-
-  /// The tokens of a member.
-  ///
-  /// @param ownMethods the methods that the file declares, whose names its author can change
-  static List<String> of(Tree member, Set<String> ownMethods) {
-    var scanner = new OperationTokens(ownMethods);
-    scanner.scan(member instanceof MethodTree method ? method.getBody() : member, null);
-    return scanner.tokens;
+    this.tokens = tokens;
   }
 
   /// Uses the order of the equivalent `while` loop.

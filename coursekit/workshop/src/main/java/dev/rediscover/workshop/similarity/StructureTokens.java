@@ -6,14 +6,12 @@ import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -23,19 +21,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class StructureTokens extends TreeScanner<@Nullable Void, @Nullable Void> {
   private final Set<String> ownMethods;
-  private final List<String> tokens = new ArrayList<>();
+  private final List<String> tokens;
 
-  private StructureTokens(Set<String> ownMethods) {
+  StructureTokens(Set<String> ownMethods, List<String> tokens) {
     this.ownMethods = ownMethods;
-  }
-
-  /// The tokens of a member.
-  ///
-  /// @param ownMethods the methods that the file declares, whose names its author can change
-  static List<String> of(Tree member, Set<String> ownMethods) {
-    var scanner = new StructureTokens(ownMethods);
-    scanner.scan(member instanceof MethodTree method ? method.getBody() : member, null);
-    return scanner.tokens;
+    this.tokens = tokens;
   }
 
   @Override

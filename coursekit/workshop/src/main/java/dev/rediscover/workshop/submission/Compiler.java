@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.worker.Wire;
 import dev.rediscover.workshop.course.GraderFailure;
 import java.io.BufferedInputStream;
@@ -7,7 +8,6 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,11 +113,8 @@ public final class Compiler implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(Compiling.class.getName());
     classpath.forEach(path -> command.add(path.toString()));
-    try {
-      process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    } catch (IOException e) {
-      throw new UncheckedIOException("can't start a compiler", e);
-    }
+    var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+    process = Unchecked.get(builder::start);
     in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
     out = new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
   }

@@ -63,7 +63,7 @@ final class ToyCourt implements AutoCloseable {
             .compile(
                 Map.of("dev/rediscover/toy/Counter.java", counter), MemoryCompiler.ownClasspath());
     assertThat(compiled.error()).isEmpty();
-    return court.judge(compiled.classes());
+    return court.judge(compiled.classes(), Map.of(), List.of());
   }
 
   @Override
