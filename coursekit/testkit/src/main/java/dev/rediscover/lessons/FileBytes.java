@@ -7,9 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,15 +22,6 @@ public final class FileBytes {
     } catch (IOException e) {
       throw new UncheckedIOException("can't read " + file, e);
     }
-  }
-
-  /// The class files below a folder, by their path in it.
-  public static Map<String, byte[]> classesIn(Path folder) {
-    var classes = new TreeMap<String, byte[]>();
-    Fingerprint.files(folder).stream()
-        .filter(file -> file.toString().endsWith(".class"))
-        .forEach(file -> classes.put(SourcePaths.pathIn(folder, file), read(file)));
-    return classes;
   }
 
   /// The entries of a folder, sorted.

@@ -22,6 +22,15 @@ public final class SourcePaths {
     return folder.relativize(file).toString().replace('\\', '/');
   }
 
+  /// The class files below a folder, by their path in it.
+  public static Map<String, byte[]> classesIn(Path folder) {
+    var classes = new TreeMap<String, byte[]>();
+    Fingerprint.files(folder).stream()
+        .filter(file -> file.toString().endsWith(".class"))
+        .forEach(file -> classes.put(pathIn(folder, file), FileBytes.read(file)));
+    return classes;
+  }
+
   /// The Java files by their path below a root. The first root that has a path wins.
   static Map<String, Path> javaFiles(List<Path> roots) {
     var files = new TreeMap<String, Path>();

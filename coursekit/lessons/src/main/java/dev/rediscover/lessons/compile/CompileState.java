@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.compile;
 
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.SourcePaths;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -88,7 +88,7 @@ public record CompileState(
 
   /// Whether the folder holds exactly the recorded classes.
   boolean describes(Path folder) {
-    Map<String, byte[]> found = FileBytes.classesIn(folder);
+    Map<String, byte[]> found = SourcePaths.classesIn(folder);
     return found.keySet().equals(classes.keySet())
         && classes.entrySet().stream()
             .allMatch(

@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.runner;
 
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
@@ -39,7 +38,7 @@ public final class TestPicker {
     }
     // JUnit would load every class, only to filter out most of them.
     var candidates = new HashSet<String>();
-    FileBytes.classesIn(testClasses)
+    SourcePaths.classesIn(testClasses)
         .forEach((path, bytes) -> {
           if (mayTest(bytes, exercises, testClasses)) {
             candidates.add(path.replaceFirst("[$.].*", "").replace('/', '.'));

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.SourcePaths;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -34,7 +34,7 @@ public final class TestClasses {
 
   /// Reads all class files below a folder.
   public TestClasses(Path folder) {
-    for (byte[] bytes : FileBytes.classesIn(folder).values()) {
+    for (byte[] bytes : SourcePaths.classesIn(folder).values()) {
       ClassModel model = ClassFile.of().parse(bytes);
       classes.put(model.thisClass().asInternalName(), model);
     }

@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.inspection;
 
 import dev.rediscover.lessons.Cohort;
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
@@ -96,7 +95,7 @@ public final class GraderPreview {
       sources.removeAll(SharedRaft.givenSources(module.resolve("../..")).keySet());
     }
     var own = new TreeMap<String, ClassModel>();
-    for (byte[] bytes : FileBytes.classesIn(module.resolve("target/classes")).values()) {
+    for (byte[] bytes : SourcePaths.classesIn(module.resolve("target/classes")).values()) {
       ClassModel model = ClassFile.of().parse(bytes);
       if (sources.contains(source(model))) {
         own.put(model.thisClass().asInternalName(), CallSubstitution.apply(model));

@@ -113,7 +113,7 @@ public final class RetiredExercises {
   /// A submission, whose texts are keyed by their path under the source root.
   public RetiredSubmission in(Map<String, String> files) {
     return new RetiredSubmission(
-        this, new RetiredCode(module, path -> files.getOrDefault(path, "")), files);
+        folder, new RetiredCode(module, path -> files.getOrDefault(path, "")), files);
   }
 
   /// The files to which an older updater may have carried the learner's version of a source, in

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.retired;
 
+import dev.rediscover.lessons.RetiredSources;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.source.Starter;
 import java.nio.file.Path;
@@ -14,13 +15,13 @@ import org.jspecify.annotations.NullMarked;
 /// keyed by their path under the source root.
 @NullMarked
 public final class RetiredSubmission {
-  private final RetiredExercises retired;
+  private final RetiredSources retired;
   private final List<String> replaced;
   private final List<String> started;
   private final Map<String, String> submitted;
   private final Map<String, Path> needed;
 
-  RetiredSubmission(RetiredExercises retired, RetiredCode code, Map<String, String> files) {
+  RetiredSubmission(RetiredSources retired, RetiredCode code, Map<String, String> files) {
     this.retired = retired;
     replaced = code.exercises();
     started = code.started();
@@ -66,7 +67,7 @@ public final class RetiredSubmission {
   public List<String> notes(List<String> graded, List<String> counted, boolean isClone) {
     var notes = new ArrayList<String>();
     List<String> candidates = graded.stream().filter(replaced::contains).toList();
-    if (retired.isWithheld()) {
+    if (RetiredPolicy.withholds(retired.module())) {
       note(
           notes,
           graded.stream().filter(started::contains).toList(),

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.proof;
 
 import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.workshop.course.CourseModule;
@@ -131,7 +132,7 @@ final class InSync implements Proof {
       return 0;
     }
     Set<String> starters = VisibleMembers.of(starter.classes().values());
-    Set<String> solutions = VisibleMembers.of(FileBytes.classesIn(module.classes()).values());
+    Set<String> solutions = VisibleMembers.of(SourcePaths.classesIn(module.classes()).values());
     var missing = new TreeSet<>(solutions);
     missing.removeAll(starters);
     for (String member : missing) {

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.starter;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.inspection.Inspector;
 import dev.rediscover.lessons.inspection.ReferenceProfile;
 import dev.rediscover.workshop.course.CourseModule;
@@ -41,6 +41,6 @@ public record GeneratedProfile(CourseModule module) {
 
   private String text() {
     return Inspector.profileText(
-        FileBytes.classesIn(classes()).values().stream().map(ClassFile.of()::parse).toList());
+        SourcePaths.classesIn(classes()).values().stream().map(ClassFile.of()::parse).toList());
   }
 }

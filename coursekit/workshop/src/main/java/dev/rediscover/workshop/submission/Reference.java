@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.submission;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.inspection.RecordMembers;
 import dev.rediscover.lessons.inspection.ReferenceProfile;
 import java.lang.classfile.ClassFile;
@@ -22,7 +22,7 @@ final class Reference {
   /// @param folder the solution's classes
   Reference(Path folder) {
     var classes = new ArrayList<ClassModel>();
-    for (byte[] bytes : FileBytes.classesIn(folder).values()) {
+    for (byte[] bytes : SourcePaths.classesIn(folder).values()) {
       classes.add(ClassFile.of().parse(bytes));
       files.put(classes.getLast().thisClass().asInternalName(), bytes);
     }
