@@ -2,7 +2,7 @@
 
 import {posix} from 'node:path';
 import {DESIGN, DESIGN_GUIDES, designs, drills, exercisePages, link, pageOf, pages} from './repository.js';
-import {testsOf} from './tests.js';
+import {pointsOf, testsOf} from './tests.js';
 
 const PROJECT = 'exercises/project';
 
@@ -38,7 +38,7 @@ const idOf = page => page.exercise?.id ?? posix.basename(page.path, '.md');
 function row(module, page) {
   const id = idOf(page);
   const {optional = false, group = ''} = page.exercise ?? {};
-  return {id, title: page.title, link: link(page), optional, group, points: testsOf(module).points.get(id) ?? 1};
+  return {id, title: page.title, link: link(page), optional, group, points: pointsOf(module, id)};
 }
 
 /** The modules that can have mutant lists: `{key, module, title, exercises}`, where `key` starts the lists' names. */

@@ -9,6 +9,15 @@ export function testsOf(module) {
   return known.get(module) ?? known.set(module, annotations(module)).get(module);
 }
 
+const CLASS = 'coursekit/class-points.txt';
+const classPoints = new Map([...(exists(CLASS) ? read(CLASS) : '').matchAll(/^([\w.-]+) (\d+) /gm)]
+  .map(([, id, points]) => [id, Number(points)]));
+
+/** What an exercise is worth. A class's list overrides the tests, and an exercise that it lacks has no points. */
+export function pointsOf(module, id) {
+  return classPoints.size > 0 ? classPoints.get(id) ?? 0 : testsOf(module).points.get(id) ?? 1;
+}
+
 function annotations(module) {
   const [points, exercises] = [new Map(), new Map()];
   const folder = `${module}/src/test/java`;

@@ -52,6 +52,7 @@ public final class BoardListener implements TestExecutionListener {
   private final Map<String, CheckResult> checks = new LinkedHashMap<>();
 
   private final Path folder;
+  private final ClassPoints classPoints;
   private TestPlan plan;
   private ExitWatch exits;
   private SignOfLife signs;
@@ -71,6 +72,7 @@ public final class BoardListener implements TestExecutionListener {
   /// Listens to the tests of the module in `folder`.
   public BoardListener(Path folder) {
     this.folder = folder;
+    classPoints = ClassPoints.beside(folder);
     JQWIK.setLevel(Level.WARNING);
   }
 
@@ -104,7 +106,8 @@ public final class BoardListener implements TestExecutionListener {
   private void collect(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
       boolean isRetired = new RetiredExercises(folder).hasTest(source.getClassName());
-      checks.put(test.getUniqueId(), new CheckResult(source, test.getDisplayName(), isRetired));
+      var check = new CheckResult(source, test.getDisplayName(), isRetired, classPoints);
+      checks.put(test.getUniqueId(), check);
       return;
     }
     plan.getChildren(test).stream()

@@ -253,7 +253,14 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
   }
 
   public int points() {
-    return passes().values().stream().mapToInt(Result::points).sum();
+    return points(ClassPoints.NONE);
+  }
+
+  /// The same by a class's list, which may have changed since the results were recorded.
+  public int points(ClassPoints list) {
+    return passes().entrySet().stream()
+        .mapToInt(pass -> list.points(pass.getKey(), pass.getValue().points))
+        .sum();
   }
 
   public int done() {

@@ -16,12 +16,17 @@ public final class Syllabus {
   private final Path module;
   private final Set<String> optional = new HashSet<>();
 
-  /// Reads the `Time:` lines of the module's exercise pages.
+  /// Reads the `Time:` lines of the module's exercise pages, unless a class has its own core path.
   public Syllabus(Path module) {
+    this(module, ClassPoints.beside(module));
+  }
+
+  public Syllabus(Path module, ClassPoints list) {
     this.module = module;
     ExercisePages.byId(module)
         .forEach((id, page) -> {
-          if (LessonPage.readOrEmpty(page).time().filter(time -> !time.isCore()).isPresent()) {
+          var time = LessonPage.readOrEmpty(page).time();
+          if (list.isOptional(id, time.isPresent() && !time.get().isCore())) {
             optional.add(id);
           }
         });

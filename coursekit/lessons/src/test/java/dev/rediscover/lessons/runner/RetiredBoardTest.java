@@ -2,6 +2,7 @@ package dev.rediscover.lessons.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.Labs;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.RetiredSources;
@@ -72,6 +73,22 @@ class RetiredBoardTest {
     ToyRepository.write(toy.root.resolve(RetiredPolicy.FILE), "");
     assertThat(points()).isZero();
     assertThat(run(false)).contains("0 of 3 points");
+  }
+
+  @Test
+  void bothVersions_haveThePointsOfTheClass() {
+    ToyRepository.write(toy.root.resolve(ClassPoints.FILE), "1.1 7 core\n");
+    solveRetired("return 1;");
+    assertThat(run(true)).contains("7 of 7 points", "7 pt");
+
+    ToyRepository.write(toy.counter, ToyRepository.SOLVED);
+    assertThat(run(true)).contains("7 of 7 points", "7 pt");
+    assertThat(points()).isEqualTo(7);
+
+    // As if the course had added 1.1 since the class began.
+    ToyRepository.write(toy.root.resolve(ClassPoints.FILE), "1.0 1 core\n");
+    assertThat(run(true)).contains("0 of 0 points");
+    assertThat(Progress.read(toy.module).points(ClassPoints.beside(toy.module))).isZero();
   }
 
   @Test

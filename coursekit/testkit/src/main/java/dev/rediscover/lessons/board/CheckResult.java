@@ -2,6 +2,7 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Outcome;
@@ -23,6 +24,7 @@ public final class CheckResult {
   public final Optional<Exercise> exercise;
   public final int step;
   final int hint;
+  final int points;
   public final TestKind kind;
   public final boolean isRetired;
 
@@ -40,11 +42,17 @@ public final class CheckResult {
 
   /// @param isRetired whether it tests the retired version of its exercise
   public CheckResult(MethodSource source, String displayName, boolean isRetired) {
+    this(source, displayName, isRetired, ClassPoints.NONE);
+  }
+
+  /// @param list overrides the points that the test states
+  public CheckResult(MethodSource source, String displayName, boolean isRetired, ClassPoints list) {
     this.isRetired = isRetired;
     className = source.getClassName();
     methodName = source.getMethodName();
     title = title(displayName);
     exercise = TestMarks.exercise(source);
+    points = exercise.map(each -> list.points(each.value(), each.points())).orElse(0);
     step = TestMarks.step(source);
     hint = TestMarks.hint(source);
     kind = TestKind.of(source.getJavaMethod());

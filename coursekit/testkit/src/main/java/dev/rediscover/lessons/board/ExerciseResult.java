@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Outcome;
@@ -67,11 +66,7 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
   }
 
   int points() {
-    return checks.stream()
-        .flatMap(check -> check.exercise.stream())
-        .mapToInt(Exercise::points)
-        .max()
-        .orElse(0);
+    return checks.stream().mapToInt(check -> check.points).max().orElse(0);
   }
 
   public int earned() {

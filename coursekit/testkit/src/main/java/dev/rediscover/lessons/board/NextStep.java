@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.ExerciseId;
@@ -122,7 +123,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
             "so far: %d of %d exercises, %d of %d points",
             around.progress().done(),
             around.module().exercises().size(),
-            around.progress().points(),
+            around.progress().points(ClassPoints.beside(run.folder())),
             around.module().points());
     return around.earlier().isEmpty()
         ? totals

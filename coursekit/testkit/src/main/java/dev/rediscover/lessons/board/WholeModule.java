@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.TestMarks;
 import dev.rediscover.lessons.retired.RetiredExercises;
@@ -63,8 +64,10 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
     boolean isEclipse =
         System.getProperty("java.class.path").matches("(?s).*target.ide.test-classes.*");
     Path classes = module.resolve(isEclipse ? "target/ide/test-classes" : "target/test-classes");
-    return new WholeModule(
-        ExtentCache.get(classes, () -> discover(classes, new RetiredExercises(module))));
+    var all = ExtentCache.get(classes, () -> discover(classes, new RetiredExercises(module)));
+    ClassPoints list = ClassPoints.beside(module);
+    all.replaceAll((id, extent) -> new Extent(extent.checks(), list.points(id, extent.points())));
+    return new WholeModule(all);
   }
 
   private static Map<String, Extent> discover(Path classes, RetiredExercises retired) {

@@ -1,10 +1,12 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.score.Settings;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param modules for one week on both tracks, the guided module and then the project
 /// @param week the week's number, or 0 for whole modules
-/// @param isGraded selects the stages, and for one week also the exercises
+/// @param isGraded selects the exercises and stages
 @NullMarked
 record Assignment(List<CourseModule> modules, int week, Predicate<String> isGraded) {
   /// The options that [#of] reads.
@@ -40,22 +42,31 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
     List<String> all = Grade.stages(course);
     Set<String> listed = isWeek ? Set.copyOf(all) : settings.points().keySet();
     var stages = StageGrading.range(all, options.apply("from"), options.apply("stage"), listed);
+    ClassPoints list = PointLists.forGrading(course.root());
+    Predicate<String> isInClass =
+        id ->
+            (list.includes(id) || hasPoints(settings, id))
+                && (!ProjectTrack.isStage(id) || stages.test(id));
     if (isWeek) {
-      return ofWeek(course, settings, Integer.parseInt(number.group(1)), track, stages);
+      return ofWeek(course, settings, Integer.parseInt(number.group(1)), track, isInClass);
     }
     if (!track.isEmpty()) {
       throw new IllegalArgumentException("a track needs a week's number, " + weeks(course));
     }
     try {
-      return new Assignment(Grade.modules(course, name, settings), 0, stages);
+      return new Assignment(Grade.modules(course, name, settings), 0, isInClass);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           e.getMessage() + ". To grade one week, give its number, " + weeks(course), e);
     }
   }
 
+  private static boolean hasPoints(Settings settings, String id) {
+    return settings.points().getOrDefault(id, 0.0) > 0;
+  }
+
   private static Assignment ofWeek(
-      Course course, Settings settings, int week, String track, Predicate<String> stages) {
+      Course course, Settings settings, int week, String track, Predicate<String> isInClass) {
     CourseModule guided =
         course.taught().stream()
             .filter(module -> module.firstWeek() <= week && week <= module.lastWeek())
@@ -73,15 +84,14 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
               throw new IllegalArgumentException(
                   "the track must be guided, project or either; it is " + track);
         };
-    var syllabus = new Syllabus(guided.home());
-    Predicate<String> isAssigned =
-        id -> !syllabus.isOptional(id) || settings.points().getOrDefault(id, 0.0) > 0;
+    var syllabus = new Syllabus(guided.home(), PointLists.forGrading(course.root()));
+    Predicate<String> isAssigned = id -> !syllabus.isOptional(id) || hasPoints(settings, id);
     return new Assignment(
         modules,
         week,
         id ->
             ProjectTrack.isStage(id)
-                ? ProjectTrack.week(id) == week && stages.test(id)
+                ? ProjectTrack.week(id) == week && isInClass.test(id)
                 : ExerciseId.week(id) == week && isAssigned.test(id));
   }
 

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.SharedRaft;
@@ -9,6 +10,7 @@ import dev.rediscover.lessons.worker.WorkerPool;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.course.Texts;
@@ -66,6 +68,7 @@ public final class AutograderPackage {
       Options.warnIfGiven("Gradescope has its own", "roster", "extensions");
       Path file = Options.path(course.root(), Options.needed("autograder"));
       build(course, options, Grade.optionalFile(course, "grading"), file);
+      PointLists.printDefault(course.root());
       System.out.println("Upload " + file + " to Gradescope. It contains the reference solution.");
     } catch (IllegalArgumentException e) {
       Refusal.end(root, e.getMessage());
@@ -158,6 +161,8 @@ public final class AutograderPackage {
       }
     }
     add(course.root().resolve(RetiredExercises.POLICY));
+    String points = PointLists.text(PointLists.forGrading(course.root()));
+    Files.writeString(target(course.root().resolve(ClassPoints.FILE)), points);
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));
     try (var bench = new Workbench(course, 1, Grade.LIST_SECONDS)) {
       for (CourseModule module : graded) {

@@ -7,6 +7,7 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Options;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.Workbench;
@@ -58,6 +59,7 @@ public final class Grade {
       if (modules.stream().noneMatch(CourseModule::isProject)) {
         Options.warnIfGiven("only the project track has stages", "from", "stage");
       }
+      PointLists.printDefault(course.root());
       boolean isTerminal = System.console() != null && System.console().isTerminal();
       var run = assignment.run(course, settings, Options.text("cohort", ""), report);
       run.setClassLists(optionalFile(course, "roster"), optionalFile(course, "extensions"));

@@ -1,11 +1,13 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.Records.Judged;
 import dev.rediscover.workshop.grade.Records.Tried;
@@ -57,6 +59,8 @@ final class Grading {
   private final Records records;
   private final Progress progress;
   private final List<Listed> tests;
+  private final boolean isWholeModule;
+  private final ClassPoints classPoints;
   private final Path testClasses;
   private final Workbench bench;
   private final Map<String, List<Listed>> byExercise = new TreeMap<>(ExerciseId.IN_ORDER);
@@ -87,9 +91,9 @@ final class Grading {
     this.tests =
         module.isProject()
             ? StageGrading.select(all, isGraded)
-            : all.stream()
-                .filter(test -> assignment.week() == 0 || isGraded.test(test.exercise()))
-                .toList();
+            : all.stream().filter(test -> isGraded.test(test.exercise())).toList();
+    isWholeModule = assignment.week() == 0 && tests.size() == all.size();
+    classPoints = PointLists.forGrading(module.root());
     if (tests.isEmpty() && assignment.week() > 0) {
       throw new IllegalArgumentException(
           "nothing of " + module.name() + " is selected in week " + assignment.week());
@@ -213,7 +217,7 @@ final class Grading {
     SharedRaft.harnessOf(module.home())
         .forEach(file -> texts.put("harness " + file.getFileName(), Texts.read(file)));
     module.solutionSources().forEach((path, file) -> texts.put("ours " + path, Texts.read(file)));
-    if (module.isProject() || assignment.week() > 0) {
+    if (module.isProject() || !isWholeModule) {
       texts.put("stages", byExercise.keySet().toString());
     }
     if (module.retired().isWithheld()) {
@@ -333,7 +337,8 @@ final class Grading {
     byExercise.forEach((id, ofIt) -> {
       List<String> counting =
           ofIt.stream().map(Listed::test).filter(test -> !faults.containsKey(test)).toList();
-      double points = settings.points().getOrDefault(id, (double) points(ofIt));
+      double usual = classPoints.points(id, points(ofIt));
+      double points = settings.points().getOrDefault(id, usual);
       if (judged.results() == null) {
         exercises.add(ExerciseGrade.ourFault(id, judged.problem()));
       } else if (!judged.problem().isEmpty() && !counting.isEmpty()) {

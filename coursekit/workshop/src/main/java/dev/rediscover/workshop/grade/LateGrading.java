@@ -4,6 +4,7 @@ import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.dating.SubmissionDates;
 import dev.rediscover.workshop.roster.Lateness;
@@ -36,7 +37,7 @@ final class LateGrading {
     this.module = module;
     this.tree = tree;
     this.lateness = lateness;
-    syllabus = new Syllabus(module.home());
+    syllabus = new Syllabus(module.home(), PointLists.forGrading(module.root()));
   }
 
   /// Returns the grade with its penalties, or throws a `GraderFailure` if git cannot run.

@@ -1,11 +1,14 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Refusal;
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -96,12 +99,13 @@ public final class HandoutCommand {
                 : isAll(references));
     previous.ifPresent(old -> requireSuccessor(old, settings));
     RetiredHandout retired = repository.retired(course);
+    ClassPoints points = classPoints(repository, previous.isEmpty());
     if (!settings.cohort().equals(ownCohort)) {
       createCohort(settings.cohort());
     }
     retired.adopt(out);
 
-    Map<String, byte[]> files = HandoutFiles.of(course, settings, retired);
+    Map<String, byte[]> files = HandoutFiles.of(course, settings, retired, points);
     UPDATER_SHIMS.stream().filter(path -> !repository.needsShim(path)).forEach(files::remove);
     List<String> leaks = new SolutionSearch(course).inFiles(files);
     if (!leaks.isEmpty()) {
@@ -114,10 +118,38 @@ public final class HandoutCommand {
           "With --references needed, the handout lacks ./course serve and the wrap-up sessions"
               + " that use it.");
     }
+    adopt(points);
     out.accept(
         repository.release(files, "Release " + settings.weeks())
             ? "Released " + settings.weeks() + " in " + target + ". Push it to your students."
             : target + " already has the current version of " + settings.weeks() + ".");
+  }
+
+  /// The list that the class began with, unless the instructor has asked for the current one.
+  private ClassPoints classPoints(HandoutRepository repository, boolean isNew) {
+    Path root = course.root();
+    Optional<ClassPoints> chosen = PointLists.chosen(root);
+    if (isNew || PointLists.asksForCurrent(root)) {
+      return chosen.orElseGet(() -> PointLists.current(root));
+    }
+    return repository
+        .releasedText(ClassPoints.FILE)
+        .map(ClassPoints::parse)
+        .orElseGet(() -> PointLists.released(root));
+  }
+
+  /// Records the list in this copy, where the grader reads it.
+  private void adopt(ClassPoints points) {
+    Path root = course.root();
+    if (!points.equals(PointLists.current(root))) {
+      out.accept(
+          "The class keeps the exercises and points that it began with."
+              + " To choose the current ones, read docs/handout.md#exercises-and-points.");
+    }
+    if (PointLists.asksForCurrent(root) || !PointLists.chosen(root).equals(Optional.of(points))) {
+      Texts.write(root.resolve(ClassPoints.FILE), PointLists.text(points));
+      out.accept(ClassPoints.FILE + " has changed. Commit it, and grade with this copy.");
+    }
   }
 
   private int lastWeek() {

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
@@ -8,6 +9,7 @@ import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -81,9 +83,12 @@ final class HandoutFiles {
   }
 
   /// The contents of all files by path. The course must have been compiled.
-  static Map<String, byte[]> of(Course course, HandoutSettings settings, RetiredHandout retired) {
+  static Map<String, byte[]> of(
+      Course course, HandoutSettings settings, RetiredHandout retired, ClassPoints points) {
     var handout = new HandoutFiles(course, settings, retired);
     handout.collect();
+    handout.put(ClassPoints.FILE, PointLists.text(points));
+    handout.editPages(points);
     return handout.files;
   }
 
@@ -115,7 +120,6 @@ final class HandoutFiles {
     included.stream().filter(each -> !files.containsKey(each + "/pom.xml")).forEach(this::addJar);
     put("pom.xml", pom.forHandout(included, unreleased));
     addRepositoryFiles();
-    editPages();
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.
@@ -219,13 +223,14 @@ final class HandoutFiles {
     put("README.md", template("README.md.txt").replace("{weeks}\n", weeks));
   }
 
-  private void editPages() {
+  private void editPages(ClassPoints points) {
     var pages = new TreeMap<String, String>();
     files.forEach((path, bytes) -> {
       if (path.endsWith(".md")) {
         pages.put(path, new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"));
       }
     });
+    CorePathPages.edit(pages, points);
     HandoutPages.edit(pages, files.navigableKeySet(), settings.week()).forEach(this::put);
   }
 

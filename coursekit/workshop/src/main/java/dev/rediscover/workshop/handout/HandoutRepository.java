@@ -47,6 +47,13 @@ record HandoutRepository(Path folder) {
         HandoutSettings.parse(git(folder, "show", release.get() + ":" + HandoutLayout.PROPERTIES)));
   }
 
+  /// The text of a file in the last release, if it has that file.
+  Optional<String> releasedText(String path) {
+    return lastRelease()
+        .filter(release -> !git(folder, "ls-tree", release, path).isEmpty())
+        .map(release -> git(folder, "show", release + ":" + path));
+  }
+
   /// The retired exercises of the next release.
   RetiredHandout retired(Course course) {
     List<String> modules = course.taught().stream().map(CourseModule::name).toList();

@@ -3,8 +3,11 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;
@@ -14,6 +17,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AssignmentTest {
   private static final Course COURSE = Course.at(Repository.root());
@@ -44,6 +49,21 @@ class AssignmentTest {
           .isNotEmpty()
           .allMatch(id -> id.startsWith("p" + prefix));
     }
+  }
+
+  /// `solved-clone.txt` has the module, ID and points that the release recorded.
+  @ParameterizedTest
+  @ValueSource(strings = {"1.2.0", "1.3.0"})
+  void copyWithoutAClass_hasTheReleasedAssignments(String release) throws Exception {
+    var recorded = getClass().getResource("/released/" + release + "/solved-clone.txt");
+    ClassPoints list = PointLists.forGrading(COURSE.root());
+    assertThat(list.entries().keySet())
+        .filteredOn(id -> !ProjectTrack.isStage(id))
+        .map(id -> id + " " + list.points(id, 0))
+        .containsExactlyInAnyOrderElementsOf(
+            Texts.read(Path.of(recorded.toURI())).replaceAll("(?m)^\\S+ ", "").lines().toList());
+    assertThat(graded(of("6", ""))).containsExactly("6.0", "6.1", "6.2", "6.4", "6.5", "6.6");
+    assertThat(graded(of("7", ""))).hasSize(9).endsWith("7.6", "7.7", "7.8");
   }
 
   @Test

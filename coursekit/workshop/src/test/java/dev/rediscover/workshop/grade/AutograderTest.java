@@ -59,6 +59,8 @@ class AutograderTest {
     }
     toy.write("grading.yaml", "late: {percent-per-day: 25}\nlimits: {test-seconds: 120}\n");
     toy.write(RetiredPolicy.FILE, "");
+    // The class began before the course added 1.0, and with other points.
+    toy.write("coursekit/released-points.txt", "1.1 6 core\n1.2 1 core\n1.3 1 core\n1.4 1 core");
     var options = new Properties();
     options.setProperty("week", "week01");
     Path zip = folder.resolve("autograder.zip");
@@ -71,7 +73,7 @@ class AutograderTest {
     Path aptGet = folder.resolve("bin/apt-get");
     Texts.write(aptGet, "#!/bin/sh\nexit 100\n");
     Files.setPosixFilePermissions(aptGet, PosixFilePermissions.fromString("rwx------"));
-    assertThat(runOffline("bash", "source/setup.sh")).contains("Autograder points: 5");
+    assertThat(runOffline("bash", "source/setup.sh")).contains("Autograder points: 9");
     assertThat(Files.getPosixFilePermissions(home.resolve("source")))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
@@ -143,7 +145,7 @@ class AutograderTest {
     assertThat(runOffline("./run_autograder"))
         .contains("similar to the reference: 1.4")
         .doesNotContain("running its tests on the reference");
-    assertThat(results().get("score").getAsDouble()).as("four points, one day late").isEqualTo(3);
+    assertThat(results().get("score").getAsDouble()).as("eight points, one day late").isEqualTo(6);
     assertThat(results().get("tests").toString()).contains("does not compile", "Doubler.java:");
     assertThat(results().toString()).doesNotContain("similar");
   }
@@ -152,7 +154,7 @@ class AutograderTest {
   void emptySubmission_getsZeroAndTheReason() throws Exception {
     runOffline("./run_autograder");
     assertThat(results().get("score").getAsDouble()).isZero();
-    assertThat(results().getAsJsonArray("tests")).hasSize(5);
+    assertThat(results().getAsJsonArray("tests")).hasSize(4);
     assertThat(results().toString()).contains("no week01-toy/src/main/java in the submission");
   }
 

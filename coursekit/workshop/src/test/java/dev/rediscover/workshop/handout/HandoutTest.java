@@ -4,6 +4,7 @@ import static dev.rediscover.workshop.handout.CourseCopy.ORIGINAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.RealRedis;
@@ -13,6 +14,7 @@ import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.lesson.CommandCheck;
 import dev.rediscover.workshop.lesson.LinkCheck;
@@ -304,6 +306,13 @@ class HandoutTest {
         .isEmpty();
     assertThat(RetiredPolicy.read(handout).entries()).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
+  }
+
+  @Test
+  void newClass_hasTheCurrentPoints() {
+    assertThat(ClassPoints.read(handout.resolve(ClassPoints.FILE)))
+        .isEqualTo(PointLists.current(ORIGINAL))
+        .isEqualTo(PointLists.forGrading(course.root()));
   }
 
   @Test

@@ -2,11 +2,13 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.update.Update;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.variant.ClassCopy;
@@ -66,6 +68,7 @@ class ReleasedHandoutTest {
   @AfterEach
   void forgetTheClass() {
     Texts.write(course.root().resolve(RetiredPolicy.FILE), "");
+    Texts.write(course.root().resolve(ClassPoints.FILE), "");
   }
 
   @ParameterizedTest
@@ -111,6 +114,42 @@ class ReleasedHandoutTest {
     assertThat(student.folder().resolve(RECORDS)).content().contains("int mine;");
     assertThat(student.git("ls-files", "retired", "coursekit/retired")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
+    assertThat(List.of(pointsIn(student.folder()), pointsIn(course.root())))
+        .containsOnly(PointLists.released(course.root()));
+  }
+
+  private static ClassPoints pointsIn(Path repository) {
+    return ClassPoints.read(repository.resolve(ClassPoints.FILE));
+  }
+
+  @Test
+  void classKeepsItsPointsAndCorePath_untilTheInstructorAsksForTheCurrentOnes() throws Exception {
+    Path handout = handoutOf("1.3.0").folder();
+    Path week = handout.resolve("week07-raft/week7");
+    var command = new HandoutCommand(course, _ -> {});
+
+    command.run(handout, "7", "", "", "");
+
+    assertThat(pointsIn(handout).entries()).containsEntry("7.6", new ClassPoints.Entry(3, false));
+    assertThat(week.resolve("7.6-prevote-and-checkquorum.md")).content().contains("minutes (core)");
+    assertThat(week.resolve("README.md"))
+        .content()
+        .contains("checkquorum.md) | core |")
+        .containsOnlyOnce("Your class has its own core path");
+
+    Texts.write(course.root().resolve(ClassPoints.FILE), ClassPoints.CURRENT);
+    command.run(handout, "", "", "", "");
+
+    ClassPoints chosen = pointsIn(handout);
+    assertThat(chosen).isEqualTo(PointLists.current(course.root()));
+    assertThat(chosen.points("7.2", 0)).isGreaterThan(2 * chosen.points("7.3", 0));
+    assertThat(week.resolve("README.md")).content().contains("checkquorum.md) | optional |");
+
+    // The next upgrade, in a fresh clone.
+    forgetTheClass();
+    command.run(handout, "8", "", "", "");
+
+    assertThat(List.of(pointsIn(handout), pointsIn(course.root()))).containsOnly(chosen);
   }
 
   @Test
