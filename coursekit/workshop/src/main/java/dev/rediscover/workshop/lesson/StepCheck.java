@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StepCheck {
   private static final int UNDIVIDED_MINUTES_MAX = 90;
-  private static final int STEP_MINUTES_MAX = 60;
+  private static final int STEP_MINUTES_MAX = 120;
   private static final int TITLE_MAX = 39;
 
   private final ExercisePage page;
@@ -48,7 +48,8 @@ final class StepCheck {
     if (minutes == 0 || minutes % 5 != 0) {
       problem(
           step.content().first(), "expected a line `Time: about 45 minutes`, with a multiple of 5");
-    } else if (minutes > STEP_MINUTES_MAX) {
+    } else if (minutes > STEP_MINUTES_MAX
+        && page.content().time().filter(LessonPage.Time::isCore).isPresent()) {
       problem(step.content().first(), "a step may take at most " + STEP_MINUTES_MAX + " minutes");
     }
     if (step.content().lineOf("See it run:") == 0) {

@@ -461,12 +461,12 @@ class ProveTest {
     toy.change(ToyCourse.TESTS, "void reset_", "@dev.rediscover.lessons.Step(1) void reset_");
     toy.change(ToyCourse.TESTS, "void add_twice", "@dev.rediscover.lessons.Step(0) void add_twice");
     divideIntoSteps("add", "add");
-    toy.change(ADD, "about 15", "about 65").change(ADD, "See it run:", "Run:");
+    toy.change(ADD, "about 15", "about 125").change(ADD, "See it run:", "Run:");
     toy.change(ADD, "0 plus 2 is 2.", "![](plan.md)");
     toy.change(ToyCourse.WEEK + "1.2-full.md", "about 60", "about 95");
 
     assertThat(toy.prove("lessons"))
-        .contains("a step may take at most 60 minutes", "the steps add up to 130 minutes")
+        .contains("a step may take at most 120 minutes", "the steps add up to 250 minutes")
         .contains("names a method that an earlier step has named", "does not name Counter.check")
         .contains("no `See it run:` line", "says 2 tests, but the command runs 1")
         .contains("add_twice_isTheSum has no @Step", "reset_countsFromZero names step 1")
