@@ -73,6 +73,7 @@ final class ServeCommand implements Callable<Integer> {
       return launcher.run(arguments -> {
         var words = new ArrayList<>(run.javaArguments(program, System.getenv()));
         words.addAll(arguments);
+        words.addAll(mine.extensions());
         return Programs.java(List.of(run.jar(), server.jar()), Map.of(), words);
       });
     }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.NullMarked;
 public final class LearnerClasses {
   private static final Pattern PLACEHOLDER = Pattern.compile("exercise (\\d+\\.\\d+): .*");
 
+  /// The exercises for which `--own-raft` runs the learner's code or nothing, not the reference.
+  private static final List<String> EXTENSIONS = List.of("7.6", "7.7", "7.8");
+
   private final ServedProgram program;
   private final List<ServerPart> parts;
   private final ClassSet classes = new ClassSet();
@@ -105,7 +108,7 @@ public final class LearnerClasses {
       } else if (mine.method(method).isPresent()) {
         graft.replace(method);
       } else if (mine.type(method.owner()).isPresent()
-          && parts.stream().anyMatch(part -> part.runs(method, id))) {
+          && activeParts().stream().anyMatch(part -> part.runs(method, id))) {
         throw new ServerError(
             "The reference cannot replace "
                 + method.title()
@@ -134,6 +137,24 @@ public final class LearnerClasses {
     return states.getOrDefault(id, ExerciseState.FAILED) != ExerciseState.FAILED;
   }
 
+  /// The optional exercises that the program runs. The class of 7.8 extends that of 7.6.
+  public List<String> extensions() {
+    return EXTENSIONS.stream()
+        .filter(id -> program == ServedProgram.OWN_RAFT && isFinished(id))
+        .filter(id -> !id.equals("7.8") || isFinished("7.6"))
+        .toList();
+  }
+
+  private List<ServerPart> activeParts() {
+    return parts.stream()
+        .map(part ->
+            part.exercises().equals(EXTENSIONS)
+                ? new ServerPart(part.layer(), extensions(), part.condition(), part.unused())
+                : part)
+        .filter(part -> !part.exercises().isEmpty())
+        .toList();
+  }
+
   public ClassSet classes() {
     return classes;
   }
@@ -144,6 +165,6 @@ public final class LearnerClasses {
     failedRetired.forEach(id -> shown.put(id, ExerciseState.FAILED));
     shown.putAll(states);
     shown.putAll(retired);
-    return new LayerBanner(program, parts, shown, ownMethods, retired.keySet()).lines();
+    return new LayerBanner(program, activeParts(), shown, ownMethods, retired.keySet()).lines();
   }
 }

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.serve.LearnerClasses;
 import dev.rediscover.lessons.serve.OwnRaftCluster;
 import dev.rediscover.lessons.serve.OwnRaftOptions;
 import dev.rediscover.lessons.serve.ServedProgram;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ class OwnRaftClusterTest {
   private static final int PORT = 23_100;
 
   private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
+  private List<String> extensions = List.of();
 
   @TempDir Path root;
 
@@ -46,6 +49,7 @@ class OwnRaftClusterTest {
             "-XX:TieredStopAtLevel=1",
             ServedProgram.OWN_RAFT.mainClass());
     builder.command().addAll(arguments);
+    builder.command().addAll(extensions);
     builder
         .environment()
         .put(
@@ -103,12 +107,69 @@ class OwnRaftClusterTest {
       int port = cluster.clientPorts().getFirst();
       assertThat(commit(port, "DBSIZE")).isEqualTo(":121");
       assertThat(ask(port, "LPUSH a b")).startsWith("-ERR unknown command 'LPUSH'");
+      assertThat(ask(port, "SESSION 1 1 DEL grape")).endsWith("solution of exercise 7.7");
       assertThat(ask(port, "*x")).startsWith("-ERR Protocol error");
       assertThat(cluster.execute("kill 1")).startsWith("Type kill or start");
       cluster.execute("kill " + port);
       try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         assertThat(cluster.execute("start " + port)).startsWith(port + " cannot start: ");
       }
+    }
+  }
+
+  private LearnerClasses install(LearnerCopy copy) throws IOException {
+    LearnerClasses mine = copy.build(ServedProgram.OWN_RAFT);
+    mine.classes().writeJar(root.resolve("mine.jar"));
+    extensions = mine.extensions();
+    return mine;
+  }
+
+  @Test
+  void optionalExercises_runOnceTheyAreSolved() throws Exception {
+    var copy = new LearnerCopy(root, LearnerCopy.WEEKS.size(), id -> id.startsWith("7."));
+    copy.edit("raftnode/PreVoteRaft", "void onPreVoteReply\\(.*", "$0 IO.println(\"my 7.6\");");
+    copy.edit("raftnode/ReadIndexRaft", "reads.serve\\(", "IO.println(\"my 7.8\"); $0");
+    assertThat(install(copy).banner()).anyMatch(row -> row.matches(" +7.6 7.7 7.8 +- .*"));
+    try (var cluster = cluster(PORT)) {
+      cluster.start();
+      List<Integer> ports = cluster.clientPorts();
+      assertThat(commit(ports.get(0), "SET grape 414")).isEqualTo("+OK");
+      assertThat(commit(ports.get(0), "SESSION 7 2 DEL grape")).isEqualTo(":1");
+      for (int i = 0; i < 120; i++) {
+        assertThat(commit(ports.get(0), "SET key " + i)).isEqualTo("+OK");
+        assertThat(commit(ports.get(i % 3), "GET key")).endsWith("\n" + i);
+      }
+      int leader = Integer.parseInt(await("leads term").getLast().substring(0, 5));
+      for (int follower : ports.stream().filter(port -> port != leader).toList()) {
+        cluster.execute("kill " + follower);
+      }
+      assertThat(ask(leader, "GET key")).startsWith("-TIMEOUT");
+      assertThat(ask(leader, "INFO")).contains("is_leader:0");
+    }
+    var prints = new StringBuilder();
+    for (int id = 0; id < 3; id++) {
+      prints.append(Files.readString(root.resolve("data/node" + id + "/output.txt")));
+    }
+    assertThat(prints).contains("my 7.6", "my 7.8");
+    try (var cluster = cluster(PORT + 10)) {
+      cluster.start();
+      int port = cluster.clientPorts().getLast();
+      assertThat(commit(port, "SESSION 7 2 DEL grape")).as("from the snapshot").isEqualTo(":1");
+      assertThat(commit(port, "SESSION 7 1 DEL key")).isEqualTo("-ERR stale sequence number");
+      assertThat(ask(port, "SESSION 7 x DEL key")).startsWith("-ERR use SESSION client sequence");
+      assertThat(commit(port, "DBSIZE")).isEqualTo(":1");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7\\.[0-5], ''", "7\\.[0-6], 7.6", "7\\.[0-578], 7.7"})
+  void unsolvedOptionalExercises_doNotRun(String solved, String running) throws Exception {
+    var copy = new LearnerCopy(root, LearnerCopy.WEEKS.size(), id -> id.matches(solved));
+    assertThat(install(copy).banner()).noneMatch(row -> row.matches(".*7\\.8.*--own-raft"));
+    assertThat(String.join(" ", extensions)).isEqualTo(running);
+    try (var cluster = cluster(PORT)) {
+      cluster.start();
+      assertThat(commit(cluster.clientPorts().getFirst(), "DBSIZE")).isEqualTo(":0");
     }
   }
 

@@ -5,6 +5,8 @@ import module java.base;
 import dev.rediscover.project.raft.*;
 import dev.rediscover.project.raft.host.ClientRequest.Kind;
 import dev.rediscover.project.raft.host.PeerMessage.*;
+import dev.rediscover.project.raft.host.PeerMessage.Extension;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /// The environment of the module. It turns ticks, messages and client requests into the module's
@@ -96,8 +98,29 @@ final class HostNode implements RaftEnvironment {
     }
     switch (envelope.message()) {
       case Consensus(Rpc rpc) -> onRpc(envelope.from(), rpc);
+      case Extension(String text) -> onExtension(envelope.from(), text);
       case Forward(long term, ClientRequest request) -> onRequest(term, request);
       case Result(long requestId, String value) -> pending.complete(requestId, value);
+    }
+  }
+
+  void connect(BiConsumer<Integer, String> sender) {
+    if (module instanceof ExtendedModule extended) {
+      extended.connect(sender);
+    }
+  }
+
+  void sendExtension(int to, String text) {
+    if (to == id) {
+      onExtension(id, text);
+    } else {
+      transmit(to, new Extension(text));
+    }
+  }
+
+  private void onExtension(int from, String text) {
+    if (module instanceof ExtendedModule extended) {
+      extended.receive(now, from, text);
     }
   }
 

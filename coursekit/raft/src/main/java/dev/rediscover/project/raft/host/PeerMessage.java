@@ -9,6 +9,9 @@ sealed interface PeerMessage {
   /// A message from one Raft to another.
   record Consensus(Rpc rpc) implements PeerMessage {}
 
+  /// A message from one [ExtendedModule] to another.
+  record Extension(String text) implements PeerMessage {}
+
   /// Asks the leader of `term` to append a request.
   record Forward(long term, ClientRequest request) implements PeerMessage {}
 

@@ -44,6 +44,7 @@ public final class RaftHost {
     directoryLock = lock(options.directory());
     var transport = new TcpTransport(options.address(), options.route());
     node = new HostNode(options, transport, stateMachine, raft);
+    node.connect((to, text) -> thread.execute(() -> handle(() -> node.sendExtension(to, text))));
     // Waiting for each message makes TCP slow down a sender that is faster than this node.
     transport.start(envelope -> run(() -> node.receive(envelope)).join());
     thread.scheduleWithFixedDelay(

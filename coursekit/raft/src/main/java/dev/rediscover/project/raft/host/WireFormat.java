@@ -6,6 +6,7 @@ import dev.rediscover.project.raft.LogEntry;
 import dev.rediscover.project.raft.LogSnapshot;
 import dev.rediscover.project.raft.Rpc.*;
 import dev.rediscover.project.raft.host.PeerMessage.*;
+import dev.rediscover.project.raft.host.PeerMessage.Extension;
 import org.jspecify.annotations.NullMarked;
 
 /// The bytes of messages and saved state. A record is its fields in order: a number has 8 bytes,
@@ -34,6 +35,7 @@ final class WireFormat {
       }
       case Consensus(InstallSnapshot m) -> write(out, 'S', m.term(), m.leaderId(), m.snapshot());
       case Consensus(InstallSnapshotReply m) -> write(out, 's', m.term(), m.matchIndex());
+      case Extension m -> write(out, 'X', m.text());
       case Forward m -> write(out, 'F', m.term(), m.request().toString());
       case Result m -> write(out, 'f', m.requestId(), m.value());
     }
@@ -48,6 +50,9 @@ final class WireFormat {
 
   private static PeerMessage readMessage(DataInputStream in) throws IOException {
     char type = in.readChar();
+    if (type == 'X') {
+      return new Extension(readString(in));
+    }
     long first = in.readLong();
     return switch (type) {
       case 'V' -> new Consensus(new RequestVote(first, readInt(in), in.readLong(), in.readLong()));
