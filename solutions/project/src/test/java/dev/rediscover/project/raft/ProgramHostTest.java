@@ -37,6 +37,10 @@ class ProgramHostTest {
   /// A group of one, whose program also runs a statement for each SET.
   private StageServer node(String statement, String... moreFlags) throws IOException {
     PythonPrograms.copy(folder, SET, SET + "; import os, time; " + statement);
+    return groupOfOne(moreFlags);
+  }
+
+  private StageServer groupOfOne(String... moreFlags) {
     run = new StageRun(PythonPrograms.command(folder.resolve("main.py")), 1, LIMIT, LIMIT);
     int port = TestPorts.next();
     var flags = new ArrayList<>(List.of("--raft-host", "given", "--raft-id", "n1"));
@@ -63,6 +67,25 @@ class ProgramHostTest {
     connectToLeader(node).eventually(OK, "SET", "", "-,;|@ \r\n\377");
     awaitOutput(node, "one\ndone\ntwo");
     node.restart().connect().eventually(bulk("-,;|@ \r\n\377"), "GET", "");
+  }
+
+  @Test
+  void raft_getsAShortHandleForASnapshot_whoseDataSurvivesARestart() throws IOException {
+    String save = "self._env.save_snapshot(newer, self._entries)";
+    PythonPrograms.copy(folder, save, save + "; print('saved', newer.data)");
+    StageServer node = groupOfOne("--raft-snapshot-every", "1");
+    String value = "v".repeat(10_000);
+    connectToLeader(node).eventually(OK, "SET", "k", value);
+    awaitOutput(node, "saved snapshot-2");
+    node.restart().connect().eventually(bulk(value), "GET", "k");
+  }
+
+  @Test
+  void raftThatChangesTheDataOfASnapshot_isStopped() throws IOException {
+    PythonPrograms.copy(folder, "term_at(index), data)", "term_at(index), data + 'x')");
+    StageServer node = groupOfOne("--raft-snapshot-every", "1").launch();
+    assertThat(node.process().awaitExit(LIMIT)).isTrue();
+    assertThat(node.process().outputTail()).contains("\"snapshot-1x\"", "DATA on unchanged");
   }
 
   @ParameterizedTest

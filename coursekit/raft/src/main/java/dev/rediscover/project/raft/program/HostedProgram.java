@@ -64,7 +64,8 @@ final class HostedProgram implements LineProgram {
   private void watch() {
     while (!exitsWithinASecond()) {
       if (secondsWaited.incrementAndGet() == WARNING_SECONDS) {
-        report("your program has not answered yet. Is a flush missing, or a loop endless?");
+        report(
+            "your program has not answered yet: check for a missing newline or flush, or a loop");
       }
     }
     stopAtEnd();

@@ -13,6 +13,7 @@ import dev.rediscover.project.raft.Rpc.RequestVoteReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringTokenizer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// Parses one output line of `week7/protocol.md`, and names its fields as that page does.
@@ -21,9 +22,12 @@ final class OutputLine {
   private final String line;
   private final StringTokenizer words;
   private final String keyword;
+  private final UnaryOperator<String> fromProgram;
 
-  OutputLine(String line) {
+  /// @param fromProgram translates the data of a snapshot
+  OutputLine(String line, UnaryOperator<String> fromProgram) {
     this.line = line;
+    this.fromProgram = fromProgram;
     words = new StringTokenizer(line);
     keyword = words.hasMoreTokens() ? words.nextToken() : "";
   }
@@ -120,8 +124,8 @@ final class OutputLine {
   private LogSnapshot snapshot() {
     long index = number("LAST_INCLUDED_INDEX");
     long term = number("LAST_INCLUDED_TERM");
-    String data = word("DATA");
-    return new LogSnapshot(index, term, RaftLines.decode(data, RaftLines.NO_DATA));
+    String data = RaftLines.decode(word("DATA"), RaftLines.NO_DATA);
+    return new LogSnapshot(index, term, data.isEmpty() ? data : fromProgram.apply(data));
   }
 
   private List<LogEntry> entries() {

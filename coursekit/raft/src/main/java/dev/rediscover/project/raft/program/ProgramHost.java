@@ -37,7 +37,8 @@ public final class ProgramHost {
       listener.bind(address("--port"));
       var program = new HostedProgram(command);
       var stateMachine = new LineStateMachine(program);
-      var host = new RaftHost(options, stateMachine, env -> new LineModule(env, program));
+      var host =
+          new RaftHost(options, stateMachine, env -> LineModule.withSnapshotHandles(env, program));
       var commands = new HostCommands(host, stateMachine);
       while (true) {
         Socket client = listener.accept();

@@ -14,6 +14,7 @@ import dev.rediscover.project.raft.Rpc.RequestVoteReply;
 import dev.rediscover.project.raft.StableStorage;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// Writes the input lines of `week7/protocol.md`. `OutputLine` reads the answers.
@@ -27,11 +28,11 @@ final class RaftLines {
 
   private RaftLines() {}
 
-  static String start(RaftEnvironment env, int random) {
+  static String start(RaftEnvironment env, int random, UnaryOperator<String> toProgram) {
     StableStorage saved = env.storage();
     return words("start", env.id(), 0, random, env.clusterSize(), env.maxEntries())
         + " "
-        + words(saved.currentTerm(), saved.votedFor(), of(saved.snapshot()))
+        + words(saved.currentTerm(), saved.votedFor(), of(saved.snapshot(), toProgram))
         + of(saved.entries());
   }
 
@@ -40,19 +41,20 @@ final class RaftLines {
     return words("members", env.id(), now, random, ids);
   }
 
-  static String input(int node, long now, int random, RaftInput input) {
+  static String input(
+      int node, long now, int random, RaftInput input, UnaryOperator<String> toProgram) {
     return switch (input) {
       case RaftInput.Tick() -> words("tick", node, now, random);
       case RaftInput.Receive(int from, Rpc message) ->
-          words("receive", node, now, random, from, of(message));
+          words("receive", node, now, random, from, of(message, toProgram));
       case RaftInput.Propose(String command) ->
           words("propose", node, now, random, encode(command, NO_OP));
       case RaftInput.Compact(long index, String data) ->
-          words("compact", node, now, random, index, encode(data, NO_DATA));
+          words("compact", node, now, random, index, dataWord(data, toProgram));
     };
   }
 
-  private static String of(Rpc message) {
+  private static String of(Rpc message, UnaryOperator<String> toProgram) {
     String fields =
         switch (message) {
           case RequestVote m -> words(m.lastLogIndex(), m.lastLogTerm());
@@ -66,15 +68,19 @@ final class RaftLines {
                   m.rejectedIndex(),
                   m.conflictIndex(),
                   m.conflictTerm());
-          case InstallSnapshot m -> of(m.snapshot());
+          case InstallSnapshot m -> of(m.snapshot(), toProgram);
           case InstallSnapshotReply m -> words(m.matchIndex());
         };
     return words(message.getClass().getSimpleName(), message.term(), fields);
   }
 
-  private static String of(LogSnapshot snapshot) {
-    String data = encode(snapshot.data(), NO_DATA);
+  private static String of(LogSnapshot snapshot, UnaryOperator<String> toProgram) {
+    String data = dataWord(snapshot.data(), toProgram);
     return words(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm(), data);
+  }
+
+  private static String dataWord(String data, UnaryOperator<String> toProgram) {
+    return encode(data.isEmpty() ? data : toProgram.apply(data), NO_DATA);
   }
 
   /// Each entry after a space.
