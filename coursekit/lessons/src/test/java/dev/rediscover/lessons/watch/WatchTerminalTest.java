@@ -84,7 +84,8 @@ class WatchTerminalTest {
     Path module = root.resolve(ProjectTrack.MODULE);
     write(module.resolve("week1/p1.1-toy.md"), "# p1.1 Toy\n\nTest: `./course test p1.1`\n");
     write(module.resolve(HARNESS + "ToyTest.java"), STAGE);
-    for (String file : List.of(HARNESS + "ProcessTree.java", HARNESS + "ProcessOutput.java")) {
+    for (String name : List.of("ProcessTree", "ProcessOutput", "OutputExcerpt")) {
+      String file = HARNESS + name + ".java";
       Files.copy(Path.of("../..", ProjectTrack.MODULE, file), module.resolve(file));
     }
     write(module.resolve("servers/selected.txt"), "toy");

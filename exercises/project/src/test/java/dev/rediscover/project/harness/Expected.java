@@ -2,9 +2,19 @@ package dev.rediscover.project.harness;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The replies that a check accepts, and their description for the failure screen.
 public record Expected(String description, Predicate<ServerReply> accepts) {
+  /// A predicate that knows the exact replies among those that it accepts.
+  private record WithExamples(Predicate<ServerReply> accepts, List<ServerReply> examples)
+      implements Predicate<ServerReply> {
+    @Override
+    public boolean test(ServerReply reply) {
+      return accepts.test(reply);
+    }
+  }
+
   public static final Expected OK = status("OK");
   public static final Expected PONG = status("PONG");
   public static final Expected NIL = exactly(ServerReply.ofBulk(null));
@@ -46,10 +56,30 @@ public record Expected(String description, Predicate<ServerReply> accepts) {
   }
 
   public Expected or(Expected other) {
-    return matching(description + " or " + other.description, accepts.or(other.accepts));
+    var examples = Stream.concat(examples().stream(), other.examples().stream()).toList();
+    var either = new WithExamples(accepts.or(other.accepts), examples);
+    return matching(description + " or " + other.description, either);
+  }
+
+  /// The same, with a reply to which a wrong one is compared on the failure screen.
+  Expected like(ServerReply example) {
+    return matching(description, new WithExamples(accepts, List.of(example)));
+  }
+
+  List<ServerReply> examples() {
+    return accepts instanceof WithExamples known ? known.examples() : List.of();
+  }
+
+  /// A wrong reply for the failure screen, with its [FirstDifference] if it is long.
+  String contrast(ServerReply got) {
+    return examples().stream()
+        .filter(example -> example.type() == got.type() && !NIL.accepts.test(example))
+        .findFirst()
+        .map(example -> FirstDifference.show(example, got))
+        .orElseGet(got::toString);
   }
 
   private static Expected exactly(ServerReply reply) {
-    return matching(reply.toString(), reply::equals);
+    return matching(reply.toString(), reply::equals).like(reply);
   }
 }

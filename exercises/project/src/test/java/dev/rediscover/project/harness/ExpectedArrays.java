@@ -14,12 +14,16 @@ public final class ExpectedArrays {
   /// An array with one element for each expectation, in this order.
   public static Expected array(List<Expected> elements) {
     List<String> descriptions = elements.stream().map(Expected::description).toList();
-    return Expected.matching(
-        elements.isEmpty() ? "an empty array" : "the array " + descriptions,
-        reply ->
-            reply.items() != null
-                && reply.items().size() == elements.size()
-                && IntStream.range(0, elements.size())
-                    .allMatch(i -> elements.get(i).accepts().test(reply.items().get(i))));
+    Expected array =
+        Expected.matching(
+            elements.isEmpty() ? "an empty array" : "the array " + descriptions,
+            reply ->
+                reply.items() != null
+                    && reply.items().size() == elements.size()
+                    && IntStream.range(0, elements.size())
+                        .allMatch(i -> elements.get(i).accepts().test(reply.items().get(i))));
+    List<ServerReply> items =
+        elements.stream().flatMap(element -> element.examples().stream().limit(1)).toList();
+    return items.size() == elements.size() ? array.like(new ServerReply('*', null, items)) : array;
   }
 }

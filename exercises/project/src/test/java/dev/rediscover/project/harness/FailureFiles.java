@@ -3,6 +3,7 @@ package dev.rediscover.project.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.Layout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,8 @@ final class FailureFiles {
   private FailureFiles() {}
 
   /// Writes the files, and returns the rows that name them.
+  ///
+  /// @param verdict the rows that identify the failure, with which the transcript begins
   static List<CheckFailed.Row> save(
       List<CheckFailed.Row> verdict, Transcript transcript, List<StageServer> servers) {
     Path root = Path.of("").toAbsolutePath();
@@ -42,8 +45,8 @@ final class FailureFiles {
       for (File file : old == null ? new File[0] : old) {
         Files.deleteIfExists(file.toPath());
       }
-      var paths =
-          new ArrayList<>(List.of(write(root, directory, "transcript.txt", transcript.text())));
+      String text = heading(verdict, servers) + "\n" + transcript.text();
+      var paths = new ArrayList<>(List.of(write(root, directory, "transcript.txt", text)));
       for (var log : logs.entrySet()) {
         paths.add(write(root, directory, log.getKey(), log.getValue()));
       }
@@ -56,6 +59,13 @@ final class FailureFiles {
       rows.add(new CheckFailed.Row("saved", "cannot write to " + directory + ": " + e));
     }
     return List.copyOf(rows);
+  }
+
+  private static String heading(List<CheckFailed.Row> verdict, List<StageServer> servers) {
+    var text = new StringBuilder();
+    verdict.forEach(row -> text.append(Layout.row(row)).append('\n'));
+    servers.forEach(server -> text.append(Layout.row("command", server.commandLine()) + "\n"));
+    return text.toString();
   }
 
   /// Returns the path from the root of the repository, where the learner runs the tests.

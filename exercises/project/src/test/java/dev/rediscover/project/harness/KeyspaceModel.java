@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// What a correct server may hold, given the commands and replies so far.
@@ -95,17 +94,18 @@ final class KeyspaceModel {
   /// Fails the check unless some possible state explains the reply.
   void acknowledged(ModelCommand command, ServerReply reply) {
     var outcomes = new ArrayList<Map<String, KeyState>>();
-    var allowed = new TreeSet<String>();
+    var allowed = new TreeMap<String, Expected>();
     for (Map<String, KeyState> data : combinations(command)) {
       Expected expected = command.apply(data);
-      allowed.add(expected.description());
+      allowed.put(expected.description(), expected);
       if (expected.accepts().test(reply)) {
         outcomes.add(data);
       }
     }
     if (outcomes.isEmpty()) {
-      String expected = String.join(" or ", allowed) + " for " + command;
-      throw run.failure(expected + ", after:\n" + historyOf(command.keys()), reply.toString());
+      Expected any = allowed.values().stream().reduce(Expected::or).orElseThrow();
+      String expected = any.description() + " for " + command;
+      throw run.failure(expected + ", after:\n" + historyOf(command.keys()), any.contrast(reply));
     }
     update(command, outcomes, command + " -> " + reply);
   }

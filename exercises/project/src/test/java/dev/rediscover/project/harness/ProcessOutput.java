@@ -3,13 +3,10 @@ package dev.rediscover.project.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /// What a process has printed. Of a long output, it keeps at least the last 4 MB.
 final class ProcessOutput {
   private static final int KEPT_BYTES = 4 << 20;
-  private static final int TAIL_CHARACTERS = 4096;
   private static final int TAIL_LINES = 10;
 
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
@@ -30,17 +27,9 @@ final class ProcessOutput {
     return (omitted > 0 ? "(" + omitted + " bytes are omitted)\n" : "") + kept.toString(UTF_8);
   }
 
-  /// The last lines, made safe for a terminal.
+  /// The lines for a failure screen.
   synchronized String tail() {
-    String all = kept.toString(UTF_8);
-    List<String> lines =
-        all.substring(Math.max(0, all.length() - TAIL_CHARACTERS)).strip().lines().toList();
-    String text =
-        lines.stream()
-            .skip(Math.max(0, lines.size() - TAIL_LINES))
-            .map(line -> line.length() > 200 ? line.substring(0, 200) + "…" : line)
-            .map(line -> line.replace("\t", "  ").replaceAll("\\p{Cntrl}", "?"))
-            .collect(Collectors.joining("\n"));
+    String text = OutputExcerpt.of(kept.toString(UTF_8), TAIL_LINES);
     long megabytes = size >> 20;
     return megabytes > 0 ? "(the end of " + megabytes + " MB of output)\n" + text : text;
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,10 @@ public final class ProcessTree implements AutoCloseable {
   private String group;
 
   public ProcessTree(List<String> argv, Path directory) throws IOException {
+    this(argv, directory, Map.of());
+  }
+
+  ProcessTree(List<String> argv, Path directory, Map<String, String> variables) throws IOException {
     var command = new ArrayList<String>();
     if (HAS_BASH) {
       command.addAll(List.of("bash", "-c", SUPERVISOR, "server"));
@@ -61,11 +66,9 @@ public final class ProcessTree implements AutoCloseable {
       // Windows would look for ./server in this JVM's working directory, not in the child's.
       command.set(0, directory.resolve(argv.getFirst()).toAbsolutePath().toString());
     }
-    process =
-        new ProcessBuilder(command)
-            .directory(directory.toFile())
-            .redirectErrorStream(!HAS_BASH)
-            .start();
+    var builder = new ProcessBuilder(command).directory(directory.toFile());
+    builder.environment().putAll(variables);
+    process = builder.redirectErrorStream(!HAS_BASH).start();
     RUNNING.add(this);
     reader = Thread.ofPlatform().daemon().start(this::readOutput);
   }
@@ -103,7 +106,7 @@ public final class ProcessTree implements AutoCloseable {
     return process.exitValue();
   }
 
-  /// The last lines of standard output and standard error, made safe for a terminal.
+  /// An [OutputExcerpt] of standard output and standard error, which ends with their last lines.
   public String outputTail() {
     return output.tail();
   }

@@ -80,10 +80,11 @@ public final class ReplicaProbe {
     String expected = StageClient.describe(write) + " in the replication stream";
     Expected next =
         matching(
-            expected,
-            reply ->
-                reply.argv().equals(write)
-                    || (!reply.argv().isEmpty() && IGNORED.contains(reply.argv().getFirst())));
+                expected,
+                reply ->
+                    reply.argv().equals(write)
+                        || (!reply.argv().isEmpty() && IGNORED.contains(reply.argv().getFirst())))
+            .like(ServerReply.ofBulks(write));
     run.await(
         expected, run.limit(), () -> link.receive(next).argv().equals(write) ? null : "no write");
   }

@@ -5,6 +5,7 @@ import dev.rediscover.lessons.project.GivenHost;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.project.ServerConfig;
+import dev.rediscover.project.raft.program.ProgramFault;
 import dev.rediscover.project.raft.program.ProgramHost;
 import java.io.File;
 import java.net.URI;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// How to start the server under test.
@@ -93,6 +95,22 @@ public record ServerCommand(List<String> argv, Path directory, String replayFlag
     argv.addAll(jvmOptions);
     argv.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "-cp", classPath, MAIN));
     return new ServerCommand(argv, workingDirectory(), "");
+  }
+
+  /// The program with these flags, as a shell would take it. The JVM's options are left out for
+  /// the track's own `Main`, because its class path would fill the screen.
+  public String describe(List<String> flags) {
+    int main = argv.indexOf(MAIN);
+    String words =
+        Stream.concat(argv.stream().skip(Math.max(0, main)), flags.stream())
+            .map(ProgramFault::printable)
+            .map(word -> word.matches("[^\\s\"']+") ? word : quoted(word))
+            .collect(Collectors.joining(" "));
+    return main < 0 ? words + "\nin " + directory.toAbsolutePath().normalize() : "java … " + words;
+  }
+
+  private static String quoted(String word) {
+    return word.contains("\"") ? "'" + word + "'" : '"' + word + '"';
   }
 
   /// Puts a complete command line into the given Raft host, if it asks for that.

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /// @param text the content of a value that is not an array; null for a null bulk string
 /// @param items the elements of an array; null for a null array
 public record ServerReply(char type, String text, List<ServerReply> items) {
+  /// Longer bytes are shortened on the failure screen.
+  static final int SHOWN_BYTES = 100;
+
   private static final int MAX_LINE = 64 * 1024;
   private static final int MAX_LENGTH = 64 * 1024 * 1024;
 
@@ -81,7 +84,7 @@ public record ServerReply(char type, String text, List<ServerReply> items) {
 
   /// Quotes and escapes bytes, and shortens them to fit on a line or two.
   public static String show(String bytes) {
-    return bytes.length() <= 100
+    return bytes.length() <= SHOWN_BYTES
         ? Show.show(bytes)
         : Show.show(bytes.substring(0, 40)) + "… (" + bytes.length() + " bytes)";
   }

@@ -3,6 +3,7 @@ package dev.rediscover.project.harness;
 import static dev.rediscover.project.harness.Expected.integerBetween;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.Exercise;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -39,6 +40,8 @@ public abstract class Stage {
   /// Prepares this instance for one check. A check's data depends only on the seed and its name.
   public final void begin(StageRun run, String check) {
     this.run = run;
+    Exercise stage = getClass().getAnnotation(Exercise.class);
+    run.setCheck((stage == null ? "" : stage.value() + " ") + check);
     random = new RandomData(31 * run.seed() + (getClass().getName() + check).hashCode());
     rule("the server starts, listens on the port in --port and answers PING");
   }

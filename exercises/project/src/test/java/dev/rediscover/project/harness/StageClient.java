@@ -170,8 +170,9 @@ public final class StageClient implements AutoCloseable {
   public ServerReply receive(Expected expected) {
     ServerReply reply = read(expected.description(), ServerReply::read);
     run.received(name, reply.toString());
+    run.hints().onReply(pending.oldest(), reply);
     if (!expected.accepts().test(reply)) {
-      throw failure(expected.description(), reply.toString());
+      throw failure(expected.description(), expected.contrast(reply));
     }
     pending.answer();
     return reply;
@@ -195,7 +196,7 @@ public final class StageClient implements AutoCloseable {
         () -> {
           send(argv);
           ServerReply reply = receive(expected.description());
-          return expected.accepts().test(reply) ? null : reply.toString();
+          return expected.accepts().test(reply) ? null : expected.contrast(reply);
         });
   }
 

@@ -4,6 +4,7 @@ import static dev.rediscover.project.harness.Expected.PONG;
 
 import dev.rediscover.history.Anomaly;
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CourseCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +29,12 @@ public final class StageRun implements AutoCloseable {
   private final List<StageServer> servers = new CopyOnWriteArrayList<>();
   private final List<AutoCloseable> resources = new CopyOnWriteArrayList<>();
   private final AtomicInteger clients = new AtomicInteger();
+  private final StartupHints hints = new StartupHints();
   private List<StageServer> shared = List.of();
   private String sharedName = "";
   private List<CheckFailed.Row> files = List.of();
   private Thread failedThread;
+  private volatile String check = "";
   private volatile String rule = "";
   private volatile boolean hasFailed;
 
@@ -75,6 +78,14 @@ public final class StageRun implements AutoCloseable {
 
   Duration startLimit() {
     return startLimit;
+  }
+
+  void setCheck(String check) {
+    this.check = check;
+  }
+
+  StartupHints hints() {
+    return hints;
   }
 
   synchronized void setRule(String rule) {
@@ -202,15 +213,20 @@ public final class StageRun implements AutoCloseable {
     rows.addAll(verdict);
     List<StageServer> used = servers.stream().filter(StageServer::isUsed).toList();
     used.forEach(server -> rows.add(new CheckFailed.Row("output", server.report())));
+    rows.addAll(hints.rows(used, transcript, got));
+    String timeout = System.getProperty("timeout", "");
+    timeout = timeout.isEmpty() ? "" : " -Dtimeout=" + timeout;
+    String flags = " -Dseed=" + seed + timeout + command.replayFlags();
     // When concurrent clients fail together, the check reports the first.
     if (failedThread == null || failedThread.equals(Thread.currentThread())) {
       failedThread = Thread.currentThread();
-      files = FailureFiles.save(verdict, transcript, used);
+      var heading = new ArrayList<>(List.of(new CheckFailed.Row("check", check)));
+      heading.addAll(verdict);
+      heading.add(new CheckFailed.Row("seed", CourseCommand.options(flags).strip()));
+      files = FailureFiles.save(heading, transcript, used);
     }
     rows.addAll(files);
-    String timeout = System.getProperty("timeout", "");
-    timeout = timeout.isEmpty() ? "" : " -Dtimeout=" + timeout;
-    return new StageFailure(rows, " -Dseed=" + seed + timeout + command.replayFlags());
+    return new StageFailure(rows, flags);
   }
 
   /// Waits until the attempt returns null. Otherwise it returns what it saw instead.
@@ -223,7 +239,8 @@ public final class StageRun implements AutoCloseable {
       if (got == null) {
         return;
       } else if (isLast) {
-        throw failure(expected, got + ", still after " + within.toSeconds() + " s");
+        String duration = ", still after " + within.toSeconds() + " s";
+        throw failure(expected, got.replaceFirst("(?m)$", duration));
       }
       pause(pause);
     }

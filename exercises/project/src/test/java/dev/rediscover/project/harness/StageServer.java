@@ -4,6 +4,7 @@ import static dev.rediscover.project.harness.Expected.PONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.project.GivenHost;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,9 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// One server under test, with a port and a data directory that it keeps across restarts.
 public final class StageServer implements AutoCloseable {
+  /// Python buffers its output to a pipe, and loses it in a kill.
+  private static final Map<String, String> UNBUFFERED = Map.of("PYTHONUNBUFFERED", "1");
+
   private final StageRun run;
   private final ServerCommand command;
   private final String name;
@@ -29,6 +35,8 @@ public final class StageServer implements AutoCloseable {
   private volatile ProcessTree process;
   private volatile boolean isKilled;
   private volatile boolean isPaused;
+  private volatile boolean isAwaited;
+  private volatile boolean hasListened;
   private boolean isUsed = true;
 
   StageServer(StageRun run, ServerCommand command, String name, List<String> flags) {
@@ -75,13 +83,14 @@ public final class StageServer implements AutoCloseable {
   /// Starts the process without waiting for it.
   public StageServer launch() {
     var argv = new ArrayList<>(command.argv());
-    argv.addAll(List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", "" + directory));
-    argv.addAll(flags);
+    argv.addAll(allFlags());
+    // In the given host, standard output carries long lines, which unbuffered Python may cut short.
+    Map<String, String> variables = GivenHost.isRequested(argv) ? Map.of() : UNBUFFERED;
     String start = "start " + name + " --port " + port + " " + String.join(" ", flags);
     run.recovery(name, process == null ? start.strip() : "restart " + name);
     try {
       String before = process == null ? "" : log() + "\n--- the test restarts " + name + " ---\n";
-      process = new ProcessTree(ServerCommand.hosted(argv), command.directory());
+      process = new ProcessTree(ServerCommand.hosted(argv), command.directory(), variables);
       earlierLogs = before;
       isKilled = false;
       isPaused = false;
@@ -91,7 +100,22 @@ public final class StageServer implements AutoCloseable {
     }
   }
 
+  private List<String> allFlags() {
+    var all = Stream.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", "" + directory);
+    return Stream.concat(all, flags.stream()).toList();
+  }
+
+  String commandLine() {
+    return command.describe(allFlags());
+  }
+
+  /// Whether the test is waiting for a server that has never listened.
+  boolean isStartingForTheFirstTime() {
+    return isAwaited && !hasListened;
+  }
+
   StageServer awaitListening() {
+    isAwaited = true;
     String expected = name + " listens on " + address();
     run.await(
         expected,
@@ -106,6 +130,7 @@ public final class StageServer implements AutoCloseable {
           }
           return "the process is running, but nothing listens on that port";
         });
+    hasListened = true;
     return this;
   }
 
@@ -269,12 +294,17 @@ public final class StageServer implements AutoCloseable {
   String report() {
     String state = state();
     String output = process.outputTail();
-    return name + " " + state + (output.isEmpty() ? ", and printed nothing" : ":\n" + output);
+    if (!output.isEmpty()) {
+      return name + " " + state + ":\n" + output;
+    }
+    boolean isJava = command.argv().getFirst().equals(ServerCommand.javaProgram());
+    boolean mayBuffer = !isJava && (isKilled || process.isAlive());
+    return name + " " + state + ", and printed nothing" + (mayBuffer ? " or did not flush it" : "");
   }
 
   /// What all processes of this server have printed.
   String log() {
-    return earlierLogs + process.output();
+    return earlierLogs + OutputExcerpt.withoutColors(process.output());
   }
 
   private String state() {

@@ -47,6 +47,7 @@ final class PipedProcess implements AutoCloseable {
   private final StringBuilder errors = new StringBuilder();
   private final Process process;
   private final Thread errorReader;
+  private String unfinishedLine = "";
 
   PipedProcess(List<String> argv, Path directory) throws IOException {
     var command = new ArrayList<>(argv);
@@ -106,7 +107,13 @@ final class PipedProcess implements AutoCloseable {
     } catch (IOException e) {
       // Killing the process closes the stream.
     }
+    unfinishedLine = line.toString(UTF_8).strip();
     return Optional.empty();
+  }
+
+  /// What followed the last newline when the output ended.
+  String unfinishedLine() {
+    return unfinishedLine;
   }
 
   boolean hasUnreadOutput() {

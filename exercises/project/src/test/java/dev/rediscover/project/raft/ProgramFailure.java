@@ -3,6 +3,7 @@ package dev.rediscover.project.raft;
 import dev.rediscover.lessons.CheckFailed.Row;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.project.harness.OutputExcerpt;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.raft.program.ProgramFault;
 import dev.rediscover.simulator.BrokenInvariant;
@@ -35,8 +36,10 @@ final class ProgramFailure extends AssertionError implements Told {
   /// Builds the screen for a fault of the program, or extends that of a broken rule. Any other
   /// failure is returned as it is.
   ///
-  /// @param errors what the program has printed to standard error
-  static Throwable of(Throwable failure, String transcript, String errors, ServerCommand command) {
+  /// @param session null if the program could not be started
+  static Throwable of(Throwable failure, ProgramSession session, ServerCommand command) {
+    String transcript = session == null ? "" : session.transcript();
+    String errors = session == null ? "" : OutputExcerpt.withoutColors(session.errors());
     var rows = new ArrayList<Row>();
     switch (failure) {
       case ProgramFault fault -> addFault(rows, fault, "", transcript);
@@ -53,6 +56,9 @@ final class ProgramFailure extends AssertionError implements Told {
     if (!errors.isBlank()) {
       rows.add(new Row("stderr", tail(errors)));
     }
+    if (failure instanceof TimingFault.NoGreeting) {
+      rows.add(new Row("command", session.commandLine()));
+    }
     String flags = failure instanceof Told told ? told.flags() : "";
     String owner = failure instanceof Told told ? told.owner() : "";
     return new ProgramFailure(rows, flags + command.replayFlags(), owner);
@@ -68,11 +74,9 @@ final class ProgramFailure extends AssertionError implements Told {
   }
 
   private static String tail(String errors) {
-    List<String> lines = errors.strip().lines().toList();
-    int hidden = Math.max(0, lines.size() - ERROR_LINES_SHOWN);
-    String shown =
-        lines.stream().skip(hidden).map(ProgramFault::printable).collect(Collectors.joining("\n"));
-    return hidden == 0 ? shown : "… earlier lines" + save(errors) + "\n" + shown;
+    String shown = OutputExcerpt.of(errors, ERROR_LINES_SHOWN);
+    boolean isComplete = errors.strip().lines().count() <= ERROR_LINES_SHOWN;
+    return isComplete ? shown : "… the omitted lines" + save(errors) + "\n" + shown;
   }
 
   private static String save(String errors) {

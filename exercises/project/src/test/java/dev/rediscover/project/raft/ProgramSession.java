@@ -1,5 +1,6 @@
 package dev.rediscover.project.raft;
 
+import dev.rediscover.project.harness.OutputExcerpt;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.TestPorts;
 import dev.rediscover.project.raft.program.LineProgram;
@@ -39,6 +40,7 @@ final class ProgramSession implements AutoCloseable {
   private final Duration limit;
   private final Duration startLimit;
   private final Path directory;
+  private final String commandLine;
   private final PipedProcess process;
 
   /// How often the timer has seen the current wait. Unlike a deadline, this does not count the time
@@ -62,6 +64,7 @@ final class ProgramSession implements AutoCloseable {
     var argv = new ArrayList<>(command.argv());
     argv.addAll(List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", "" + directory));
     argv.addAll(List.of("--raft-sim", "yes"));
+    commandLine = command.describe(argv.subList(command.argv().size(), argv.size()));
     try {
       process = new PipedProcess(argv, command.directory());
     } catch (IOException e) {
@@ -113,6 +116,10 @@ final class ProgramSession implements AutoCloseable {
   }
 
   private ProgramFault ended() {
+    if (!process.unfinishedLine().isEmpty()) {
+      note('<', process.unfinishedLine());
+      note('!', "that line does not end with a newline");
+    }
     if (timeout != null) {
       return timeout;
     }
@@ -164,8 +171,16 @@ final class ProgramSession implements AutoCloseable {
   /// The last lines exchanged: `>` went to the program, and `<` came back.
   String transcript() {
     return lines.stream()
-        .map(line -> line.direction() + " " + ProgramFault.printable(line.text()))
+        .map(line -> line.direction() + " " + shown(line.text()))
         .collect(Collectors.joining("\n"));
+  }
+
+  private static String shown(String line) {
+    return ProgramFault.printable(OutputExcerpt.withoutColors(line));
+  }
+
+  String commandLine() {
+    return commandLine;
   }
 
   String errors() {

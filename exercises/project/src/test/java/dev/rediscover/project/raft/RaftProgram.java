@@ -48,9 +48,7 @@ final class RaftProgram implements AutoCloseable {
   /// Ends the process, and adds what it said to the failure of a check.
   Throwable explain(Throwable failure) {
     close();
-    return session == null
-        ? ProgramFailure.of(failure, "", "", command)
-        : ProgramFailure.of(failure, session.transcript(), session.errors(), command);
+    return ProgramFailure.of(failure, session, command);
   }
 
   @Override

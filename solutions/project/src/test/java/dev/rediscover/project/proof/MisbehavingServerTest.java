@@ -59,6 +59,11 @@ class MisbehavingServerTest {
       }
     }
 
+    @SuppressWarnings("InfiniteRecursion")
+    private static void overflow() {
+      overflow();
+    }
+
     private static void listen(String[] args) throws IOException {
       try (var listener =
           new ServerSocket(Integer.parseInt(args[2]), 9, InetAddress.getLoopbackAddress())) {
@@ -67,6 +72,7 @@ class MisbehavingServerTest {
           if (client.getInputStream().read() >= 0) {
             switch (args[0]) {
               case "crash" -> throw new IllegalStateException("planted crash");
+              case "deep" -> overflow();
               case "garbage" -> client.getOutputStream().write("PONG\n".getBytes(UTF_8));
               default -> System.out.println("hanging");
             }
@@ -101,11 +107,35 @@ class MisbehavingServerTest {
     assertThat(failure.row("got")).isEqualTo("the process exited with status 3");
     assertThat(failure.row("output")).contains("bad flag");
     assertThat(failure.flags()).contains("-Dseed=42");
+    assertThat(failure.row("command"))
+        .containsPattern("Faulty exit --port \\d+ --bind 127.0.0.1 --dir .+\nin ");
+    assertThat(failure.row("note")).contains("ignore each --name value pair");
+  }
+
+  @Test
+  void longStackTrace_keepsItsMessage() throws Exception {
+    assertThat(failure(faulty("deep")).row("output")).contains("java.lang.StackOverflowError");
+  }
+
+  @Test
+  void pythonsBufferedOutput_isShown() throws Exception {
+    assumeTrue(ServerCommand.isInstalled("python3"), "python3 is not installed");
+    String script =
+        """
+        import socket, sys
+        print('\\033[32mlistening\\033[0m')
+        server = socket.create_server(('127.0.0.1', int(sys.argv[2])))
+        while True: server.accept()[0].close()
+        """;
+    assertThat(failure(List.of("python3", "-c", script)).row("output"))
+        .isEqualTo("server is running:\nlistening");
   }
 
   @Test
   void missingProgram_isNamed() throws Exception {
-    assertThat(failure(List.of("./no-such-server")).getMessage()).contains("no-such-server");
+    assertThat(failure(List.of("./no-such-server")).getMessage())
+        .contains("no-such-server")
+        .doesNotContain("--name value");
   }
 
   @Test
@@ -136,6 +166,8 @@ class MisbehavingServerTest {
     StageFailure failure = failure(faulty("hang"), Duration.ofSeconds(1), Duration.ofMinutes(2));
     assertThat(failure.row("did")).endsWith("c1 > \"PING\\r\\n\"");
     assertThat(failure.row("got")).isEqualTo("nothing within 1 s");
+    assertThat(failure.row("note")).contains("inline command");
+    assertThat(failure.row("command")).contains("Faulty hang --port");
   }
 
   @Test
@@ -147,7 +179,9 @@ class MisbehavingServerTest {
 
   @Test
   void invalidReply_isShownAsBytes() throws Exception {
-    assertThat(failure(faulty("garbage")).row("got")).contains("invalid RESP", "\"PONG\\n\"");
+    StageFailure failure = failure(faulty("garbage"));
+    assertThat(failure.row("got")).contains("invalid RESP", "\"PONG\\n\"");
+    assertThat(failure.row("note")).isEmpty();
   }
 
   @Test

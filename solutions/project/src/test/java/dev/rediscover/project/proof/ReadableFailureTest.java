@@ -95,6 +95,34 @@ class ReadableFailureTest {
   }
 
   @Test
+  void savedTranscript_namesItsCheckAndItsVerdict() throws Exception {
+    try (StageRun refused = Checks.newRun(ServerCommand.of("./no-such-server"), Checks.LIMIT)) {
+      StageFailure failure = Checks.all().getFirst().run(refused).orElseThrow();
+      assertThat(file(failure, "saved", "transcript.txt"))
+          .startsWith("  check     p1.1 ping_repliesPong\n  expected  ")
+          .containsSubsequence(
+              "  got  ", "  rule      the server starts", "--seed", "start server");
+    }
+  }
+
+  @Test
+  void serverThatHasAnswered_getsNoStartupHint() {
+    StageServer server = run.server("server").start();
+    StageClient client = server.connect().inline();
+    server.kill();
+    assertThat(failureOf(() -> client.expect(PONG, "PING")).row("note")).isEmpty();
+  }
+
+  @Test
+  void longReply_isShownAroundItsFirstDifference_alsoAmongAlternatives() {
+    StageClient client = run.server("server").start().connect();
+    String half = "a".repeat(500);
+    StageFailure failure =
+        failureOf(() -> client.expect(NIL.or(bulk(half + "x" + half)), "ECHO", half + "y" + half));
+    assertThat(failure.row("got")).containsSubsequence("offset 500", "aaxaa", "aayaa");
+  }
+
+  @Test
   void pipelineFailure_namesItsRequest() {
     StageServer server = run.server("server").start();
     List<String> words = IntStream.range(0, 100).mapToObj(i -> "w" + i).toList();

@@ -114,6 +114,24 @@ class MisbehavingRaftProgramTest {
   }
 
   @Test
+  void lastLineWithoutANewline_isShownButIsNoAnswer() throws IOException {
+    var screen = example(STARTED + "os.write(1, b'done')");
+    assertThat(screen).containsEntry("got", "the program exited with status 0");
+    assertThat(screen.get("lines")).endsWith("< done\n! that line does not end with a newline");
+
+    var hanging = command(STARTED + "os.write(1, b'done'); time.sleep(600)");
+    screen = screen(new RaftProgram(hanging, SHORT, LONG), MisbehavingRaftProgramTest::simulate);
+    assertThat(screen.get("lines")).endsWith("does not end with a newline");
+  }
+
+  @Test
+  void longStackTrace_keepsItsMessageWithoutColors() throws IOException {
+    String trace = "'\\033[31mTypeError: no term\\033[0m\\n' + '    at step (raft.mjs:1)\\n' * 40";
+    assertThat(example(STARTED + "sys.exit(" + trace + ")").get("stderr"))
+        .contains("\nTypeError: no term\n");
+  }
+
+  @Test
   void secondDone_isNotTakenForTheNextAnswer() throws IOException {
     assertThat(example(STARTED + "say('done\\ndone'); time.sleep(600)"))
         .containsEntry("got", "the line \"done\" after done");
@@ -172,7 +190,9 @@ class MisbehavingRaftProgramTest {
   @Test
   void silentProgram_isGivenTheStartLimit() throws IOException {
     var program = new RaftProgram(command("time.sleep(600)"), LONG, SHORT);
-    assertThat(screen(program, RaftProgram::start).get("got")).endsWith("did not greet in 1 s");
+    var screen = screen(program, RaftProgram::start);
+    assertThat(screen.get("got")).endsWith("did not greet in 1 s");
+    assertThat(screen.get("command")).containsSubsequence("main.py", "--port", "--raft-sim yes");
   }
 
   @Test
