@@ -234,7 +234,8 @@ public record RaftCluster(StageRun run, List<StageServer> nodes) {
         return reply;
       } else if (reply != null && !TRYAGAIN.accepts().test(reply)) {
         ReplyTypes.check(run, argv[0].toString(), reply);
-        throw run.failure(expected.description() + " from " + node.name(), reply.toString());
+        throw run.failure(
+            expected.description() + " from " + node.name(), expected.contrast(reply));
       } else if (System.nanoTime() > deadline && (reply != null || wait.equals(limit()))) {
         throw run.failure(
             expected.description() + " from " + node.name(),
@@ -281,7 +282,11 @@ public record RaftCluster(StageRun run, List<StageServer> nodes) {
 
   /// Checks a reply that the node may also withhold.
   public Optional<ServerReply> receiveIfAny(StageClient client, Expected expected) {
-    Optional<ServerReply> reply = client.tryReceive(SILENCE);
+    return receiveIfAny(client, expected, SILENCE);
+  }
+
+  public Optional<ServerReply> receiveIfAny(StageClient client, Expected expected, Duration wait) {
+    Optional<ServerReply> reply = client.tryReceive(wait);
     if (reply.isPresent() && !expected.accepts().test(reply.get())) {
       throw run.failure("no reply or " + expected.description(), reply.get().toString());
     }

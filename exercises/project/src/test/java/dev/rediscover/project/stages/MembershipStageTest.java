@@ -15,14 +15,21 @@ import dev.rediscover.project.harness.RaftCluster;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageServer;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Stage p8.4. Replacing a member of a running group: n3 has failed for good, and n4 is new. The
-/// checks share the group, which works because a membership change may be repeated. The last three
+/// checks share the group, which works because a membership change may be repeated. The last four
 /// share a second group without frequent snapshots, which would repair a wrong configuration.
 @Exercise("p8.4")
 class MembershipStageTest extends Stage {
+  /// How long a server may take to repeat a request once the group has a leader again.
+  private static final long RETRY_MILLIS = 2000;
+
+  /// Longer than the given host keeps a request.
+  private static final Duration GIVE_UP = Duration.ofSeconds(8);
+
   private RaftCluster cluster;
   private StageServer added;
   private List<StageServer> survivors;
@@ -135,18 +142,8 @@ class MembershipStageTest extends Stage {
 
   @Test
   void uncommittedChange_blocksTheNextAndIsUndone() {
-    startSecondGroup();
-    StageServer leader =
-        cluster.cutOffLeader(
-            cluster.founders(),
-            node -> without(cluster.founders(), node).forEach(StageServer::kill),
-            () -> RaftCluster.start(cluster.founders()));
+    StageServer leader = leaderWithoutFollowers();
     List<StageServer> followers = without(cluster.founders(), leader);
-    // These writes put the configuration at an index that the next leaders do not reach.
-    for (String key : random.words(30)) {
-      cluster.connect(leader).send("DEL", key);
-    }
-    leader.connect().expect(PONG, "PING");
     rule("a change waits until the previous one is committed, so a leader cannot act alone");
     for (StageServer follower : followers) {
       cluster.expectNoResult(cluster.connect(leader), "RAFT.REMOVE", follower.name());
@@ -157,11 +154,66 @@ class MembershipStageTest extends Stage {
     leader.start();
     cluster.awaitSameSize(cluster.founders());
     rule("a node whose log loses a configuration returns to the previous one");
-    // After this write only the old leader can win, with the vote of the node that it had removed.
-    followers.getFirst().kill();
+    expectPreviousConfiguration(followers.getFirst(), followers.getLast());
+  }
+
+  /// A restart may rebuild the configuration and so hide a wrong one, so this leader only pauses.
+  @Test
+  void overwrittenChange_isUndoneWithoutARestart() {
+    StageServer leader = leaderWithoutFollowers();
+    StageServer removed = without(cluster.founders(), leader).getFirst();
+    StageServer other = without(cluster.founders(), leader).getLast();
+    rule("RAFT.REMOVE replies +OK only once the new configuration is committed");
+    StageClient client = cluster.connect(leader);
+    client.send("RAFT.REMOVE", removed.name());
+    // A server that has given up on the request is unlikely to pass it to the next leader.
+    cluster.receiveIfAny(client, RaftCluster.TRYAGAIN, GIVE_UP);
+    silence(leader);
+    rule("the other two members elect a leader, which overwrites the uncommitted entries");
+    write(RaftCluster.start(List.of(removed, other)));
+    RaftCluster.start(List.of(leader));
+    cluster.expect(leader, OK, "SET", random.word(), "x");
+    if (receivesWrites(removed, leader)) {
+      rule("a running node whose log loses a configuration returns to the previous one");
+      expectPreviousConfiguration(removed, other);
+    } else {
+      run.note("the request has taken effect after all, which is allowed");
+      rule("RAFT.ADD makes a node a member, and it receives all data");
+      cluster.add(leader, removed);
+    }
+  }
+
+  /// Whether a node is still a member, after a pending request has had time to remove it.
+  private boolean receivesWrites(StageServer node, StageServer through) {
+    awaitClock(System.currentTimeMillis() + RETRY_MILLIS);
+    cluster.expect(through, OK, "SET", random.word(), "x");
+    long size = cluster.awaitSameSize(without(cluster.running(), node));
+    StageClient client = cluster.connect(node);
+    return happens(() -> integer(size).accepts().test(client.call("DBSIZE")));
+  }
+
+  /// Kills the followers of the second group, and returns their leader.
+  private StageServer leaderWithoutFollowers() {
+    startSecondGroup();
+    StageServer leader =
+        cluster.cutOffLeader(
+            cluster.founders(),
+            node -> without(cluster.founders(), node).forEach(StageServer::kill),
+            () -> RaftCluster.start(cluster.founders()));
+    // These writes put the configuration at an index that the next leaders do not reach.
+    for (String key : random.words(30)) {
+      cluster.connect(leader).send("DEL", key);
+    }
+    leader.connect().expect(PONG, "PING");
+    return leader;
+  }
+
+  /// After the first write only the old leader can win, with the vote of the node that it removed.
+  private void expectPreviousConfiguration(StageServer removed, StageServer other) {
+    removed.kill();
     write(cluster.running());
-    followers.getLast().kill();
-    followers.getFirst().start();
+    other.kill();
+    removed.start();
     write(cluster.running());
   }
 
