@@ -186,7 +186,7 @@ public final class Workload {
   }
 
   private String value() {
-    return random.bytes(random.oneOf(List.of(0, 5, 20, 70, 400))) + "\r\nx";
+    return " " + random.bytes(random.oneOf(List.of(0, 5, 20, 70, 400))) + "\r\nx\n";
   }
 
   private int ttl() {

@@ -9,6 +9,7 @@ import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -50,10 +51,13 @@ class AofRewriteStageTest extends Stage {
     long setBy = System.currentTimeMillis();
     Object[] push = Stream.concat(Stream.of("RPUSH", keys.get(3)), Stream.of(elements)).toArray();
     client.expect(integer(elements.length), push);
+    String name = random.word();
+    BoundaryValues.set(client, name);
     rule("the rewritten log has every value, and every deadline as an absolute time");
     rewrite(client);
     client = server.restart().connect();
     client.expect(bulk(value), "GET", keys.get(0));
+    BoundaryValues.expect(client, name);
     client.expect(integer(-1), "PTTL", keys.get(0));
     client.expect(bulks("a", "b"), "LRANGE", keys.get(2), 0, -1);
     client.expect(bulks(elements), "LRANGE", keys.get(3), 0, -1);

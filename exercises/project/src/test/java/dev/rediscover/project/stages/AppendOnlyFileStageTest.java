@@ -8,6 +8,7 @@ import static dev.rediscover.project.harness.Expected.error;
 import static dev.rediscover.project.harness.Expected.integer;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
@@ -70,12 +71,16 @@ class AppendOnlyFileStageTest extends Stage {
     client.expect(OK, "SET", keys.get(5), "x");
     client.expect(OK, "SET", keys.get(6), "x");
     client.expect(integer(2), "DEL", keys.get(5), keys.get(4), keys.get(6));
+    String name = random.word();
+    BoundaryValues.set(client, name);
     client = server.restart().connect();
     client.expect(integer(0), "EXISTS", keys.get(4), keys.get(5), keys.get(6));
     client.expect(bulks("c", "b", "a"), "LRANGE", keys.get(3), 0, -1);
     client.expect(bulk(-5_000_000_000L), "GET", keys.get(2));
     client.expect(bulk(""), "GET", keys.get(1));
     client.expect(bulk(large), "GET", keys.get(0));
+    rule("the replay restores every byte of a key and of a value");
+    BoundaryValues.expect(client, name);
   }
 
   @Test

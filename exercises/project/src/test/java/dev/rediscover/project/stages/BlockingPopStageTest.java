@@ -15,6 +15,7 @@ import static dev.rediscover.project.harness.RandomCommands.STRINGS;
 import static dev.rediscover.project.stages.EchoStageTest.WRONG_ARITY;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.RandomCommands;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -77,6 +78,14 @@ class BlockingPopStageTest extends Stage {
     rule("a client that was served no longer waits on its other keys");
     producer.expect(integer(1), "RPUSH", spare, "x");
     producer.expect(integer(1), "LLEN", spare);
+    rule("a blocked client receives the key and the element unchanged, even an empty one");
+    BoundaryValues.byKey(random.word())
+        .forEach((list, element) -> {
+          consumers.getFirst().send("BLPOP", list, 0);
+          producer.awaitInfo("blocked_clients", 1);
+          producer.expect(integer(1), "RPUSH", list, element);
+          consumers.getFirst().receive(bulks(list, element));
+        });
   }
 
   @Test

@@ -34,6 +34,11 @@ class CountersStageTest extends Stage {
     client.expect(integer(1 - start), "INCRBY", key, -2 * start);
     client.expect(integer(2 - start), "INCR", key);
     client.expect(integer(Long.MAX_VALUE), "INCRBY", random.word(), Long.MAX_VALUE);
+    client.expect(integer(Long.MIN_VALUE), "INCRBY", key + "min", Long.MIN_VALUE);
+    rule("an increment or a result of 0 is not special");
+    client.expect(integer(0), "INCRBY", key + "zero", 0);
+    client.expect(bulk(0), "GET", key + "zero");
+    client.expect(integer(1), "EXISTS", key + "zero");
     rule("a wrong number of arguments is an error");
     for (String command : List.of("INCR", "INCR k 1", "INCRBY k", "INCRBY k 1 1")) {
       client.expect(WRONG_ARITY, command);

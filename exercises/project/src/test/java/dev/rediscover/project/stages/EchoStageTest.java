@@ -6,6 +6,7 @@ import static dev.rediscover.project.harness.Expected.error;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
@@ -31,6 +32,8 @@ class EchoStageTest extends Stage {
     }
     rule("the length of a bulk string counts bytes, and UTF-8 encodes é as two");
     client.expect(bulk("caf\303\251"), "ECHO", "caf\303\251");
+    rule("only spaces separate words, and ECHO returns every other byte unchanged");
+    BoundaryValues.WORDS.forEach(word -> client.expect(bulk(word), "ECHO", word));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.ClusterFixture;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.Stage;
@@ -24,6 +25,9 @@ class HashSlotsStageTest extends Stage {
     StageClient client = node().connect();
     rule("the slot of a key is its CRC16 modulo 16384");
     for (String key : List.of("123456789", random.word(), random.word() + "\351\377")) {
+      client.expect(integer(ClusterFixture.slotOf(key)), "CLUSTER", "KEYSLOT", key);
+    }
+    for (String key : BoundaryValues.ALL) {
       client.expect(integer(ClusterFixture.slotOf(key)), "CLUSTER", "KEYSLOT", key);
     }
     rule("only the text between the first { and the next } is hashed, unless it is empty");

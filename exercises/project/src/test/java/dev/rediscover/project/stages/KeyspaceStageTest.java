@@ -7,6 +7,7 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static dev.rediscover.project.stages.EchoStageTest.WRONG_ARITY;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageServer;
@@ -30,6 +31,11 @@ class KeyspaceStageTest extends Stage {
     }
     rule("keys are case-sensitive");
     client.expect(NIL, "GET", key.toUpperCase(Locale.ROOT));
+    rule("a value is returned unchanged, also if it looks like a number or like RESP");
+    for (String value : BoundaryValues.WORDS) {
+      client.expect(OK, "SET", key, value);
+      client.expect(bulk(value), "GET", key);
+    }
     rule("a wrong number of arguments is an error");
     for (String command : List.of("SET k", "GET", "GET k k", "DEL", "EXISTS", "DBSIZE k")) {
       client.expect(WRONG_ARITY, command);

@@ -14,6 +14,7 @@ import static dev.rediscover.project.harness.RandomCommands.STRINGS;
 import static dev.rediscover.project.stages.EchoStageTest.WRONG_ARITY;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.RandomCommands;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
@@ -49,6 +50,14 @@ class ListsStageTest extends Stage {
     client.expect(integer(4), "RPUSH", key, "", bytes, bytes, "");
     client.expect(bulk(""), "LPOP", key);
     client.expect(bulks(bytes, bytes, ""), "LRANGE", key, 0, -1);
+    String other = random.word();
+    for (String element : BoundaryValues.ALL) {
+      client.expect(integer(1), "RPUSH", other, element);
+      client.expect(integer(2), "LPUSH", other, element);
+      client.expect(bulks(element, element), "LRANGE", other, 0, -1);
+      client.expect(bulk(element), "LPOP", other);
+      client.expect(bulk(element), "LPOP", other);
+    }
     rule("a wrong number of arguments is an error");
     for (String command : List.of("RPUSH k", "LPUSH k", "LPOP", "LLEN k k", "LRANGE k 0", "TYPE")) {
       client.expect(WRONG_ARITY, (Object[]) command.split(" "));

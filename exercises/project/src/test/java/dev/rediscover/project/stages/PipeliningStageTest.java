@@ -8,6 +8,7 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static dev.rediscover.project.stages.EchoStageTest.WRONG_ARITY;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -25,7 +26,7 @@ class PipeliningStageTest extends Stage {
     StageClient client = server.connect();
     StageClient other = server.connect();
     rule("a request may arrive in any number of pieces");
-    String text = random.word() + "\r\n" + random.word();
+    String text = " " + random.word() + "\r\n" + random.word() + "\r\n";
     for (String request : List.of(ServerReply.command("ECHO", text), "PING\r\n")) {
       for (int i = 0; i < request.length(); i++) {
         client.sendRaw(request.substring(i, i + 1));
@@ -41,6 +42,7 @@ class PipeliningStageTest extends Stage {
     StageClient client = sharedServer().connect();
     rule("pipelined requests get one reply each, in order");
     client.pipeline(random.words(2000), word -> List.of("ECHO", word), Expected::bulk);
+    client.pipeline(BoundaryValues.ALL, value -> List.of("ECHO", value), Expected::bulk);
   }
 
   @Test

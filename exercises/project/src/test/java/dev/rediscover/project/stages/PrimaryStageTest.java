@@ -8,6 +8,8 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static java.util.stream.Collectors.joining;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
+import dev.rediscover.project.harness.FirstDifference;
 import dev.rediscover.project.harness.ReplicaProbe;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -32,15 +34,21 @@ class PrimaryStageTest extends Stage {
     List.of(0, 10, 64, 300).forEach(length -> data.put(random.word(), random.bytes(length)));
     List.of("-5", "007", "5000000000").forEach(number -> data.put(random.word(), number));
     data.put(random.word(), random.bytes(20_000));
+    data.putAll(BoundaryValues.byKey(random.word()));
     data.forEach((key, value) -> client.expect(OK, "SET", key, value));
     rule("a primary answers the handshake, then sends FULLRESYNC and a snapshot of its data");
     var replicas = List.of(new ReplicaProbe(run, server), new ReplicaProbe(run, server));
     for (ReplicaProbe replica : replicas) {
       Map<String, String> snapshot = replica.fullResync("?", -1);
-      require(
-          snapshot.equals(data),
-          "the keys " + data.keySet() + " with their values",
-          snapshot.keySet().equals(data.keySet()) ? "other values" : snapshot.keySet());
+      data.forEach((key, value) -> {
+        ServerReply wanted = ServerReply.ofBulk(value);
+        ServerReply got = ServerReply.ofBulk(snapshot.get(key));
+        require(
+            got.equals(wanted),
+            wanted + " for the key " + ServerReply.show(key) + " in the snapshot",
+            got.text() == null ? "no such key" : FirstDifference.show(wanted, got));
+      });
+      require(snapshot.size() == data.size(), data.size() + " keys", snapshot.size() + " keys");
     }
     client.awaitInfo("role", "master");
     client.awaitInfo("connected_slaves", 2);
@@ -54,6 +62,11 @@ class PrimaryStageTest extends Stage {
       replica.expectWrite("SET", key, value);
       replica.expectWrite("DEL", key);
     }
+    BoundaryValues.byKey(random.word())
+        .forEach((each, bytes) -> {
+          client.expect(OK, "SET", each, bytes);
+          replicas.forEach(replica -> replica.expectWrite("SET", each, bytes));
+        });
     rule("a primary does not reply to REPLCONF ACK, and forgets a replica that disconnects");
     replicas.get(0).link().disconnect();
     replicas.get(1).acknowledge(replicas.get(1).offset());

@@ -8,6 +8,7 @@ import static dev.rediscover.project.harness.Expected.error;
 import static dev.rediscover.project.harness.Expected.integer;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.FakeBackend;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -45,6 +46,11 @@ class ProxyStageTest extends Stage {
     String large = random.bytes(300_000);
     client.expect(OK, "SET", key, large);
     client.expect(bulk(large), "GET", key);
+    rule("every byte of a key and of a value passes through in both directions");
+    String name = random.word();
+    BoundaryValues.set(client, name);
+    BoundaryValues.byKey(name).forEach((each, value) -> backend.awaitReceived("SET", each, value));
+    BoundaryValues.expect(client, name);
   }
 
   @Test

@@ -10,6 +10,7 @@ import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.ExpectedArrays.array;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -55,6 +56,11 @@ class PubSubStageTest extends Stage {
     subscribers.forEach(client -> client.receive(bulks("message", channel, message)));
     publisher.expect(integer(1), "PUBLISH", other, "");
     bystander.receive(bulks("message", other, ""));
+    rule("a message may contain any bytes");
+    for (String value : BoundaryValues.ALL) {
+      publisher.expect(integer(1), "PUBLISH", other, value);
+      bystander.receive(bulks("message", other, value));
+    }
     rule("a channel is not a key");
     publisher.expect(integer(0), "EXISTS", channel);
     publisher.expect(integer(0), "DEL", channel);

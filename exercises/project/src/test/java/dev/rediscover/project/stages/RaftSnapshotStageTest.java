@@ -9,6 +9,7 @@ import static dev.rediscover.project.harness.RaftCluster.without;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.RaftCluster;
 import dev.rediscover.project.harness.RaftCounter;
 import dev.rediscover.project.harness.Stage;
@@ -17,6 +18,7 @@ import dev.rediscover.project.harness.StageServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
@@ -162,6 +164,8 @@ class RaftSnapshotStageTest extends Stage {
     lagging.kill();
     cluster.expect(client, integerBetween(0, 1), "DEL", deleted);
     run.event(lagging.name(), "DEL " + deleted + " commits while " + lagging.name() + " is down");
+    Map<String, String> boundaries = BoundaryValues.byKey(random.word());
+    boundaries.forEach((each, bytes) -> cluster.expect(client, OK, "SET", each, bytes));
     for (int i = 0; i < 40; i++) {
       cluster.expect(client, OK, "SET", key, value);
     }
@@ -178,6 +182,8 @@ class RaftSnapshotStageTest extends Stage {
     counter.expectValue(lagging);
     cluster.expect(lagging, bulk(value), "GET", key);
     cluster.expect(lagging, NIL, "GET", deleted);
+    rule("a snapshot keeps every byte of a key and of a value");
+    boundaries.forEach((each, bytes) -> cluster.expect(lagging, bulk(bytes), "GET", each));
   }
 
   /// Starts n1 and n2, and connects to their leader.

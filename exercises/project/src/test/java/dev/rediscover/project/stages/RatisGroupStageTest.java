@@ -12,6 +12,7 @@ import static dev.rediscover.project.harness.RaftCluster.silence;
 import static dev.rediscover.project.harness.RaftCluster.without;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.RaftCluster;
 import dev.rediscover.project.harness.RaftCounter;
 import dev.rediscover.project.harness.RestartedVoter;
@@ -19,6 +20,7 @@ import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageServer;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// Stage p8.1. A replicated state machine on three processes. GET may still read the local state,
@@ -74,6 +76,9 @@ class RatisGroupStageTest extends Stage {
       client.eventually(integer(keys.size() - 5), "DBSIZE");
       client.eventually(bulk(binary + 0), "GET", keys.getFirst());
     }
+    Map<String, String> boundaries = BoundaryValues.byKey(random.word());
+    boundaries.forEach((key, value) -> cluster.expect(clients.getFirst(), OK, "SET", key, value));
+    boundaries.forEach((key, value) -> clients.getLast().eventually(bulk(value), "GET", key));
     rule("INFO has raft_role:follower on the nodes that do not lead");
     run.await(
         "one leader and two followers",

@@ -7,6 +7,7 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.RdbFixture;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -51,6 +52,11 @@ class RdbLoadingStageTest extends Stage {
     long since = System.currentTimeMillis();
     var snapshot = new RdbFixture();
     strings.put(random.bytes(70), "a binary key");
+    strings.putAll(BoundaryValues.byKey(random.word()));
+    for (int number : List.of(0, 127, 128, 32_767, 32_768, Integer.MAX_VALUE)) {
+      numbers.put(random.word(), number);
+      numbers.put(random.word(), -number - 1);
+    }
     strings.forEach(snapshot::put);
     numbers.forEach(snapshot::putInteger);
     snapshot.expireAt(since - 1000).put(keys.get(0), "x").put(keys.get(3), "x");

@@ -12,6 +12,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.FakePrimary;
 import dev.rediscover.project.harness.RdbFixture;
 import dev.rediscover.project.harness.SampleCommands;
@@ -44,14 +45,20 @@ class ReplicaStageTest extends Stage {
     StageClient client = replica.connect();
     client.awaitInfo("master_link_status", "down");
     rule("the replica loads the snapshot, and the stream starts directly after its last byte");
+    String loaded = random.word();
+    var snapshot = new RdbFixture().put(keys.get(0), value).put(keys.get(1), "41");
+    BoundaryValues.byKey(loaded).forEach(snapshot::put);
     primary.fullResync(
         random.replicationId(),
         random.between(1, 99_999),
-        new RdbFixture().put(keys.get(0), value).put(keys.get(1), "41"),
+        snapshot,
         ServerReply.command("SELECT", "0") + ServerReply.command("INCR", keys.get(1)));
     client.eventually(bulk(42), "GET", keys.get(1));
     client.expect(bulk(value), "GET", keys.get(0));
+    BoundaryValues.expect(client, loaded);
     rule("the replica applies each command of the stream");
+    String streamed = random.word();
+    BoundaryValues.byKey(streamed).forEach((key, bytes) -> primary.stream("SET", key, bytes));
     primary.stream("PING");
     primary.stream("MULTI");
     primary.stream("DEL", keys.get(0));
@@ -59,6 +66,7 @@ class ReplicaStageTest extends Stage {
     primary.stream("EXEC");
     client.eventually(bulks("a", "b"), "LRANGE", keys.get(2), 0, -1);
     client.expect(NIL, "GET", keys.get(0));
+    BoundaryValues.expect(client, streamed);
     rule("INFO shows the role and the state of the link");
     client.awaitInfo("role", "slave");
     client.awaitInfo("master_link_status", "up");

@@ -8,6 +8,7 @@ import static dev.rediscover.project.harness.Expected.error;
 import static dev.rediscover.project.harness.Expected.integer;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
@@ -42,6 +43,11 @@ class RespRequestsStageTest extends Stage {
       client.expect(bulk(value), "GET", key);
     }
     client.expect(NIL, "GET", key.replace('\377', '\376'));
+    rule("keys and values keep any bytes, including white space at either end");
+    String name = random.word();
+    BoundaryValues.set(client, name);
+    BoundaryValues.expect(client, name);
+    BoundaryValues.ALL.forEach(value -> client.expect(bulk(value), "ECHO", value));
     rule("an empty value exists, and is not an integer");
     client.expect(OK, "SET", key, "");
     client.expect(integer(1), "EXISTS", key);

@@ -5,6 +5,7 @@ import static dev.rediscover.project.harness.Expected.bulk;
 import static dev.rediscover.project.harness.Expected.integer;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.FakeBackend;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
@@ -42,6 +43,13 @@ class ScatterGatherStageTest extends Stage {
     argv.set(0, "del");
     client.expect(integer(30), argv.toArray());
     client.expect(integer(keys.size() - 30), "DBSIZE");
+    rule("the keys of a command that is split keep all their bytes");
+    String name = random.word();
+    BoundaryValues.set(client, name);
+    for (String command : List.of("EXISTS", "DEL")) {
+      var words = Stream.concat(Stream.of(command), BoundaryValues.byKey(name).keySet().stream());
+      client.expect(integer(BoundaryValues.ALL.size()), words.toArray());
+    }
   }
 
   @Test

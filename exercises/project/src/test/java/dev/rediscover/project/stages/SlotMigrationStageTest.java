@@ -9,6 +9,7 @@ import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.Expected.status;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.ClusterFixture;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.FlakyLink;
@@ -49,6 +50,7 @@ class SlotMigrationStageTest extends Stage {
     source.expect(integer(1), "DEL", other);
     source.expect(OK, "SET", tag + "p", "x");
     source.expect(OK, "SET", tag + "e", "x", "PX", 1);
+    BoundaryValues.set(source, tag);
     ClusterFixture.beginMove(slot, source, target);
     rule("if the target is unreachable, MIGRATE fails and the source keeps the key");
     source.expect(
@@ -65,12 +67,13 @@ class SlotMigrationStageTest extends Stage {
     migrate(source, nodes.get(1), tag + "l", OK);
     migrate(source, nodes.get(1), tag + "l", status("NOKEY"));
     migrate(source, nodes.get(1), tag + "p", OK);
+    BoundaryValues.byKey(tag).keySet().forEach(key -> migrate(source, nodes.get(1), key, OK));
     rule("an expired key is missing");
     awaitClock(System.currentTimeMillis() + 1);
     migrate(source, nodes.get(1), tag + "e", status("NOKEY"));
     rule("MIGRATE moves a key of any type, with its deadline");
     source.eventually(integer(0), "CLUSTER", "COUNTKEYSINSLOT", slot);
-    target.expect(integer(3), "CLUSTER", "COUNTKEYSINSLOT", slot);
+    target.expect(integer(3 + BoundaryValues.ALL.size()), "CLUSTER", "COUNTKEYSINSLOT", slot);
     ClusterFixture.finishMove(slot, source, target);
     target.expect(bulk(value), "GET", tag + "s");
     // A deadline that is transferred as a TTL shifts by the duration of the transfer.
@@ -79,6 +82,7 @@ class SlotMigrationStageTest extends Stage {
     expectTtl(target, tag + "l", 900_000 + elapsed, since - 2 * elapsed);
     target.expect(integer(-1), "PTTL", tag + "p");
     target.expect(bulks("a", "b"), "LRANGE", tag + "l", 0, -1);
+    BoundaryValues.expect(target, tag);
   }
 
   @Test

@@ -11,6 +11,7 @@ import static dev.rediscover.project.harness.Expected.status;
 import static dev.rediscover.project.harness.ExpectedArrays.array;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
@@ -80,6 +81,10 @@ class SortedSetsStageTest extends Stage {
     String ties = random.word();
     client.expect(integer(5), "ZADD", ties, 0, "\u00e9", "-0", "b", 0, "ab", 0, "a", 0, "B");
     client.expect(bulks("B", "a", "ab", "b", "\u00e9"), "ZRANGE", ties, 0, -1);
+    String binary = random.word();
+    BoundaryValues.ALL.forEach(member -> client.expect(integer(1), "ZADD", binary, 0, member));
+    String[] sorted = BoundaryValues.ALL.stream().sorted().toArray(String[]::new);
+    client.expect(bulks(sorted), "ZRANGE", binary, 0, -1);
   }
 
   @Test

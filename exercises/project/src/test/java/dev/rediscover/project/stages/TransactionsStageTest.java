@@ -14,6 +14,7 @@ import static dev.rediscover.project.harness.Expected.status;
 import static dev.rediscover.project.harness.ExpectedArrays.array;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.ServerReply;
 import dev.rediscover.project.harness.Stage;
@@ -45,6 +46,10 @@ class TransactionsStageTest extends Stage {
     client.expect(integer(start + 2), "INCR", key);
     queue(client);
     client.expect(array(), "EXEC");
+    rule("a queued command keeps every byte of its arguments");
+    queue(client);
+    BoundaryValues.ALL.forEach(value -> client.expect(QUEUED, "ECHO", value));
+    client.expect(bulks(BoundaryValues.ALL.toArray(String[]::new)), "EXEC");
   }
 
   @Test

@@ -50,6 +50,10 @@ class TtlStageTest extends Stage {
     awaitClock(after + 60);
     client.expect(bulk(1), "GET", key);
     client.expect(integerBetween(1, ttl - 50), "PTTL", key);
+    rule("a TTL may have more milliseconds than fit in 32 bits");
+    client.expect(OK, "SET", key, "1", "EX", 5_000_000);
+    awaitClock(System.currentTimeMillis());
+    expectTtl(client, key, 5_000_000_000L, since);
   }
 
   @Test
