@@ -4,7 +4,7 @@ import dev.rediscover.simulator.KillRates;
 import dev.rediscover.simulator.Simulation;
 import java.util.Map;
 
-/// Runs the scenario of exercise 6.6 with as many seeds as you like: how many, and on how many threads.
+/// Runs the scenario of exercise 6.7 with as many seeds as you like: how many, and on how many threads.
 /// With `rates` and a number it says how many seeds it takes to find what is wrong here.
 final class ClusterLab {
   private ClusterLab() {}

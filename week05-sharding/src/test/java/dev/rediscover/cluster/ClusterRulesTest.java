@@ -7,11 +7,11 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.Slots;
-import dev.rediscover.simulator.Simulation;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /// Who has failed, who gets a vote, whose slot it is.
 @Exercise(value = "6.6", points = 5)
@@ -24,9 +24,33 @@ class ClusterRulesTest {
 
   /// `a` itself has had no answer from `b`.
   private void suspect() {
-    cluster.node('b').pingSentAt = START;
     cluster.at(START + SmallCluster.TIMEOUT + 1);
-    detector.watch(cluster.node('b'));
+    cluster.node('b').set(Flags.SUSPECTED, true);
+  }
+
+  private void report(char reporter) {
+    cluster.node('b').reports.add(SmallCluster.id(reporter), cluster.courier.now());
+  }
+
+  private void fail() {
+    cluster.node('b').set(Flags.FAILED, true);
+  }
+
+  /// Calls the private method, because a `Detector` of an earlier release has no `hasQuorum`.
+  private boolean isFailure() {
+    try {
+      Method method = Detector.class.getDeclaredMethod("isFailure", ClusterNode.class);
+      return (boolean) ReflectionSupport.invokeMethod(method, detector, cluster.node('b'));
+    } catch (NoSuchMethodException renamed) {
+      throw new AssertionError("Detector must declare isFailure(ClusterNode)", renamed);
+    }
+  }
+
+  /// Whether all three checks pass for `r`.
+  private boolean grants(BusMessage.Header request) {
+    return votes.mayVote(request)
+        && votes.mayWin(cluster.node('r'), request)
+        && votes.isUpToDate(request);
   }
 
   @Test
@@ -62,17 +86,17 @@ class ClusterRulesTest {
     rule("one node's timeout means only PFAIL: FAIL needs a majority of the primaries")
         .did("a gets no reply from b for 1,001 ms")
         .expect(false)
-        .got(cluster.node('b').is(Flags.FAILED));
-    detector.reported(cluster.node('b'), cluster.node('c'), true);
+        .got(isFailure());
+    report('c');
     rule("two of five primaries are not a majority")
         .did("c reports b, too")
         .expect(false)
-        .got(cluster.node('b').is(Flags.FAILED));
-    detector.reported(cluster.node('b'), cluster.node('d'), true);
+        .got(isFailure());
+    report('d');
     rule("three of five primaries, including this one, are a majority: PFAIL becomes FAIL")
         .did("d reports b, too")
         .expect(true)
-        .got(cluster.node('b').is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
@@ -80,63 +104,59 @@ class ClusterRulesTest {
   void replica_hasNoVoice() {
     map.be(cluster.node('r'));
     suspect();
-    detector.reported(cluster.node('b'), cluster.node('c'), true);
-    detector.reported(cluster.node('b'), cluster.node('d'), true);
+    report('c');
+    report('d');
     rule("a replica does not count itself toward the majority")
         .did("this node is r, a replica, and marks b PFAIL", "c and d report b", "five primaries")
         .expect(false)
-        .got(cluster.node('b').is(Flags.FAILED));
-    detector.reported(cluster.node('b'), cluster.node('e'), true);
+        .got(isFailure());
+    report('e');
     rule("three of five primaries are a majority")
         .did("e reports b, too")
         .expect(true)
-        .got(cluster.node('b').is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
   @SeeHint(1)
   void node_thatAnswersHere_doesNotFailByWhatOthersSay() {
     for (char reporter : new char[] {'c', 'd', 'e'}) {
-      detector.reported(cluster.node('b'), cluster.node(reporter), true);
+      report(reporter);
     }
     rule("a node marks a peer FAIL only if it has marked that peer PFAIL itself")
         .did("c, d and e report b", "b replies to a")
         .expect(false)
-        .got(cluster.node('b').is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
   void primary_votesOnceInAnEpoch() {
-    detector.failed(cluster.node('b'));
+    fail();
     map.currentEpoch = 6;
-    votes.asked(cluster.node('r'), SmallCluster.request(5, 2));
     rule("a vote request from an older epoch is refused")
         .did("currentEpoch is 6", "r asks for a vote in epoch 5")
-        .expect(List.of())
-        .got(cluster.sent());
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
+        .expect(false)
+        .got(grants(SmallCluster.request(5, 2)));
     rule("a primary votes for an up-to-date replica whose primary is marked FAIL")
         .did("r asks for a vote in epoch 6")
-        .expect(List.of("Vote to r"))
-        .got(cluster.sent());
-    cluster.at(START + 60_000);
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
+        .expect(true)
+        .got(grants(SmallCluster.request(6, 2)));
+    map.votedEpoch = 6;
     rule("a primary casts at most one vote in each epoch")
-        .did("r asks for a vote in epoch 6 again")
-        .expect(List.of())
-        .got(cluster.sent());
+        .did("a votes in epoch 6", "r asks for a vote in epoch 6 again")
+        .expect(false)
+        .got(grants(SmallCluster.request(6, 2)));
   }
 
   @Test
   void vote_survivesARestart() {
-    detector.failed(cluster.node('b'));
+    fail();
     map.currentEpoch = 6;
     map.votedEpoch = 6;
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
     rule("the last vote is in map.votedEpoch, which is persisted and survives a restart")
         .did("a restarts with lastVoteEpoch 6 in nodes.conf", "r asks for a vote in epoch 6")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(6, 2)));
   }
 
   @Test
@@ -144,11 +164,10 @@ class ClusterRulesTest {
   void replicaOfAnUnknownPrimary_getsNoVote() {
     map.currentEpoch = 6;
     cluster.node('r').follow(null);
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2, BusMessage.FORCED));
     rule("a replica whose primary is unknown (null) gets no vote")
         .did("a does not know the primary of r", "r sends a FORCED vote request")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(6, 2, BusMessage.FORCED)));
   }
 
   @Test
@@ -156,19 +175,18 @@ class ClusterRulesTest {
   void forcedRequest_skipsOnlyTheFailCheck() {
     map.currentEpoch = 6;
     int marks = BusMessage.FORCED | BusMessage.PAUSED;
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2, marks));
     rule("FORCED is one bit of the marks, and other bits may be set too")
         .did("b is healthy", "r asks for a vote with FORCED and PAUSED set")
-        .expect(List.of("Vote to r"))
-        .got(cluster.sent());
+        .expect(true)
+        .got(grants(SmallCluster.request(6, 2, marks)));
 
+    cluster.node('b').votedAt = START;
     map.currentEpoch = 7;
     cluster.at(START + 1);
-    votes.asked(cluster.node('r'), SmallCluster.request(7, 2, BusMessage.FORCED));
     rule("the wait of two node timeouts applies to a FORCED request too")
         .did("a votes for r", "1 ms later, r sends a FORCED request in epoch 7")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(7, 2, BusMessage.FORCED)));
   }
 
   @Test
@@ -193,29 +211,26 @@ class ClusterRulesTest {
   @Test
   @SeeHint(4)
   void nextElectionForTheSamePrimary_comesTwoTimeoutsLater() {
-    detector.failed(cluster.node('b'));
-    map.currentEpoch = 6;
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
-    cluster.sent();
+    fail();
+    map.votedEpoch = 6;
+    cluster.node('b').votedAt = START;
     map.currentEpoch = 7;
     cluster.at(START + 2 * SmallCluster.TIMEOUT - 1);
-    votes.asked(cluster.node('r'), SmallCluster.request(7, 2));
     rule("after a vote, no replica of the same primary gets another for two node timeouts")
         .did("a votes for a replica of b", "1,999 ms later one asks in epoch 7; a timeout is 1,000")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(7, 2)));
     cluster.at(START + 2 * SmallCluster.TIMEOUT);
-    votes.asked(cluster.node('r'), SmallCluster.request(7, 2));
     rule("after exactly two node timeouts, a replica of the same primary can get a vote")
         .did("one asks 2,000 ms after the first vote")
-        .expect(List.of("Vote to r"))
-        .got(cluster.sent());
+        .expect(true)
+        .got(grants(SmallCluster.request(7, 2)));
   }
 
   @Test
   @SeeHint(4)
   void waitAfterAVote_appliesToThatPrimaryOnly() {
-    detector.failed(cluster.node('b'));
+    fail();
     cluster.node('c').votedAt = START;
     cluster.at(START + 1);
     rule("the wait of two node timeouts is kept for each primary, in its votedAt")
@@ -239,80 +254,73 @@ class ClusterRulesTest {
   @Test
   @SeeHint(2)
   void majority_countsReportsForTwoNodeTimeouts() {
-    ClusterNode b = cluster.node('b');
-    detector.reported(b, cluster.node('c'), true);
+    report('c');
     suspect();
     cluster.at(START + 2_001);
-    detector.reported(b, cluster.node('d'), true);
+    report('d');
     rule("a failure report that is older than two node timeouts does not count")
         .did("the node timeout is 1,000 ms", "c reports b at 0 ms", "a marks b PFAIL")
-        .did("d reports b at 2,001 ms", "is b marked FAIL?")
+        .did("d reports b at 2,001 ms", "isFailure(b)")
         .expect(false)
-        .got(b.is(Flags.FAILED));
+        .got(isFailure());
     cluster.at(START + 4_001);
-    detector.reported(b, cluster.node('e'), true);
+    report('e');
     rule("a failure report counts for two node timeouts, as in reports(node)")
         .did("the node timeout is 1,000 ms", "a marks b PFAIL", "d reports b at 2,001 ms")
-        .did("e reports b at 4,001 ms", "is b marked FAIL?")
+        .did("e reports b at 4,001 ms", "isFailure(b)")
         .expect(true)
-        .got(b.is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
   void nodeWithoutSlots_hasNoVote() {
-    detector.failed(cluster.node('b'));
+    fail();
     map.currentEpoch = 6;
     for (int slot = 0; slot < 10; slot++) {
       map.give(slot, cluster.node('c'));
     }
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
     rule("only primaries that own slots vote")
         .did("a has given its slots to c", "r asks for a vote")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(6, 2)));
   }
 
   @Test
   @SeeHint(4)
   void replicaOfALivingPrimary_getsNoVote() {
     map.currentEpoch = 6;
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
     rule("a replica of a healthy primary gets no vote")
         .did("b replies to a", "r asks for a vote to replace b")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(6, 2)));
     suspect();
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2));
     rule("a vote requires FAIL; PFAIL is not enough")
         .did("only a has marked b PFAIL", "r asks for a vote to replace b")
-        .expect(List.of())
-        .got(cluster.sent().stream().filter(message -> message.startsWith("Vote")).toList());
-    votes.asked(cluster.node('r'), SmallCluster.request(6, 2, BusMessage.FORCED));
+        .expect(false)
+        .got(grants(SmallCluster.request(6, 2)));
     rule("a FORCED request, from a manual failover, does not require FAIL")
         .did("an operator tells r to take over", "r asks for a vote to replace b")
-        .expect(List.of("Vote to r"))
-        .got(cluster.sent());
+        .expect(true)
+        .got(grants(SmallCluster.request(6, 2, BusMessage.FORCED)));
   }
 
   @Test
   @SeeHint(5)
   void replicaWithAnOldMap_getsNoVote() {
-    detector.failed(cluster.node('b'));
+    fail();
     map.currentEpoch = 9;
     map.give(15, cluster.node('c'));
-    votes.asked(cluster.node('r'), SmallCluster.request(9, 2));
     rule("a replica gets no vote if one of its slots is claimed with a higher configEpoch")
         .did(
             "c owns slot 15 with configEpoch 3",
             "r claims slots 10 to 19 with configEpoch 2, and asks for a vote")
-        .expect(List.of())
-        .got(cluster.sent());
+        .expect(false)
+        .got(grants(SmallCluster.request(9, 2)));
     map.unclaimed.add(15);
-    votes.asked(cluster.node('r'), SmallCluster.request(9, 2));
     rule("an unclaimed slot does not make a vote request stale")
         .did("c no longer claims slot 15", "r asks for a vote again")
-        .expect(List.of("Vote to r"))
-        .got(cluster.sent());
+        .expect(true)
+        .got(grants(SmallCluster.request(9, 2)));
   }
 
   @Test
@@ -341,29 +349,17 @@ class ClusterRulesTest {
   }
 
   @Test
-  @Timeout(120)
-  @SeeHint(6)
-  void nodesThatCrashAndAreCutOff_agreeInTheEnd() {
-    // So that an exercise that isn't done says so here and not as a broken run.
-    new FailureReports().count(0, 0);
-    votes.mayVote(SmallCluster.request(6, 2));
-    int seeds = Integer.getInteger("clusterSeeds", 15);
-    int threads = seeds > 15 ? 2 : 1;
-    Simulation.of(ClusterScenario::new).seeds(1, seeds).threads(threads).run();
-  }
-
-  @Test
   @SeeHint(1)
   void moreThanAMajority_failsTheNodeToo() {
     for (char reporter : new char[] {'c', 'd', 'e'}) {
-      detector.reported(cluster.node('b'), cluster.node(reporter), true);
+      report(reporter);
     }
     suspect();
 
     rule("PFAIL becomes FAIL when at least a majority of the primaries agree")
         .did("c, d and e report b", "then a marks b PFAIL: four of five primaries")
         .expect(true)
-        .got(cluster.node('b').is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
@@ -382,26 +378,24 @@ class ClusterRulesTest {
   void primaryWithoutSlots_countsItselfTowardAFailure() {
     SlotSet.of(0, 9).forEach(slot -> map.give(slot, cluster.node('c')));
     suspect();
-    detector.reported(cluster.node('b'), cluster.node('c'), true);
-    detector.reported(cluster.node('b'), cluster.node('d'), true);
+    report('c');
+    report('d');
     rule("this node adds one for itself if it is a primary, with or without slots")
         .did("a has given its slots to c; a majority is three", "a marks b PFAIL")
-        .did("c and d report b", "is b marked FAIL?")
+        .did("c and d report b", "isFailure(b)")
         .expect(true)
-        .got(cluster.node('b').is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
   @SeeHint(1)
   void failedNode_isNotAnnouncedAgain() {
-    detector.failed(cluster.node('b'));
-    cluster.sent();
-    List.of('c', 'd', 'e')
-        .forEach(name -> detector.reported(cluster.node('b'), cluster.node(name), true));
+    fail();
+    List.of('c', 'd', 'e').forEach(this::report);
     rule("isFailure requires PFAIL, so a node that is already marked FAIL is not announced again")
-        .did("b is marked FAIL", "c, d and e report b", "the messages that a sends")
-        .expect(List.of())
-        .got(cluster.sent());
+        .did("b is marked FAIL", "c, d and e report b", "isFailure(b)")
+        .expect(false)
+        .got(isFailure());
   }
 
   @Test
@@ -413,7 +407,7 @@ class ClusterRulesTest {
         .expect(false)
         .got(votes.mayWin(candidate, SmallCluster.request(6, 2, BusMessage.PAUSED)));
 
-    detector.failed(cluster.node('b'));
+    fail();
     var forced = SmallCluster.request(6, 2, BusMessage.FORCED);
     rule("a FORCED request is also eligible if the primary is marked FAIL")
         .did("b is marked FAIL", "mayWin for r, with FORCED set")
@@ -454,7 +448,7 @@ class ClusterRulesTest {
   void configEpochs_areComparedForEveryOwner() {
     Roles roles = new Roles(map, cluster.courier, new Handover(cluster.courier, cluster), cluster);
     Claims claims = new Claims(map, cluster.courier, roles, cluster);
-    detector.failed(cluster.node('b'));
+    fail();
     map.give(10, null);
     map.unclaimed.add(11);
     for (char name : new char[] {'a', 'b'}) {
@@ -479,9 +473,9 @@ class ClusterRulesTest {
     SlotSet.of(10, 49).forEach(slot -> map.give(slot, cluster.node('a')));
     suspect();
     rule("if the majority is one, a primary needs no reports to promote PFAIL to FAIL")
-        .did("only a owns slots", "a marks b PFAIL", "is b marked FAIL?")
+        .did("only a owns slots", "a marks b PFAIL", "isFailure(b)")
         .expect(true)
-        .got(cluster.node('b').is(Flags.FAILED));
+        .got(isFailure());
   }
 
   @Test
@@ -502,7 +496,7 @@ class ClusterRulesTest {
   @Test
   @SeeHint(4)
   void waitAfterAVote_followsTheConfiguredNodeTimeout() {
-    detector.failed(cluster.node('b'));
+    fail();
     cluster.node('b').votedAt = START;
     for (int timeout : new int[] {100, 15_000}) {
       var settings = SmallCluster.settings(timeout);

@@ -124,7 +124,7 @@ final class ClusterScenario implements Scenario {
 
   @Override
   public String owner(String rule, World world) {
-    return "6.6";
+    return "6.7";
   }
 
   @Override

@@ -4,13 +4,11 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.cluster.BusMessage.Header;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.SlotTable;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /// Five primaries, `a` to `e`, with ten slots each, and `r`, a replica of `b`. The node under test is `a`. A node
 /// fails after 1,000 ms without an answer.
-final class SmallCluster implements MembershipEffects {
+class SmallCluster implements MembershipEffects {
   static final int TIMEOUT = 1000;
 
   /// The clock's first reading: milliseconds since 1970, so it is far above 2^31.
@@ -20,7 +18,6 @@ final class SmallCluster implements MembershipEffects {
 
   final ClusterMap map = new ClusterMap(new SlotTable());
   final Courier courier = new Courier(map, this, new SplittableRandom(1), SETTINGS);
-  private final List<String> sent = new ArrayList<>();
 
   SmallCluster() {
     StringBuilder nodes = new StringBuilder();
@@ -71,22 +68,8 @@ final class SmallCluster implements MembershipEffects {
     return new Header(id('r'), epoch, configEpoch, 0, slots, id('b'), "", 1, 2, 2, true, marks);
   }
 
-  /// What was sent since the last question, as `Vote to r`.
-  List<String> sent() {
-    courier.end();
-    List<String> all = List.copyOf(sent);
-    sent.clear();
-    return all;
-  }
-
   @Override
-  public void send(Link link, BusMessage message) {
-    for (ClusterNode node : map.nodes()) {
-      if (node.link == link) {
-        sent.add(message.body().getClass().getSimpleName() + " to " + node.id.charAt(0));
-      }
-    }
-  }
+  public void send(Link link, BusMessage message) {}
 
   @Override
   public void connect(Link link, String host, int port) {}

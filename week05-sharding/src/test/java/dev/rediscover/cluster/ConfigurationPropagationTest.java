@@ -1,0 +1,206 @@
+package dev.rediscover.cluster;
+
+import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.Step;
+import dev.rediscover.sharding.Slots;
+import dev.rediscover.simulator.Simulation;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Slot claims and UPDATE messages. The configEpochs of `a` to `e` start at 1 to 5.
+@Exercise("6.7")
+@Step(7)
+@SeeHint(9)
+class ConfigurationPropagationTest {
+  private final FailoverFixture a = new FailoverFixture('a');
+  private final FailoverFixture b = new FailoverFixture('b');
+  private final FailoverFixture r = new FailoverFixture('r');
+
+  @Test
+  void claim_isDecidedForEachSlot() {
+    a.claim('c', 3, 15, 54);
+    checkRole(a, 'c', "primary of 15-29,50-54 with configEpoch 3", "each slot is decided by wins");
+    checkRole(a, 'a', "primary of 0-9 with configEpoch 1", "other shards leave this node alone");
+    a.check("a new slot owner is saved").expect(true).got(a.isSaved);
+
+    a.claim('e', 5, Slots.COUNT - 1, Slots.COUNT - 1);
+    checkRole(a, 'e', "primary of 40-49,16383-16383 with configEpoch 5", "the last slot counts");
+  }
+
+  @Test
+  void importedSlot_isLeftToTheMigration() {
+    a.run(
+        "this node is importing slot 12",
+        () -> a.map.table().importFrom(12, a.map.asOwner(a.node('b'))));
+    a.claim('r', 6, 10, 19);
+    checkRole(a, 'r', "primary of 10-11,13-19 with configEpoch 6", "an imported slot is skipped");
+  }
+
+  @Test
+  void oldPrimary_stepsDown() {
+    b.claim('r', 6, 10, 19);
+    checkRole(b, 'b', "replica of r", "a primary that loses its last slot follows the claimant");
+    b.check("it connects to its new primary once")
+        .expect(List.of("replicate r"))
+        .got(b.dataEffects);
+  }
+
+  @Test
+  void sibling_followsTheWinner() {
+    r.replica('s', 'b', 0);
+    r.claim('s', 6, 10, 19);
+    checkRole(r, 'r', "replica of s", "a replica whose primary loses its last slot moves, too");
+  }
+
+  @Test
+  void shardThatKeepsASlot_keepsItsRoles() {
+    b.claim('c', 6, 11, 29);
+    checkRole(b, 'b', "primary of 10-10 with configEpoch 2", "a primary with a slot stays one");
+    r.claim('c', 6, 11, 29);
+    checkRole(r, 'r', "replica of b", "a replica stays with a primary that has a slot");
+  }
+
+  @Test
+  void staleClaim_changesNothing() {
+    b.claim('a', 1, 10, 19);
+    checkRole(b, 'b', "primary of 10-19 with configEpoch 2", "a stale claim takes nothing");
+    r.claim('b', 2, 10, 20);
+    r.check("a replica does not reconnect when its primary repeats its claim")
+        .expect(List.of())
+        .got(r.dataEffects);
+  }
+
+  @Test
+  void shardWithoutSlots_hasNothingToLose() {
+    String rule = "a shard that had no slots before the claim follows no claimant";
+    b.owns('c', 10, 19);
+    b.claim('d', 6, 10, 19);
+    checkRole(b, 'b', "primary of no slots with configEpoch 2", rule);
+    r.owns('c', 10, 19);
+    r.claim('d', 6, 10, 19);
+    checkRole(r, 'r', "replica of b", rule);
+
+    r.run("r does not know its primary", () -> r.node('r').follow(null));
+    r.claim('e', 7, 10, 19);
+    checkRole(r, 'r', "replica of an unknown node", rule);
+    checkRole(r, 'e', "primary of 10-19,40-49 with configEpoch 7", "such a node still applies it");
+  }
+
+  @Test
+  void emptiedPrimary_followsAnotherShardOnlyWithReplicaMigration() {
+    a.claim('c', 6, 0, 29);
+    checkRole(a, 'a', "replica of c", "with replica migration, an emptied primary always follows");
+
+    b.configure(false, false);
+    b.claim('c', 6, 10, 29);
+    checkRole(
+        b,
+        'b',
+        "primary of no slots with configEpoch 2",
+        "without replica migration, it does not follow a claimant that has other slots too");
+
+    r.configure(false, false);
+    r.replica('s', 'b', 0);
+    r.claim('s', 6, 10, 19);
+    checkRole(r, 'r', "replica of s", "a claim for exactly the shard's slots is always followed");
+  }
+
+  @Test
+  @Step(8)
+  @SeeHint(10)
+  void staleSender_getsOneUpdate() {
+    a.owns('d', 12, 14);
+    a.owns('c', 15, 19);
+    a.advertise('b', 2, 10, 19);
+    a.check("one UPDATE names the owner of the lowest slot that has a higher configEpoch")
+        .expect(List.of("UPDATE about d to b"))
+        .got(a.messages());
+
+    a.owns('a', 20, 20);
+    a.advertise('r', 0, 20, 20);
+    a.check("a replica is corrected too, and the owner may be this node")
+        .expect(List.of("UPDATE about a to r"))
+        .got(a.messages());
+
+    for (int slot : new int[] {0, Slots.COUNT - 1}) {
+      a.owns('e', slot, slot);
+      a.advertise('c', 2, slot, slot);
+      a.check("every slot is checked").expect(List.of("UPDATE about e to c")).got(a.messages());
+    }
+  }
+
+  @Test
+  @Step(8)
+  @SeeHint(10)
+  void currentSender_getsNoUpdate() {
+    a.advertise('r', 2, 0, 19);
+    a.check("an owner with a lower or equal configEpoch causes no UPDATE")
+        .expect(List.of())
+        .got(a.messages());
+    a.advertise('c', 1, 20, 29);
+    a.check("a node gets no UPDATE about itself").expect(List.of()).got(a.messages());
+
+    a.run("e no longer claims slot 49", () -> a.map.unclaimed.add(49));
+    a.advertise('b', 2, 49, 60);
+    a.check("an unclaimed slot causes no UPDATE").expect(List.of()).got(a.messages());
+    a.owns('d', 60, 60);
+    a.advertise('b', 2, 49, 60);
+    a.check("the search continues after an unclaimed slot")
+        .expect(List.of("UPDATE about d to b"))
+        .got(a.messages());
+  }
+
+  @Test
+  @Step(8)
+  @SeeHint(10)
+  void update_makesTheOldPrimaryStepDown() {
+    b.update('r', 6, 10, 19);
+    checkRole(
+        b, 'r', "primary of 10-19 with configEpoch 6", "an UPDATE sets role, epoch and slots");
+    checkRole(b, 'b', "replica of r", "an UPDATE is applied like a claim");
+  }
+
+  @Test
+  @Step(8)
+  @SeeHint(10)
+  void update_isSavedAndDeletesLostKeys() {
+    b.update('c', 4, 20, 29);
+    b.check("a new configEpoch is saved even if no slot moves").expect(true).got(b.isSaved);
+    b.update('c', 6, 15, 29);
+    b.check("an UPDATE goes through applyClaim, which deletes the keys of lost slots")
+        .expect(List.of("delete the keys of 15-19"))
+        .got(b.dataEffects);
+  }
+
+  @Test
+  @Step(8)
+  @SeeHint(10)
+  void oldUpdate_isIgnored() {
+    String rule = "an UPDATE needs a higher configEpoch than the one known for its owner";
+    for (long configEpoch = 2; configEpoch <= 3; configEpoch++) {
+      a.update('c', configEpoch, 0, 29);
+      checkRole(a, 'c', "primary of 20-29 with configEpoch 3", rule);
+    }
+    a.update('r', 1, 10, 19);
+    checkRole(a, 'r', "replica of b", rule);
+  }
+
+  @Test
+  @Step(8)
+  @SeeHint(11)
+  @Timeout(120)
+  void clusterWithCrashesAndPartitions_converges() {
+    // An unsolved handler is reported here, instead of as a crashed node.
+    b.update('r', 6, 10, 19);
+    b.advertise('a', 1, 10, 19);
+    int seeds = Integer.getInteger("clusterSeeds", 15);
+    int threads = seeds > 15 ? 2 : 1;
+    Simulation.of(ClusterScenario::new).seeds(1, seeds).threads(threads).run();
+  }
+
+  private static void checkRole(FailoverFixture node, char name, String expected, String rule) {
+    node.check(rule).did("the role of " + name).expect(expected).got(node.role(name));
+  }
+}
