@@ -123,6 +123,14 @@ public final class ClusterNode {
     return is(Flags.REPLICA);
   }
 
+  boolean isPfail() {
+    return is(Flags.SUSPECTED);
+  }
+
+  boolean isFail() {
+    return is(Flags.FAILED);
+  }
+
   /// Whether it counts where a majority is needed.
   boolean votes() {
     return isPrimary() && !slots.isEmpty();

@@ -15,9 +15,8 @@ final class Greetings {
   private final ClusterMap map;
   private final Courier courier;
   private final Links links;
-  private final Detector detector;
+  private final FailoverProtocol failover;
   private final Roles roles;
-  private final Claims claims;
   private final MembershipEffects effects;
   private final RandomGenerator random;
 
@@ -25,17 +24,15 @@ final class Greetings {
       ClusterMap map,
       Courier courier,
       Links links,
-      Detector detector,
+      FailoverProtocol failover,
       Roles roles,
-      Claims claims,
       MembershipEffects effects,
       RandomGenerator random) {
     this.map = map;
     this.courier = courier;
     this.links = links;
-    this.detector = detector;
+    this.failover = failover;
     this.roles = roles;
-    this.claims = claims;
     this.effects = effects;
     this.random = random;
   }
@@ -61,9 +58,11 @@ final class Greetings {
       updateAddress(sender, link, header);
     }
     if (!link.isInbound() && hello.kind() == Kind.PONG) {
-      detector.answered(sender);
+      failover.onPong(sender);
     }
     updateRole(sender, header);
+    failover.dispatch(sender, header, hello);
+    failover.claims.resolve(sender, header.configEpoch());
     hello.gossip().forEach(gossip -> hear(sender, gossip));
     if (!sender.hostname.equals(hello.hostname())) {
       String oldHost = effects.hostOf(sender);
@@ -194,21 +193,13 @@ final class Greetings {
     }
   }
 
-  /// Who it follows, what it owns.
+  /// Who it follows.
   private void updateRole(ClusterNode sender, Header header) {
     if (header.primary().isEmpty()) {
       roles.isPrimary(sender);
     } else {
       roles.isReplica(sender, map.find(header.primary()));
     }
-    ClusterNode owner = sender.isPrimary() ? sender : sender.primary;
-    if (owner != null && !owner.slots.equals(header.slots())) {
-      if (sender.isPrimary()) {
-        claims.claimed(sender, header.configEpoch(), header.slots());
-      }
-      claims.correct(sender, header.configEpoch(), header.slots());
-    }
-    claims.resolve(sender, header.configEpoch());
   }
 
   /// What a node has heard of another one.
@@ -230,13 +221,10 @@ final class Greetings {
     if (node == map.myself) {
       return;
     }
-    if (teller != null && teller.isPrimary()) {
-      detector.reported(node, teller, fails);
-    }
     long pongAt = gossip.pongReceived() * 1000;
     if (!fails
         && node.pingSentAt == 0
-        && detector.reports(node) == 0
+        && failover.detector.reports(node) == 0
         && pongAt <= courier.now() + CLOCKS_DIFFER_MAX) {
       node.pongAt = Math.max(node.pongAt, pongAt);
     }

@@ -17,13 +17,10 @@ public final class Membership {
   private final Courier courier;
   private final MembershipEffects effects;
   private final Links links;
-  private final Detector detector;
   private final Handover handover;
   private final Roles roles;
-  private final Claims claims;
   private final Greetings greetings;
-  private final Votes votes;
-  private final Election election;
+  private final FailoverProtocol failover;
   private final ReplicaMigration migration;
   private final Health health;
   private final Operations operations;
@@ -43,13 +40,11 @@ public final class Membership {
     map = new ClusterMap(table);
     courier = new Courier(map, effects, random, settings);
     links = new Links(map, courier, effects, random);
-    detector = new Detector(map, courier, effects);
     handover = new Handover(courier, effects);
     roles = new Roles(map, courier, handover, effects);
-    claims = new Claims(map, courier, roles, effects);
-    greetings = new Greetings(map, courier, links, detector, roles, claims, effects, random);
-    votes = new Votes(map, courier);
-    election = new Election(map, courier, handover, roles, effects, random);
+    var context = new AbstractFailover.Context(map, courier, handover, roles, effects, random);
+    failover = new FailoverProtocol(context);
+    greetings = new Greetings(map, courier, links, failover, roles, effects, random);
     migration = new ReplicaMigration(map, courier, roles);
     health = new Health(map, courier, effects);
     operations = new Operations(map, courier, links, handover, roles, greetings, effects, random);
@@ -99,7 +94,7 @@ public final class Membership {
     links.tick();
     for (ClusterNode node : map.nodes()) {
       if (node != map.myself && !node.is(Flags.NO_ADDRESS | Flags.HANDSHAKE)) {
-        detector.watch(node);
+        failover.checkPingTimeout(node);
       }
     }
     followPrimary();
@@ -108,7 +103,7 @@ public final class Membership {
       // It waits to hear where the stream ends.
       courier.ping(handover.successor());
     }
-    election.tick();
+    failover.checkElection();
     if (map.myself.isReplica()) {
       migration.tick();
     }
@@ -127,7 +122,7 @@ public final class Membership {
   private void end() {
     if (courier.hasNews()) {
       // The primary may have failed: nobody can write until there is another one.
-      election.tick();
+      failover.checkElection();
       health.tick();
     }
     courier.end();
@@ -196,7 +191,7 @@ public final class Membership {
     if (map.myself.primary == sender && (header.marks() & BusMessage.PAUSED) != 0) {
       handover.primaryStoppedAt(sender.offset);
       handover.tick();
-      election.tick();
+      failover.checkElection();
     }
   }
 
@@ -206,36 +201,15 @@ public final class Membership {
       roles.isReplica(sender, map.find(header.primary()));
     }
     switch (body) {
-      case BusMessage.Fail(String id) -> {
-        ClusterNode failed = map.find(id);
-        if (failed != null) {
-          detector.failed(failed);
-        }
-      }
       case BusMessage.Publish(boolean isSharded, Slice channel, Slice text) ->
           effects.published(isSharded, channel, text);
-      case BusMessage.VoteRequest() -> votes.asked(sender, header);
-      case BusMessage.Vote() -> election.voted(sender, header.currentEpoch());
-      case BusMessage.Update update -> updated(update);
       case BusMessage.PauseRequest() -> {
         if (sender.primary == map.myself) {
           handover.yieldTo(sender);
           courier.hello(link, BusMessage.Kind.PING);
         }
       }
-      case BusMessage.Hello _ -> throw new IllegalStateException("a greeting is read elsewhere");
-    }
-  }
-
-  private void updated(BusMessage.Update update) {
-    ClusterNode node = map.find(update.node());
-    if (node != null && node.configEpoch < update.configEpoch()) {
-      if (node != map.myself) {
-        roles.isPrimary(node);
-      }
-      node.configEpoch = update.configEpoch();
-      courier.mapChanged();
-      claims.claimed(node, update.configEpoch(), update.slots());
+      default -> failover.dispatch(sender, header, body);
     }
   }
 
@@ -287,7 +261,7 @@ public final class Membership {
   /// How many others say now that they can't reach a node.
   public int failureReports(long now, ClusterNode node) {
     courier.begin(now);
-    return detector.reports(node);
+    return failover.detector.reports(node);
   }
 
   /// Messages sent, by [BusCounts#type(BusMessage.Body)].

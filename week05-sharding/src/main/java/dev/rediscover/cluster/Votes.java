@@ -14,17 +14,6 @@ final class Votes {
     this.courier = courier;
   }
 
-  /// Votes for a replica, if it may be voted for.
-  void asked(ClusterNode replica, Header request) {
-    if (!mayVote(request) || !mayWin(replica, request) || !isUpToDate(request)) {
-      return;
-    }
-    map.votedEpoch = map.currentEpoch;
-    replica.primary.votedAt = courier.now();
-    courier.mapChanged();
-    courier.send(replica.link, new BusMessage.Vote());
-  }
-
   /// Exercise 6.6: whether this node may vote: it is a primary with slots, the request's epoch is
   /// not older than its currentEpoch, and it has not voted in that epoch.
   boolean mayVote(Header request) {

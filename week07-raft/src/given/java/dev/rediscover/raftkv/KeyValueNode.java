@@ -2,7 +2,6 @@ package dev.rediscover.raftkv;
 
 import dev.rediscover.project.raft.host.HostOptions;
 import dev.rediscover.project.raft.host.RaftHost;
-import dev.rediscover.raftnode.SnapshotRaft;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -12,6 +11,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,16 +28,22 @@ public final class KeyValueNode {
 
   private final PrintStream reports = System.out;
   private final StepWatchdog watchdog = new StepWatchdog(this::stop);
+  private final KeyValueMachine data = new KeyValueMachine();
+  private final ReadForwarder reads = new ReadForwarder(data);
+  private final Set<String> solved;
 
-  private KeyValueNode() {}
+  private KeyValueNode(Set<String> solved) {
+    this.solved = solved;
+  }
 
-  /// Takes the node's ID, its directory, its client port, and the Raft ports of all three nodes.
+  /// Takes the node's ID, its directory, its client port, the Raft ports of all three nodes, and
+  /// the IDs of the optional exercises to run.
   public static void main(String[] arguments) throws InterruptedException {
-    var node = new KeyValueNode();
+    var node = new KeyValueNode(Stream.of(arguments).skip(6).collect(Collectors.toSet()));
     // Debug prints belong in the log file.
     System.setOut(System.err);
     Thread.ofPlatform().start(KeyValueNode::haltAtEndOfInput);
-    List<Integer> ports = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
+    List<Integer> ports = Stream.of(arguments).skip(2).limit(4).map(Integer::valueOf).toList();
     try {
       node.run(
           options(Integer.parseInt(arguments[0]), Path.of(arguments[1]), ports.subList(1, 4)),
@@ -63,7 +70,10 @@ public final class KeyValueNode {
     var listener = new ServerSocket();
     listener.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
     var host =
-        new RaftHost(options, new KeyValueMachine(), env -> watchdog.watch(new SnapshotRaft(env)));
+        new RaftHost(
+            options,
+            new OptionalSessions(data),
+            env -> watchdog.watch(new ExtendedRaft(env, solved, reads)));
     Thread.ofPlatform().start(() -> acceptClients(listener, host));
     reports.println("is up");
     long reportedTerm = 0;
@@ -82,7 +92,7 @@ public final class KeyValueNode {
     try {
       while (true) {
         Socket socket = listener.accept();
-        Thread.startVirtualThread(() -> new KeyValueConnection(host).serve(socket));
+        Thread.startVirtualThread(() -> new KeyValueConnection(host, reads, solved).serve(socket));
       }
     } catch (IOException e) {
       stop("cannot accept a client: " + e.getMessage());
