@@ -99,9 +99,10 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     var changed = new HashSet<String>();
     results.forEach((id, result) -> {
       all.put(id, result);
+      boolean mayAdopt = LearnerCode.isLegacy(result.code) || !ProjectTrack.isStage(id);
       if (result.done && code.isStale(id, result.code)) {
         changed.add(id);
-      } else if (result.done && LearnerCode.isLegacy(result.code) && code.isWritten(id)) {
+      } else if (result.done && mayAdopt && code.isWritten(id)) {
         all.put(id, new Result(true, result.points, code.fingerprint(id, "")));
       } else if (!result.done && !ProjectTrack.isStage(id) && code.isUntouched(id)) {
         // It would hide a solution that arrives later from another computer.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The members of one of the learner's files, and those of its starter.
 @NullMarked
-record ExerciseFile(Map<MemberKey, String> mine, Map<MemberKey, String> starter) {
+record ExerciseFile(String text, Map<MemberKey, String> mine, Map<MemberKey, String> starter) {
   /// How a placeholder begins, up to the ID of its exercise.
   static final String PLACEHOLDER = "UnsupportedOperationException ( \"exercise ";
 
@@ -43,12 +43,15 @@ record ExerciseFile(Map<MemberKey, String> mine, Map<MemberKey, String> starter)
     return mine.containsKey(key) && !code(key).equals(starter.get(key));
   }
 
+  boolean isExercise(MemberKey key) {
+    return starter.getOrDefault(key, "").contains(PLACEHOLDER);
+  }
+
   /// The code of some members and of all that they use, except what other exercises ask for.
   List<String> withHelpers(Set<MemberKey> members) {
     var code = new ArrayList<>(members.stream().map(this::code).toList());
     var others = new HashSet<>(mine.keySet());
-    others.removeIf(
-        key -> members.contains(key) || starter.getOrDefault(key, "").contains(PLACEHOLDER));
+    others.removeIf(key -> members.contains(key) || isExercise(key));
     for (int next = 0; next < code.size(); next++) {
       for (MemberKey other : List.copyOf(others)) {
         if (other.isUsedIn(code.get(next))) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The code of a module's exercises. A fingerprint covers the methods of one exercise or step and
-/// their helpers in the same file, so work on another exercise leaves it unchanged.
+/// their helpers, so work on another exercise leaves it unchanged. It has the form `own:A:B`, where
+/// `B` is the hash of the [IndirectHelpers], if there are any. Release 1.3.0 stored `own:A`.
 ///
 /// Thread: any.
 @NullMarked
@@ -30,7 +31,11 @@ public final class ExerciseSources implements LearnerCode {
   private static final Map<Path, ExerciseSources> LATEST = new ConcurrentHashMap<>();
 
   private record Summary(
-      boolean isUntouched, boolean isWritten, boolean hasPlaceholder, String hash) {}
+      boolean isUntouched,
+      boolean isWritten,
+      boolean hasPlaceholder,
+      String direct,
+      String indirect) {}
 
   private final Path root;
   private final Path module;
@@ -39,7 +44,11 @@ public final class ExerciseSources implements LearnerCode {
   /// The marked reference of each of the learner's files.
   private final Map<Path, String> references = new TreeMap<>();
 
+  /// The texts of the Java files that the learner has added.
+  private final List<String> added;
+
   private final Map<Path, ExerciseFile> parsed = new HashMap<>();
+  private final Map<Path, IndirectHelpers> helpers = new HashMap<>();
   private final Map<String, Summary> summaries = new HashMap<>();
   private final Map<String, Lesson.Section> steps = new HashMap<>();
 
@@ -47,13 +56,18 @@ public final class ExerciseSources implements LearnerCode {
     this.module = module;
     this.stamp = stamp;
     root = module.resolve(DesignTrack.isModule(module) ? "../.." : "..").normalize();
-    ReferenceSources.of(root, module)
-        .forEach((mine, reference) -> {
-          String text = StateFile.text(reference);
-          if (text.contains("// exercise ")) {
-            references.put(mine, text);
-          }
-        });
+    Map<Path, Path> course = ReferenceSources.of(root, module);
+    course.forEach((mine, reference) -> {
+      String text = StateFile.text(reference);
+      if (text.contains("// exercise ")) {
+        references.put(mine, text);
+      }
+    });
+    added =
+        Fingerprint.files(module.resolve("src/main")).stream()
+            .filter(file -> file.toString().endsWith(".java") && !course.containsKey(file))
+            .map(StateFile::text)
+            .toList();
   }
 
   /// The module's current code. It is read again only after a file has changed.
@@ -103,19 +117,20 @@ public final class ExerciseSources implements LearnerCode {
 
   @Override
   public String fingerprint(String id, String passed) {
-    return "own:" + summary(id).hash();
+    return summary(id).direct() + ":" + summary(id).indirect();
   }
 
   @Override
   public boolean isCurrent(String id, String fingerprint) {
-    return fingerprint.equals(fingerprint(id, ""));
+    return fingerprint.equals(fingerprint(id, ""))
+        || (summary(id).indirect().isEmpty() && fingerprint.equals(summary(id).direct()));
   }
 
   @Override
   public boolean isStale(String id, String fingerprint) {
     return LearnerCode.isLegacy(fingerprint)
         ? isUntouched(id) || summary(id).hasPlaceholder()
-        : !isCurrent(id, fingerprint);
+        : !isCurrent(id, fingerprint) && !fingerprint.equals(summary(id).direct());
   }
 
   private synchronized Summary summary(String id) {
@@ -124,21 +139,30 @@ public final class ExerciseSources implements LearnerCode {
 
   private Summary summarize(String id) {
     var code = new ArrayList<String>();
+    var indirect = new ArrayList<String>();
     boolean isChanged = false;
     for (Path path : files(id)) {
       ExerciseFile file = parsed.computeIfAbsent(path, this::parse);
       Set<MemberKey> members = file.membersOf(id, editList(id));
       isChanged |= members.stream().anyMatch(file::isChanged);
-      code.addAll(file.withHelpers(members));
+      List<String> direct = file.withHelpers(members);
+      code.addAll(direct);
+      indirect.addAll(
+          helpers.computeIfAbsent(path, _ -> new IndirectHelpers(file, added)).of(direct));
     }
-    String text = code.stream().sorted().collect(Collectors.joining("\n"));
+    String text = sorted(code);
     boolean hasPlaceholder =
         text.contains(ExerciseFile.PLACEHOLDER + ExerciseId.exercise(id) + ":");
     return new Summary(
         !code.isEmpty() && !isChanged,
         isChanged && !hasPlaceholder,
         hasPlaceholder,
-        Fingerprint.ofText(text));
+        "own:" + Fingerprint.ofText(text),
+        indirect.isEmpty() ? "" : Fingerprint.ofText(sorted(indirect)));
+  }
+
+  private static String sorted(List<String> code) {
+    return code.stream().sorted().collect(Collectors.joining("\n"));
   }
 
   private List<String> editList(String id) {
@@ -165,7 +189,7 @@ public final class ExerciseSources implements LearnerCode {
 
   private ExerciseFile parse(Path file) {
     String mine = StateFile.text(file);
-    return new ExerciseFile(MemberTokens.of(mine), MemberTokens.of(starter(file)));
+    return new ExerciseFile(mine, MemberTokens.of(mine), MemberTokens.of(starter(file)));
   }
 
   private String starter(Path file) {

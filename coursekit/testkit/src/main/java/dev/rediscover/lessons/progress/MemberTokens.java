@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +32,11 @@ public final class MemberTokens {
   /// @param commas the number of commas in a method's parameters, which separates most overloads;
   ///     -1 for a field
   public record MemberKey(String type, String name, int commas) {
+    /// The key of a type's header, and of enum constants that no semicolon follows.
+    static MemberKey declarationOf(String type) {
+      return new MemberKey(type, "class", -1);
+    }
+
     /// Whether some code calls this method or names this field.
     boolean isUsedIn(String code) {
       return commas < 0
@@ -43,7 +49,16 @@ public final class MemberTokens {
 
   /// The tokens of each member, separated by spaces.
   public static Map<MemberKey, String> of(String text) {
+    var members = new HashMap<>(withDeclarations(text));
+    members.keySet().removeIf(key -> key.equals(MemberKey.declarationOf(key.type())));
+    return members;
+  }
+
+  /// The same, with each type's [MemberKey#declarationOf].
+  static Map<MemberKey, String> withDeclarations(String text) {
     var members = new HashMap<MemberKey, String>();
+    BiConsumer<MemberKey, List<String>> add =
+        (key, code) -> members.merge(key, String.join(" ", code), String::concat);
     var types = new ArrayDeque<String>();
     var tokens = new ArrayList<String>();
     int depth = 0;
@@ -53,18 +68,21 @@ public final class MemberTokens {
         Optional<String> type = depth == 0 ? declaredType(tokens) : Optional.empty();
         if (type.isPresent()) {
           types.push(type.get());
+          add.accept(MemberKey.declarationOf(type.get()), tokens);
           tokens.clear();
         } else {
           depth++;
         }
       } else if (token.equals("}") && depth == 0) {
-        types.poll();
+        if (!types.isEmpty()) {
+          add.accept(MemberKey.declarationOf(types.pop()), tokens);
+        }
         tokens.clear();
       } else if (token.equals("}") || token.equals(";")) {
         depth -= token.equals("}") ? 1 : 0;
         if (depth == 0) {
           if (!types.isEmpty()) {
-            members.merge(key(types.getFirst(), tokens), String.join(" ", tokens), String::concat);
+            add.accept(key(types.getFirst(), tokens), tokens);
           }
           tokens.clear();
         }
