@@ -1,11 +1,14 @@
 package dev.rediscover.lessons;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The tests as they came with the course: a fingerprint for each file under a module's `src/test`, kept
 /// here, where a learner has no reason to change anything. Files of the learner's own are not in the
@@ -13,6 +16,12 @@ import java.util.TreeMap;
 ///
 /// The starter generator writes the lists, a proof holds them to the files.
 public final class CourseTests {
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "(?s)(?<ignored>//[^\n]*+|/\\*.*?\\*/|import\\s[\\w\\s.*]++;|\uFEFF)"
+              + "|(?<block>\"\"\".*?(?<!\\\\)\"\"\")"
+              + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]++|\\\\.)*+'|\\w++|\\S");
+
   private CourseTests() {}
 
   /// The name of a module's list among this package's resources.
@@ -20,14 +29,15 @@ public final class CourseTests {
     return "tests/" + module + ".sha256";
   }
 
-  /// The list of a module: a line `fingerprint  path` for each file, the path as from the module on.
+  /// The list of a module: a line `fingerprints  path` for each file, the path as from the module on.
+  /// The first fingerprint is of the text. The second ignores formatting, but is slower to check.
   public static String list(Path module) {
     StringBuilder lines = new StringBuilder();
     var files = new ArrayList<>(Fingerprint.files(module.resolve("src/test")));
     files.addAll(SharedRaft.harnessOf(module));
     for (Path file : files) {
       String path = module.relativize(file).toString().replace('\\', '/');
-      lines.append(Fingerprint.of(file)).append("  ").append(path).append('\n');
+      lines.append(Fingerprint.of(file) + " " + codeFingerprint(file) + "  " + path + "\n");
     }
     return lines.toString();
   }
@@ -51,8 +61,29 @@ public final class CourseTests {
     return matches(module.resolve(path), known(String.valueOf(module.getFileName())).get(path));
   }
 
-  private static boolean matches(Path file, String fingerprint) {
-    return Files.isRegularFile(file) && Fingerprint.of(file).equals(fingerprint);
+  private static boolean matches(Path file, String fingerprints) {
+    return fingerprints != null
+        && Files.isRegularFile(file)
+        && (fingerprints.startsWith(Fingerprint.of(file))
+            || fingerprints.endsWith(" " + codeFingerprint(file)));
+  }
+
+  /// Ignores what a formatter changes in a Java file: white space, comments, imports, the
+  /// indentation of text blocks, and the places at which a long string is split.
+  private static String codeFingerprint(Path file) {
+    if (!file.toString().endsWith(".java")) {
+      return Fingerprint.of(file).substring(0, 16);
+    }
+    var code = new StringBuilder();
+    Matcher token = TOKEN.matcher(new String(FileBytes.read(file), StandardCharsets.UTF_8));
+    while (token.find()) {
+      if (token.group("block") != null) {
+        code.append(token.group().replaceAll("[ \t]*\r?\n[ \t]*", "\n"));
+      } else if (token.group("ignored") == null) {
+        code.append(token.group());
+      }
+    }
+    return Fingerprint.ofText(code.toString().replace("\"+\"", "")).substring(0, 16);
   }
 
   private static Map<String, String> known(String module) {

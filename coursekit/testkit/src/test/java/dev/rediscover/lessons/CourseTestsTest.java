@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,31 @@ class CourseTestsTest {
     assertThat(CourseTests.list(module)).isEqualTo(list);
     Files.writeString(test, "class DictTest { }\n");
     assertThat(CourseTests.list(module)).isNotEqualTo(list);
+  }
+
+  private boolean isChangedAfter(UnaryOperator<String> edit) throws IOException {
+    String path = "src/test/java/dev/rediscover/store/DictTest.java";
+    Path week = module.resolve("week01-cache");
+    String original = Files.readString(Path.of("../../week01-cache", path));
+    assertThat(edit.apply(original)).isNotEqualTo(original);
+    FileBytes.write(week.resolve(path), edit.apply(original));
+    return CourseTests.changed(week).contains(path);
+  }
+
+  @Test
+  void changed_ignoresFormatting() throws IOException {
+    assertThat(isChangedAfter(text -> text.replaceAll("(?m)^  ", "\t"))).isFalse();
+    assertThat(isChangedAfter(text -> text.replace(") {\n", ") // note\n{\n"))).isFalse();
+    assertThat(isChangedAfter(text -> text.replace("api.Test;", "api.*;"))).isFalse();
+    assertThat(isChangedAfter(text -> text.replaceAll("(rule\\(\"\\w+ )", "$1\"\n + \"")))
+        .isFalse();
+  }
+
+  @Test
+  void changed_findsEditsOfCodeAnnotationsAndStrings() throws IOException {
+    assertThat(isChangedAfter(text -> text.replace(".got(", ".expect("))).isTrue();
+    assertThat(isChangedAfter(text -> text.replace("@Test", "// @Test"))).isTrue();
+    assertThat(isChangedAfter(text -> text.replace("rule(\"", "rule(\" "))).isTrue();
   }
 
   @Test

@@ -148,13 +148,13 @@ public final class Board {
     return lines;
   }
 
-  /// Points that a test earned which somebody changed are worth nothing: so it is named, and how to have
-  /// it back. The board may still be green, since who tries something on purpose wants to see it.
+  /// Names each edited test, and how to restore it. Its results still count on the board, because
+  /// the edit may be only a debug print.
   private List<String> editedTests() {
     var lines = new ArrayList<String>();
     for (String path : around.editedTests()) {
       String file = path.substring(path.lastIndexOf('/') + 1);
-      lines.add("! " + file + " was modified, so its points do not count");
+      lines.add("! " + file + " was modified, so its results may be wrong");
       lines.add("  restore it   git checkout -- " + run.module() + "/" + path);
     }
     return lines;
