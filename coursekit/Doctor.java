@@ -5,9 +5,11 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -117,6 +119,7 @@ public final class Doctor {
   private void examine() throws IOException {
     java();
     maven();
+    ownership();
     if (problems == 0) {
       downloads();
     }
@@ -206,6 +209,45 @@ public final class Doctor {
     } else {
       fine("Maven", version.group().replace("Apache Maven ", ""));
     }
+  }
+
+  /// A run with sudo leaves files that this user cannot replace.
+  private void ownership() throws IOException {
+    if (isWindows()) {
+      return;
+    }
+    Path probe = Files.createTempFile("doctor", ".txt");
+    UserPrincipal user = Files.getOwner(probe);
+    Files.delete(probe);
+    Path file = firstForeignFile(root.toRealPath(), user);
+    if (file != null) {
+      problem(
+          "owner",
+          file + " belongs to " + Files.getOwner(file) + ", so the course cannot write to it",
+          "This happens after a run with sudo, which the course never needs. To repair it:",
+          "sudo chown -R " + user + " '" + root.toString().replace("'", "'\\''") + "'");
+    }
+  }
+
+  /// A file or folder that another user owns and this one cannot write, or null.
+  private static Path firstForeignFile(Path path, UserPrincipal user) throws IOException {
+    if (Files.isSymbolicLink(path) || !Files.exists(path)) {
+      return null;
+    }
+    if (!Files.isWritable(path) && !Files.getOwner(path).equals(user)) {
+      return path;
+    }
+    if (Files.isDirectory(path) && Files.isReadable(path)) {
+      try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+        for (Path child : children) {
+          Path found = firstForeignFile(child, user);
+          if (found != null) {
+            return found;
+          }
+        }
+      }
+    }
+    return null;
   }
 
   /// Maven itself makes the requests, because only it knows which mirror, proxy and login apply.
