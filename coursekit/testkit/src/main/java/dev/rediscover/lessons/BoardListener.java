@@ -34,6 +34,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -151,6 +152,9 @@ public final class BoardListener implements TestExecutionListener {
     CheckResult check = checks.get(test.getUniqueId());
     if (check != null && showsProgress() && !Debugger.isEnabled()) {
       signs.began(check.testName());
+      screen.began(check.testName());
+    } else if (test.getSource().orElse(null) instanceof ClassSource) {
+      screen.began(test.getDisplayName());
     }
   }
 

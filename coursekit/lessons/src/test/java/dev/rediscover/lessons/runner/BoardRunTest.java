@@ -146,7 +146,8 @@ class BoardRunTest {
     assertThat(new ModuleCompiler(workspace()).compile()).isEmpty();
     assertThat(run("1.4", false)).isFalse();
     assertThat(lines.size()).isLessThan(100);
-    assertThat(lines).startsWith("out", "err").last().asString().endsWith("test 1.4");
+    assertThat(lines).startsWith("-- output of LoopTest#loops", "out", "err");
+    assertThat(lines.getLast()).endsWith("test 1.4");
     assertThat(String.join("\n", lines)).containsSubsequence("lines omitted", "timed out");
   }
 

@@ -32,6 +32,13 @@ public final class RunScreen {
     output = new TestOutput(run.folder(), run.module(), this::println);
   }
 
+  /// Names the test whose output follows.
+  public void began(String test) {
+    if (output != null) {
+      output.began(test);
+    }
+  }
+
   /// Says that a check is still running. Only one such line follows a report.
   public void progress(String line) {
     if (!hasReport() || !hasProgressBelowReport.getAndSet(true)) {

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// Shows the first and last lines of UTF-8 output, counts the others, and copies it to a file. Its
-/// memory use is constant.
+/// Shows the first and last lines of UTF-8 output, counts the others, and copies it to a file. A
+/// heading names the test that printed them. Its memory use is constant.
 ///
 /// Thread: any.
 @NullMarked
@@ -21,16 +21,21 @@ final class OutputExcerpt extends OutputStream {
   /// Output of up to this many lines is shown whole.
   private static final int WHOLE_LINES = 100;
 
-  /// More lines would push a report out of view.
-  private static final int LINES_BELOW_REPORT = 2;
+  /// With its heading, because more lines would push a report out of view.
+  private static final int LINES_BELOW_REPORT = 1;
 
   private static final int LINE_BYTES = 240;
   private static final int LINE_BYTES_BELOW_REPORT = 78;
 
+  private record Line(String heading, String text) {}
+
   private final OutputFile file;
   private final Consumer<String> screen;
-  private final Deque<String> held = new ArrayDeque<>();
+  private final Deque<Line> held = new ArrayDeque<>();
   private final byte[] line = new byte[LINE_BYTES];
+  private String heading = "";
+  private String headingOnScreen = "";
+  private String headingInFile = "";
   private long lineLength;
   private int lineMax = LINE_BYTES;
   private int firstLinesLeft = FIRST_LINES;
@@ -45,6 +50,14 @@ final class OutputExcerpt extends OutputStream {
     this.screen = screen;
   }
 
+  /// Attributes further output to a test.
+  synchronized void began(String test) {
+    if (lineLength > 0) {
+      write('\n');
+    }
+    heading = "-- output of " + test;
+  }
+
   @Override
   public void write(int value) {
     write(new byte[] {(byte) value}, 0, 1);
@@ -56,6 +69,11 @@ final class OutputExcerpt extends OutputStream {
     if (isFinished || ThreadActivity.isAbandoned(Thread.currentThread())) {
       hasOverflowed = true;
       return;
+    }
+    if (!heading.equals(headingInFile)) {
+      headingInFile = heading;
+      byte[] row = (heading + "\n").getBytes(UTF_8);
+      file.write(row, 0, row.length);
     }
     file.write(bytes, offset, length);
     for (int at = offset; at < offset + length; at++) {
@@ -77,15 +95,23 @@ final class OutputExcerpt extends OutputStream {
     lineLength = 0;
     if (firstLinesLeft > 0) {
       firstLinesLeft--;
-      screen.accept(text);
+      show(new Line(heading, text));
       return;
     }
-    held.addLast(text);
+    held.addLast(new Line(heading, text));
     while (held.size() > heldMax) {
       heldMax = Math.min(heldMax, LAST_LINES);
       held.removeFirst();
       omitted++;
     }
+  }
+
+  private void show(Line shown) {
+    if (!shown.heading().equals(headingOnScreen)) {
+      headingOnScreen = shown.heading();
+      screen.accept(headingOnScreen);
+    }
+    screen.accept(shown.text());
   }
 
   /// Shows the lines that led up to a failure, and holds back later ones until [#finish].
@@ -114,7 +140,7 @@ final class OutputExcerpt extends OutputStream {
       screen.accept("... " + cut + "; " + file.location());
       hasOverflowed = true;
     }
-    held.forEach(screen);
+    held.forEach(this::show);
     held.clear();
     omitted = 0;
     hasShortened = false;

@@ -31,6 +31,11 @@ public final class TestOutput {
     System.setErr(redirected);
   }
 
+  /// Attributes further output to a test.
+  public void began(String test) {
+    excerpt.began(test);
+  }
+
   /// Shows the pending output, because a failure report follows.
   public void beforeReport() {
     excerpt.beforeReport();

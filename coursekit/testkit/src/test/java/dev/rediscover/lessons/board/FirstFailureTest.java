@@ -20,6 +20,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 class FirstFailureTest {
   private static final String RULE = "the first rule";
+  private static final String HEADING = "-- output of Toys$Talking#second";
   private static final String OUTPUT = "output of a later test";
 
   @TempDir Path root;
@@ -54,7 +55,7 @@ class FirstFailureTest {
   @Test
   void firstFailure_isPrintedBeforeTheNextTestRuns_andOnlyOnce() throws IOException {
     assertThat(printed(1, "mine-week01-toy"))
-        .containsSubsequence(RULE, "check 1 of 2", OUTPUT, "next: 1.2")
+        .containsSubsequence(RULE, "check 1 of 2", HEADING, OUTPUT, "next: 1.2")
         .containsOnlyOnce(RULE);
   }
 
@@ -64,8 +65,10 @@ class FirstFailureTest {
     assertThat(text.lines()).hasSizeLessThan(30);
     assertThat(text)
         .containsOnlyOnce(RULE)
-        .contains("4,998 lines omitted; see week01-toy/target/output.txt");
-    assertThat(Files.readAllLines(root.resolve("week01-toy/target/output.txt"))).hasSize(5000);
+        .containsSubsequence("4,999 lines omitted; see week01-toy/target/output.txt", HEADING);
+    assertThat(Files.readAllLines(root.resolve("week01-toy/target/output.txt")))
+        .startsWith(HEADING)
+        .hasSize(5001);
   }
 
   @Test

@@ -40,6 +40,19 @@ class OutputExcerptTest {
   }
 
   @Test
+  void output_isHeadedByItsTest_andASilentTestIsNotNamed() throws IOException {
+    excerpt.began("first");
+    out.print("no newline");
+    excerpt.began("silent");
+    excerpt.began("last");
+    printLines(2);
+    excerpt.finish();
+    assertThat(screen)
+        .containsExactly("-- output of first", "no newline", "-- output of last", "1", "2")
+        .isEqualTo(Files.readAllLines(file));
+  }
+
+  @Test
   void flood_showsBothEndsAndACount_andIsSavedWhole() throws IOException {
     printLines(5000);
     assertThat(excerpt.finish()).isFalse();
