@@ -224,7 +224,7 @@ public final class BoardListener implements TestExecutionListener {
   }
 
   private void printAtOnce(CheckResult check) {
-    RunResult run = result(folder, true, true);
+    RunResult run = selectedResult();
     ExerciseResult exercise =
         run.exercises().stream()
             .filter(each -> each.checks().contains(check))
@@ -257,8 +257,7 @@ public final class BoardListener implements TestExecutionListener {
     if (checks.isEmpty() || isSilent()) {
       return;
     }
-    TestSelection selection = namesTests() ? TestSelection.ALL : SelectionFilter.selectionHere();
-    RunResult run = result(folder, isLearners(folder), isPartial(folder)).selectedBy(selection);
+    RunResult run = selectedResult();
     if (!namesTests() && !isIde()) {
       Progress.recordRetired(folder, exercises(check -> check.isRetired));
     }
@@ -267,6 +266,11 @@ public final class BoardListener implements TestExecutionListener {
     write(folder.resolve("target"), Json.of(run, around.progress()));
     var board = new Board(run, Lesson.read(folder), around);
     screen.print(printable(board.text(printed, screen.rowsBelowReport())));
+  }
+
+  private RunResult selectedResult() {
+    TestSelection selection = namesTests() ? TestSelection.ALL : SelectionFilter.selectionHere();
+    return result(folder, isLearners(folder), isPartial(folder)).selectedBy(selection);
   }
 
   private static boolean isIde() {

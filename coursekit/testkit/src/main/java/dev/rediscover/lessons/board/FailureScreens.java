@@ -29,9 +29,16 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
   private static final int REPORT_ROWS = 40;
 
   /// The rows of the board that give way to a long report, in order: blank lines, the project's
-  /// weeks, and the steps and stages that do not fail.
+  /// weeks, the steps and stages that do not fail, what the report repeats, and the headings.
   private static final List<String> DISPENSABLE =
-      List.of("", "(Week|Optional) .* stages", "(  · |· p\\d).*", "(  ✓ |✓ p\\d).*");
+      List.of(
+          "",
+          "(Week|Optional) .* stages",
+          "(  · |· p\\d).*",
+          "(  ✓ |✓ p\\d).*",
+          "(?s)  (read|test) .*",
+          "Week \\d: .*|  \\* optional",
+          "\\S+  +(\\d+ of \\d+ exercises, .*|selected steps only)");
 
   private static final int COLUMNS = 80;
   private static final int NAMES_MAX = 3;

@@ -6,6 +6,7 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Message;
 import dev.rediscover.lessons.Outcome;
+import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.Told;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.security.CodeSource;
@@ -19,6 +20,9 @@ import java.util.function.Predicate;
 /// where to read and how to replay it. Frames only where they are the learner's.
 public final class Story {
   private static final int FRAMES_MAX = 8;
+
+  /// Leaves room for the shortest board on a screen of 30 rows.
+  private static final int ROWS_MAX = 21;
 
   private final RunResult run;
   private final Lesson lesson;
@@ -44,16 +48,16 @@ public final class Story {
             : Message.rows(thrown);
     var headline = Headline.of(check, withStory(check.story(), rows), suspect(thrown));
     lines.add(Layout.headline(head, headline.text(), tail));
+    var details = new ArrayList<>(headline.rows());
     if (!check.invocation().isEmpty()) {
-      lines.add(Layout.row("case", check.invocation()));
+      details.addFirst(new CheckFailed.Row("case", check.invocation()));
     }
-    headline.rows().forEach(row -> lines.add(Layout.row(row)));
     if (!check.sample().isEmpty()) {
-      lines.add(Layout.row("with", check.sample()));
+      details.add(new CheckFailed.Row("with", check.sample()));
     }
     List<String> frames = learnersFrames(thrown, check);
     if (!frames.isEmpty()) {
-      lines.add(Layout.row("in", String.join("\n", frames)));
+      details.add(new CheckFailed.Row("in", String.join("\n", frames)));
     }
     lines.add(Layout.row("check", place(thrown, check)));
     if (check.isRetired) {
@@ -70,7 +74,17 @@ public final class Story {
     String flags = layers.flags() + own(thrown);
     String replay = CourseCommand.replay(run.module(), signpost.own(), check.testName(), flags);
     lines.add(Layout.row("replay", replay));
+    int room = mustFitScreen() ? ROWS_MAX - FailureScreens.rows(lines) : Integer.MAX_VALUE;
+    lines.addAll(1, ShortReport.fit(details, room).stream().map(Layout::row).toList());
     return lines;
+  }
+
+  /// A replay names its test, and so shows the whole report. A stage sizes its own rows.
+  private boolean mustFitScreen() {
+    return run.learners()
+        && run.isFocused()
+        && !run.namesTests()
+        && !ProjectTrack.isModule(run.folder());
   }
 
   /// What was done, then `rows`, then the rule, unless `rows` has its own steps or rule.

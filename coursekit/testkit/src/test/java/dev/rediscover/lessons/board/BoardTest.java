@@ -365,6 +365,20 @@ class BoardTest {
   }
 
   @Test
+  void tallReport_isShortenedToTheScreen_andItsReplayIsWhole() {
+    RunResult run = run(WEEK, true, Toys.Tall.class);
+    var replay = new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.ALL);
+
+    String text = new Board(replay.selectedBy(TestSelection.parse("", "1.2")), LESSON).text();
+    assertThat(FailureScreens.rows(text.stripTrailing())).isLessThanOrEqualTo(28);
+    assertThat(text)
+        .containsSubsequence("a long history", "replay shows more", "step 12 ", "first line")
+        .containsSubsequence("last line", "Tall#history", "✗ 1.2", "next: 1.2")
+        .doesNotContain("step 1 ");
+    assertThat(new Board(replay, LESSON).text()).contains("step 1 ").doesNotContain("shows more");
+  }
+
+  @Test
   void simulations_runAfterExamples() {
     run(WEEK, true, Toys.Simulating.class);
 

@@ -13,6 +13,7 @@ import dev.rediscover.toy.lincheck.FakeModelChecker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -117,6 +118,18 @@ class Toys {
               + "is resized between two calls")
           .expect(1)
           .got(2);
+    }
+  }
+
+  @Exercise("1.2")
+  static class Tall {
+    @Test
+    void history() {
+      Check check = rule("a long history");
+      IntStream.rangeClosed(1, 12).forEach(step -> check.did("step " + step + " of the history"));
+      check.holds(() -> {
+        throw new AssertionError("first line\n" + "line\n".repeat(10) + "last line");
+      });
     }
   }
 
