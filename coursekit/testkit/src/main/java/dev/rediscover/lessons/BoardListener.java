@@ -17,8 +17,10 @@ import dev.rediscover.lessons.limits.ExitWatch;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.SignOfLife;
 import dev.rediscover.lessons.retired.RetiredExercises;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -257,7 +259,22 @@ public final class BoardListener implements TestExecutionListener {
     if (checks.isEmpty() || isSilent()) {
       return;
     }
-    RunResult run = selectedResult();
+    try {
+      recordAndPrint(selectedResult(), printed);
+    } catch (UncheckedIOException e) {
+      if (!(e.getCause() instanceof AccessDeniedException denied)) {
+        throw e;
+      }
+      screen.print(
+          "\nThe results were not saved, because access is denied to "
+              + denied.getFile()
+              + "\nThis happens after a run with sudo. For the repair, run: "
+              + CourseCommand.of("doctor")
+              + "\n");
+    }
+  }
+
+  private void recordAndPrint(RunResult run, CheckResult printed) {
     if (!namesTests() && !isIde()) {
       Progress.recordRetired(folder, exercises(check -> check.isRetired));
     }
