@@ -29,7 +29,8 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
   private static final int REPORT_ROWS = 40;
 
   /// The rows of the board that give way to a long report, in order: blank lines, the project's
-  /// weeks, the steps and stages that do not fail, what the report repeats, and the headings.
+  /// weeks, the steps and stages that do not fail, what the report repeats, notes on other
+  /// exercises, the headings, and the failing steps.
   private static final List<String> DISPENSABLE =
       List.of(
           "",
@@ -37,8 +38,10 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
           "(  · |· p\\d).*",
           "(  ✓ |✓ p\\d).*",
           "(?s)  (read|test) .*",
+          "(?s)(stale:|  retest) .*",
           "Week \\d: .*|  \\* optional",
-          "\\S+  +(\\d+ of \\d+ exercises, .*|selected steps only)");
+          "\\S+  +(\\d+ of \\d+ exercises, .*|selected steps only)",
+          "  ✗ .*");
 
   private static final int COLUMNS = 80;
   private static final int NAMES_MAX = 3;
@@ -69,6 +72,9 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
       if (rows(board) - rows(lines) < excess) {
         lines.removeIf(line -> line.matches(dispensable));
       }
+    }
+    if (rows(board) - rows(lines) < excess) {
+      lines.replaceAll(line -> line.replaceFirst("(?s)^(  edit .*?\\)),.*\n.*", "$1, …"));
     }
     return lines;
   }

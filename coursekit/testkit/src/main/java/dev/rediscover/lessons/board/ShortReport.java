@@ -20,7 +20,7 @@ final class ShortReport {
   /// The result is taller than `room` if every row is already at its minimum.
   static List<CheckFailed.Row> fit(List<CheckFailed.Row> rows, int room) {
     var shown = new ArrayList<>(rows);
-    int[] kept = rows.stream().mapToInt(row -> lines(row).size()).toArray();
+    int[] kept = rows.stream().mapToInt(row -> isDrawing(row) ? 0 : lines(row).size()).toArray();
     while (FailureScreens.rows(shown.stream().map(Layout::row).toList()) > room) {
       int tallest = 0;
       for (int i = 0; i < kept.length; i++) {
@@ -36,6 +36,11 @@ final class ShortReport {
       }
     }
     return shown;
+  }
+
+  /// Lincheck's interleaving or a sequence diagram, which is useless without its middle.
+  private static boolean isDrawing(CheckFailed.Row row) {
+    return lines(row).stream().filter(line -> line.matches(".*[|│].*")).count() > LINES_MIN;
   }
 
   private static List<String> lines(CheckFailed.Row row) {

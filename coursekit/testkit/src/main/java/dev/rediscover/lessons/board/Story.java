@@ -22,7 +22,7 @@ public final class Story {
   private static final int FRAMES_MAX = 8;
 
   /// Leaves room for the shortest board on a screen of 30 rows.
-  private static final int ROWS_MAX = 21;
+  private static final int ROWS_MAX = 20;
 
   private final RunResult run;
   private final Lesson lesson;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.rediscover.lessons.BoardListener;
+import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Outcome;
@@ -376,6 +377,13 @@ class BoardTest {
         .containsSubsequence("last line", "Tall#history", "✗ 1.2", "next: 1.2")
         .doesNotContain("step 1 ");
     assertThat(new Board(replay, LESSON).text()).contains("step 1 ").doesNotContain("shows more");
+  }
+
+  @Test
+  void tallTable_staysWhole() {
+    var table = List.of(new CheckFailed.Row("says", "| switch |\n".repeat(40)));
+
+    assertThat(ShortReport.fit(table, 10)).isEqualTo(table);
   }
 
   @Test
