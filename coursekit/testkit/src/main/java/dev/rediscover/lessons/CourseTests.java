@@ -29,7 +29,7 @@ public final class CourseTests {
     return "tests/" + module + ".sha256";
   }
 
-  /// The list of a module: a line `fingerprints  path` for each file, the path as from the module on.
+  /// The list of a module: a line `fingerprints  path` for each file, relative to the module.
   /// The first fingerprint is of the text. The second ignores formatting, but is slower to check.
   public static String list(Path module) {
     StringBuilder lines = new StringBuilder();
