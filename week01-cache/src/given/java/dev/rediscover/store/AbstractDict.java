@@ -260,4 +260,9 @@ public abstract class AbstractDict {
     }
     return length;
   }
+
+  @Override
+  public String toString() {
+    return "Dict[size=" + size() + "]";
+  }
 }

@@ -5,8 +5,10 @@ import dev.rediscover.store.KeyspaceListener.Removal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -451,5 +453,16 @@ public abstract class AbstractKeyspace {
           String.format(
               Locale.ROOT, "the objects take %d bytes, counted are %d", bytes[0], objectBytes));
     }
+  }
+
+  /// The first 20 keys by handle, expired or not.
+  @Override
+  public String toString() {
+    var keys = new StringJoiner(", ", "Keyspace[size=" + dict.size() + ", keys={", "}]");
+    IntStream.rangeClosed(1, highestRecord())
+        .filter(dict::isLive)
+        .limit(20)
+        .forEach(handle -> keys.add(handle + "=" + key(handle, new Slice())));
+    return keys.toString();
   }
 }

@@ -388,4 +388,9 @@ public final class ByteArena {
     ownArrays.set(-address, null);
     ownHandles.free(-address);
   }
+
+  @Override
+  public String toString() {
+    return "ByteArena[cells=" + cells + ", usedBytes=" + usedBytes + "]";
+  }
 }

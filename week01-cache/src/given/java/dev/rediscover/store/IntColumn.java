@@ -1,5 +1,8 @@
 package dev.rediscover.store;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /// One `int` beside every record, by handle: 0 until it is set.
 ///
 /// Pages come into being with the first value in them, so a column that few records use costs little.
@@ -39,5 +42,15 @@ public final class IntColumn {
   /// Bytes that the column's pages take.
   public long bytes() {
     return (long) used.inUse() * Integer.BYTES << PAGE_BITS;
+  }
+
+  /// The first 20 values that are not 0, by handle.
+  @Override
+  public String toString() {
+    return IntStream.range(0, pages.length << PAGE_BITS)
+        .filter(handle -> get(handle) != 0)
+        .limit(20)
+        .mapToObj(handle -> handle + "=" + get(handle))
+        .collect(Collectors.joining(", ", "IntColumn{", "}"));
   }
 }

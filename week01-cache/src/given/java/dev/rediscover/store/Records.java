@@ -244,4 +244,9 @@ public final class Records {
       pages[page] = pool.takeInts(PAGE_RECORDS * width);
     }
   }
+
+  @Override
+  public String toString() {
+    return "Records[live=" + live + ", highest=" + highest + "]";
+  }
 }

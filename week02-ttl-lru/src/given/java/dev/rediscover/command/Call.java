@@ -315,4 +315,9 @@ public final class Call {
   public String error() {
     return error;
   }
+
+  @Override
+  public String toString() {
+    return "Call" + (words == null ? "[]" : words);
+  }
 }

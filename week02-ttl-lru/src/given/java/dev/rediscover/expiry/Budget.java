@@ -37,4 +37,9 @@ public final class Budget {
   public boolean isSpent() {
     return nanoTime.getAsLong() - startNanos >= limitNanos;
   }
+
+  @Override
+  public String toString() {
+    return "Budget[startNanos=" + startNanos + ", limitNanos=" + limitNanos + "]";
+  }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.resp;
 
+import dev.rediscover.bytes.Slice;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -102,5 +103,13 @@ public abstract class AbstractRespWriter {
     Objects.requireNonNull(overflow).take(array, 0, size);
     overflowed += size;
     size = 0;
+  }
+
+  /// The last 200 bytes in the buffer.
+  @Override
+  public String toString() {
+    int shown = Math.min(size, 200);
+    String text = Slice.of(array, size - shown, shown).toString().replace("\r\n", "\\r\\n");
+    return "RespWriter[" + (shown < size ? "..." : "") + text + "]";
   }
 }

@@ -135,4 +135,9 @@ final class AofInput {
     end -= start;
     start = 0;
   }
+
+  @Override
+  public String toString() {
+    return "AofInput[" + name + ", offset=" + offset() + ", available=" + available() + "]";
+  }
 }

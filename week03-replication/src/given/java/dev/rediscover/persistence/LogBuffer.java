@@ -100,4 +100,12 @@ final class LogBuffer {
       bytes = Arrays.copyOf(bytes, (int) Math.max(Math.addExact(length, more), doubled));
     }
   }
+
+  /// The last 200 bytes.
+  @Override
+  public String toString() {
+    int shown = Math.min(length, 200);
+    String text = Slice.of(bytes, length - shown, shown).toString().replace("\r\n", "\\r\\n");
+    return "LogBuffer[" + (shown < length ? "..." : "") + text + "]";
+  }
 }

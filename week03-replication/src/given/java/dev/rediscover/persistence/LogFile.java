@@ -84,4 +84,9 @@ public final class LogFile {
   public void close() throws IOException {
     file.close();
   }
+
+  @Override
+  public String toString() {
+    return "LogFile[" + name + ", size=" + size + "]";
+  }
 }

@@ -187,4 +187,9 @@ public final class LogFolder {
   String log() {
     return log;
   }
+
+  @Override
+  public String toString() {
+    return "LogFolder[" + manifest + "]";
+  }
 }

@@ -80,4 +80,9 @@ public final class Replica {
   public boolean reads() {
     return state == State.SNAPSHOT || state == State.LOADS || state == State.ONLINE;
   }
+
+  @Override
+  public String toString() {
+    return "Replica[" + number + ", " + state + ", sent=" + sent + ", acked=" + acked + "]";
+  }
 }

@@ -126,4 +126,9 @@ public final class WriteStream implements WriteLog {
     }
     return Slice.of(text.toString().getBytes(StandardCharsets.UTF_8));
   }
+
+  @Override
+  public String toString() {
+    return "WriteStream[offset=" + offset() + "]";
+  }
 }

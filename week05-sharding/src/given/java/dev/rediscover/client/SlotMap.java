@@ -119,4 +119,9 @@ final class SlotMap {
     different.forEach(shard -> found.addAll(shard.replicas()));
     return List.copyOf(found);
   }
+
+  @Override
+  public String toString() {
+    return "SlotMap" + different;
+  }
 }

@@ -190,4 +190,9 @@ public final class ClusterMap {
     myself.configEpoch = currentEpoch;
     return true;
   }
+
+  @Override
+  public String toString() {
+    return "ClusterMap[currentEpoch=" + currentEpoch + ", nodes=" + nodes.values() + "]";
+  }
 }

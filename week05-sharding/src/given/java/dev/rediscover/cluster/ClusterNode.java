@@ -156,4 +156,10 @@ public final class ClusterNode {
       another.set(Flags.MIGRATE_TO, true);
     }
   }
+
+  @Override
+  public String toString() {
+    String role = Flags.text(flags) + (primary == null ? "" : " of " + primary.id);
+    return "ClusterNode[" + id + ", " + role + ", epoch=" + configEpoch + ", slots=" + slots + "]";
+  }
 }

@@ -1,5 +1,7 @@
 package dev.rediscover.sharding;
 
+import java.util.stream.IntStream;
+
 /// Who owns each slot, as one node sees it, and which slots are on their way to it or from it.
 ///
 /// Other nodes may see it differently for a while. Who is right is for the cluster to find out, not for this
@@ -137,5 +139,12 @@ public final class SlotTable {
   /// Whether a command on a slot has to wait.
   public boolean waits(int slot, boolean isWrite) {
     return (isWrite ? writesWait : readsWait).has(slot);
+  }
+
+  @Override
+  public String toString() {
+    var mine = new SlotSet();
+    IntStream.range(0, Slots.COUNT).filter(this::isMine).forEach(mine::add);
+    return "SlotTable[self=" + self + ", serving=" + isServing + ", slots=" + mine + "]";
   }
 }

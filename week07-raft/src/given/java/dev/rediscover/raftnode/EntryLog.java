@@ -5,6 +5,7 @@ import dev.rediscover.project.raft.LogSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
 
 /// The log in memory. As in the paper, the first entry has index 1.
@@ -117,5 +118,18 @@ public final class EntryLog {
               lastIndex()));
     }
     return (int) (index - snapshotIndex() - 1);
+  }
+
+  /// Each entry as its index, term and command: `[snapshot 2:t1, 3:t2 "SET a 1"]`.
+  @Override
+  public String toString() {
+    var text = new StringJoiner(", ", "[", "]");
+    if (snapshotIndex() > 0) {
+      text.add("snapshot " + snapshotIndex() + ":t" + snapshot.lastIncludedTerm());
+    }
+    for (long index = snapshotIndex() + 1; index <= lastIndex(); index++) {
+      text.add(index + ":t" + termAt(index) + " \"" + get(index).command() + "\"");
+    }
+    return text.toString();
   }
 }
