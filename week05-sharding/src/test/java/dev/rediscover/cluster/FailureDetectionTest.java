@@ -226,14 +226,14 @@ class FailureDetectionTest {
       node.nodeTimeout(timeout);
       node.ping('b');
       node.failed('b', 0);
-      node.clock(2 * timeout);
+      node.clock(2L * timeout);
       node.pong('b');
       node.check("a primary with slots stays FAIL for two node timeouts")
           .expect("FAIL")
           .got(node.health('b'));
-      checkReplyRecorded(node, 'b', 2 * timeout);
+      checkReplyRecorded(node, 'b', 2L * timeout);
 
-      node.clock(2 * timeout + 1);
+      node.clock(2L * timeout + 1);
       node.pong('b');
       node.check("after that, a PONG clears FAIL").expect("healthy").got(node.health('b'));
     }
