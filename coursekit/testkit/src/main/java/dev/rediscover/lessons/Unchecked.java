@@ -25,7 +25,7 @@ public final class Unchecked {
     }
   }
 
-  /// Throws any exception as it is. The return type lets the caller write `throw`.
+  /// Throws any exception as it is. The return type lets the caller end with a throw statement.
   @SuppressWarnings("unchecked")
   public static <T extends Throwable> RuntimeException rethrown(Throwable thrown) throws T {
     throw (T) thrown;

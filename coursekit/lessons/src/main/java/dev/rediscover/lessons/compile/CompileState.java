@@ -89,10 +89,12 @@ public record CompileState(
   /// Whether the folder holds exactly the recorded classes.
   boolean describes(Path folder) {
     Map<String, byte[]> found = SourcePaths.classesIn(folder);
-    return found.keySet().equals(classes.keySet())
-        && classes.entrySet().stream()
-            .allMatch(
-                known -> known.getValue().content.equals(checksum(found.get(known.getKey()))));
+    return found.size() == classes.size()
+        && found.entrySet().stream()
+            .allMatch(file -> {
+              Output known = classes.get(file.getKey());
+              return known != null && known.content.equals(checksum(file.getValue()));
+            });
   }
 
   /// A checksum of everything that other modules and the tests can see of the classes.

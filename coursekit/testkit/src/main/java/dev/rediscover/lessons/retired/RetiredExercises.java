@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -122,7 +123,8 @@ public final class RetiredExercises {
   /// @param clone the prefix of the learner's repository in a submission
   /// @param home the prefix of the module
   public List<String> carriedCopies(String path, String clone, String home) {
-    String file = SourcePaths.pathIn(home().resolve("../..").normalize(), sources().get(path));
+    Path source = Objects.requireNonNull(sources().get(path));
+    String file = SourcePaths.pathIn(home().resolve("../..").normalize(), source);
     return List.of(home + CARRIED + path, clone + "coursekit/" + file, clone + file);
   }
 

@@ -88,7 +88,7 @@ public final class OutputExcerpt {
         if (!is(CAUSE, message)) {
           var head = new ArrayList<>(from(message, HEAD_LINES));
           head.addAll(cause);
-          return head;
+          return List.copyOf(head);
         } else if (cause.isEmpty()) {
           cause = from(message, CAUSE_LINES);
         }
