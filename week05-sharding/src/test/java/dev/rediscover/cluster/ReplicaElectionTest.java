@@ -123,7 +123,7 @@ class ReplicaElectionTest {
     r.check("electionEpoch is the new epoch").expect(6L).got(r.protocol.electionEpoch);
     r.check("a candidate spends its own vote in that epoch").expect(6L).got(r.map.votedEpoch);
     r.check("the new epoch is saved before the request leaves").expect(true).got(r.isSaved);
-    r.check("an election starts without votes, because only primaries count")
+    r.check("startElection empties votesReceived, which held a vote from an earlier election")
         .expect(List.of())
         .got(List.copyOf(r.protocol.votesReceived));
     r.check("startElection leaves electionStart alone")
@@ -230,6 +230,13 @@ class ReplicaElectionTest {
     r.check("the rank no longer matters once the candidate has asked for votes")
         .expect(2400L)
         .got(r.protocol.electionStart - START);
+
+    r = FailoverFixture.candidate();
+    scheduled(400, 0);
+    r.replica('s', 'b', 10);
+    r.clock(100);
+    r.electionTick();
+    checkStartsAt(1400, "the 1,000 ms are added to electionStart, not to the current time");
   }
 
   @Test
