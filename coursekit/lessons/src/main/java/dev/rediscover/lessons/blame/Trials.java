@@ -9,6 +9,7 @@ import dev.rediscover.lessons.worker.Job;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.WorkerFailed;
 import dev.rediscover.lessons.worker.WorkerProcess;
+import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,10 +23,7 @@ import java.util.function.Predicate;
 
 /// The jobs of [Blame]: the tests of a module, with other classes in the place of a layer. Nothing of
 /// the module is compiled again, and each job has a worker process of its own.
-final class Trials {
-  /// What a test may take here, in seconds: it took less when it passed.
-  private static final int TEST_SECONDS = 10;
-
+public final class Trials {
   /// When the worker is killed, if a test's own time limit has not ended it.
   private static final int KILL_SECONDS = 300;
 
@@ -38,6 +36,9 @@ final class Trials {
   private final Path scratch;
   private final Set<String> searched = new HashSet<>();
 
+  /// What a test may take here, in seconds: it took less when it passed.
+  private int testSeconds = 10;
+
   /// @param module the folder in which the tests run
   /// @param classPath its test classes first, then its classes and what it stands on
   /// @param settings the JVM's; they may set another limit
@@ -47,6 +48,17 @@ final class Trials {
     this.classPath = classPath;
     this.settings = settings;
     this.scratch = scratch;
+  }
+
+  /// Runs the tests of an exercise up to the first failure, with a jar before the module's classes.
+  public static List<TestResult> untilFailure(
+      Workspace workspace, Path jar, String exercise, Path scratch) {
+    var path = new ArrayList<>(workspace.classPath());
+    path.add(1, jar);
+    var trials = new Trials(workspace.module(), path, new PomSettings(workspace), scratch);
+    // These tests have not passed before, so they get the board's time limit.
+    trials.testSeconds = 30;
+    return trials.run(TestPicker.pick(path.getFirst(), ""), exercise, Map.of(), TestResult::isRed);
   }
 
   /// Whether a test failed for another reason than an exercise that is still to do.
@@ -114,8 +126,8 @@ final class Trials {
       path.addAll(replaced.getOrDefault(entry, List.of(entry)));
     }
     Map<String, String> properties = settings.properties();
-    properties.putIfAbsent("junit.jupiter.execution.timeout.default", TEST_SECONDS + "s");
-    properties.putIfAbsent("rediscover.property.seconds", String.valueOf(TEST_SECONDS));
+    properties.putIfAbsent("junit.jupiter.execution.timeout.default", testSeconds + "s");
+    properties.putIfAbsent("rediscover.property.seconds", String.valueOf(testSeconds));
     properties.put("exercise", exercise);
     properties.put("week", "");
     properties.put("java.class.path", JavaCommand.join(path));

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.serve.LearnerClasses;
+import dev.rediscover.lessons.serve.MixtureCheck;
 import dev.rediscover.lessons.serve.OwnRaftCluster;
 import dev.rediscover.lessons.serve.OwnRaftOptions;
 import dev.rediscover.lessons.serve.ReferenceServer;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -65,9 +67,16 @@ final class ServeCommand implements Callable<Integer> {
       return 1;
     }
     ReferenceServer server = ReferenceServer.in(catalog.root());
+    var incompatible = new HashSet<String>();
     Unchecked.Query<LearnerClasses> compile =
-        () -> new LearnerClasses(catalog.root(), catalog.weekModules(), server, program);
-    LearnerClasses mine = build.exclusively(() -> Unchecked.get(compile));
+        () ->
+            new LearnerClasses(
+                catalog.root(), catalog.weekModules(), server, program, incompatible);
+    var check = new MixtureCheck(build::workspace, System.out::println);
+    LearnerClasses mine;
+    do {
+      mine = build.exclusively(() -> Unchecked.get(compile));
+    } while (incompatible.addAll(mine.incompatible(check)));
     mine.banner().forEach(System.out::println);
     try (var run = new ServerRun(catalog.root(), mine.classes())) {
       return launcher.run(arguments -> {

@@ -9,7 +9,9 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -85,6 +87,13 @@ public final class ClassSet {
         .flatMap(type -> StreamSupport.stream(type.constantPool().spliterator(), false))
         .filter(kind::isInstance)
         .map(kind::cast);
+  }
+
+  /// A digest that changes with any class.
+  String fingerprint() {
+    MessageDigest digest = Fingerprint.sha256();
+    files.values().forEach(digest::update);
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   public void writeJar(Path file) throws IOException {

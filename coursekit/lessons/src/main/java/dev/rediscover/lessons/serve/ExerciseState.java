@@ -16,7 +16,9 @@ enum ExerciseState {
   /// The code has changed since its last test. It runs, so that an edit shows at the next start.
   UNTESTED,
   /// The current code has failed its tests, so the reference runs.
-  FAILED;
+  FAILED,
+  /// The code passes its tests but fails those of its [Mixture], so the reference runs.
+  INCOMPATIBLE;
 
   /// The written exercises of a module, except predictions and bug hunts.
   static Map<String, ExerciseState> of(Path module) {

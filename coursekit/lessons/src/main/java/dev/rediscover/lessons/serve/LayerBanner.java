@@ -44,6 +44,10 @@ record LayerBanner(
     inState(ExerciseState.FAILED)
         .limit(1)
         .forEach(id -> lines.add("To see why: " + CourseCommand.of("test", id)));
+    note(
+        lines,
+        "Yours failed the test above, so the reference runs:",
+        inState(ExerciseState.INCOMPATIBLE));
     if (!lines.getLast().isEmpty()) {
       lines.add("");
     }

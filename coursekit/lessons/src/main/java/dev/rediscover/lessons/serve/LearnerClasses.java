@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.constantpool.StringEntry;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class LearnerClasses {
   private final Map<String, ExerciseState> retired = new TreeMap<>(ExerciseId.IN_ORDER);
 
   private final Set<String> failedRetired = new HashSet<>();
+  private final List<Mixture> mixtures = new ArrayList<>();
 
   /// Compiles the weeks that have a finished exercise for the server, and ignores the others.
   ///
@@ -46,12 +48,25 @@ public final class LearnerClasses {
   /// @throws ServerError if that code does not compile, or does not fit the server
   public LearnerClasses(Path root, List<Path> weeks, ReferenceServer server, ServedProgram program)
       throws IOException {
+    this(root, weeks, server, program, Set.of());
+  }
+
+  /// @param incompatible the finished exercises that the reference must replace
+  public LearnerClasses(
+      Path root,
+      List<Path> weeks,
+      ReferenceServer server,
+      ServedProgram program,
+      Set<String> incompatible)
+      throws IOException {
     this.program = program;
     parts = program.parts();
     var stack = new WeekStack(root, server.libraries());
     var references = new ClassSet();
     for (Path week : weeks.stream().filter(program::runsCodeOf).toList()) {
       Map<String, ExerciseState> written = ExerciseState.of(week);
+      written.replaceAll(
+          (id, state) -> incompatible.contains(id) ? ExerciseState.INCOMPATIBLE : state);
       states.putAll(written);
       var old = new RetiredExercises(week);
       addRetired(week, old);
@@ -68,10 +83,14 @@ public final class LearnerClasses {
       }
       ClassSet reference = server.weeks(String.valueOf(week.getFileName()));
       references.addAll(reference);
-      add(
-          withoutRetired(ClassSet.read(stack.top()), old),
-          reference,
-          StarterMethods.read(root, week, reference));
+      StarterMethods starter = StarterMethods.read(root, week, reference);
+      add(withoutRetired(ClassSet.read(stack.top()), old), reference, starter);
+      // A failure could be due to untested code, which must run as it is.
+      if (ownMethods.values().stream().noneMatch(this::isServedUntested)) {
+        var served = new LinkedHashMap<>(starter.exercises());
+        served.values().removeIf(id -> !isServed(id));
+        mixtures.addAll(Mixture.in(week, served, this::isFinished, classes));
+      }
     }
     MissingMembers.check(classes, references, server);
     FaultHandlers.addTo(classes, ownMethods);
@@ -134,7 +153,25 @@ public final class LearnerClasses {
   }
 
   private boolean isFinished(String id) {
-    return states.getOrDefault(id, ExerciseState.FAILED) != ExerciseState.FAILED;
+    return states.get(id) == ExerciseState.PASSED || states.get(id) == ExerciseState.UNTESTED;
+  }
+
+  private boolean isServed(String id) {
+    return parts.stream().anyMatch(part -> part.exercises().contains(id));
+  }
+
+  private boolean isServedUntested(String id) {
+    return isServed(id) && states.get(id) == ExerciseState.UNTESTED;
+  }
+
+  /// The exercises of the first mixture that fails its tests, or none.
+  public List<String> incompatible(MixtureCheck check) throws IOException {
+    for (Mixture mixture : mixtures) {
+      if (check.fails(mixture)) {
+        return mixture.own();
+      }
+    }
+    return List.of();
   }
 
   /// The optional exercises that the program runs. The class of 7.8 extends that of 7.6.
