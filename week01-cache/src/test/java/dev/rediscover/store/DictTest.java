@@ -7,6 +7,7 @@ import static dev.rediscover.store.Tables.insert;
 import static dev.rediscover.store.Tables.remove;
 import static dev.rediscover.store.Tables.slice;
 import static dev.rediscover.store.Tables.text;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rediscover.bytes.Slice;
@@ -14,6 +15,7 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.StarterField;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
@@ -159,6 +161,44 @@ class DictTest {
             .got(usesTableOf(method, moved));
       }
     }
+  }
+
+  @Test
+  void bucketIndex_comesFromTheLengthOfTheArrayInUse() throws IOException {
+    String rule = "compute the mask from the length of the array that tableOf returns";
+    var dict = new Dict(new ByteArena(), Tables.HASH, 0);
+    // A presized table takes no rehash step until it has that many keys.
+    dict.expect(40);
+    var replaced =
+        rule(rule + ", because the server replaces the array")
+            .did("a bulk load replaces 4 empty buckets with 64", "insert key:0 to key:19");
+    Tables.fill(dict, 0, 20);
+    replaced.holds(dict::checkInvariants);
+    for (int i = 0; i < 20; i++) {
+      replaced.expect(String.valueOf(i), "the value of key:" + i).got(get(dict, "key:" + i));
+    }
+    Tables.drain(dict, 0, 20);
+    replaced.did("remove them").holds(dict::checkInvariants);
+
+    for (String method : new String[] {"find", "insert", "remove"}) {
+      boolean isWrong = BucketReads.in(method) && catchThrowable(DictTest::growAndShrink) != null;
+      rule(rule + ", because 1.2 adds an array of another length")
+          .did("look at " + method + " and the methods that it calls")
+          .expect("only tableOf")
+          .got(isWrong ? "a use of buckets or bucketCount()" : "only tableOf");
+    }
+  }
+
+  /// Returns only if 1.2 is finished and works with this 1.1, which may then use any field.
+  private static void growAndShrink() {
+    Dict dict = Tables.growing();
+    for (int size = 1; size <= 34; size++) {
+      Tables.fill(dict, size - 1, size);
+      for (int i = 0; i < size; i++) {
+        assertThat(get(dict, "key:" + i)).isNotNull();
+      }
+    }
+    Tables.drain(dict, 0, 34);
   }
 
   @Test

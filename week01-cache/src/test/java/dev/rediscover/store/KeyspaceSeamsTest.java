@@ -462,6 +462,37 @@ class KeyspaceSeamsTest {
 
   @Test
   @Step(1)
+  void put_duringASnapshot_letsItSaveTheOldTtl() {
+    expectSnapshotOfOldState("put clears the TTL after the write", "SET a 8", () -> put("a", "8"));
+  }
+
+  @Test
+  void setRange_duringASnapshot_letsItSaveTheOldBytes() {
+    expectSnapshotOfOldState(
+        "SETRANGE calls resizeValue before it copies bytes",
+        "SETRANGE a 0 8",
+        () -> keyspace.setRange(slice("a"), 0, slice("8")));
+  }
+
+  private void expectSnapshotOfOldState(String rule, String command, Runnable write) {
+    putWithDeadline();
+    var saved = new ArrayList<String>();
+    keyspace.plugIn(
+        new RecordGuard() {
+          @Override
+          public void changing(int handle) {
+            saved.add(state());
+          }
+        });
+    write.run();
+    rule(rule + ", so that a running snapshot saves the record as it was")
+        .did("a is 7, deadline 100", "a snapshot starts", command)
+        .expect("7, deadline 100", "saved by the snapshot")
+        .got(saved.isEmpty() ? "nothing" : saved.getFirst());
+  }
+
+  @Test
+  @Step(1)
   void write_overAKeyWithATtl_leavesTheTtlAndTheListenerToItsCaller() throws Throwable {
     // Called directly, because put, its only caller in step 1, clears the TTL anyway.
     var type = MethodType.methodType(int.class, int.class, Slice.class, Slice.class);

@@ -7,6 +7,7 @@ import dev.rediscover.expiry.ExpiryException;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
+import dev.rediscover.resp.Overflow;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.store.StoreException;
@@ -161,6 +162,39 @@ class DispatcherTest {
         .expect("+EARLIER\r\n-ERR syntax error\r\n")
         .got(TestNode.text(reply));
     rule("the outcome is FAILED when the handler throws").expect(Outcome.FAILED).got(outcome);
+  }
+
+  @Test
+  void execute_errorAfterOverflowAndANestedCommand_rollsBackToItsOwnMark() {
+    TestNode node = new TestNode();
+    new Rows(node.table, CommandGroup.GENERIC)
+        .add(
+            "OUTER",
+            1,
+            KeySpec.NONE,
+            (call, reply) -> {
+              reply.array(2);
+              node.dispatcher.apply(TestNode.words("PING"), call.session(), reply);
+              throw RespError.syntax();
+            });
+    var reply = new RespWriter(256, new Discarded());
+    reply.bulk("x".repeat(1000));
+    long before = reply.mark();
+
+    node.run(reply, "OUTER");
+
+    rule("each command keeps its own mark(), which unlike size() counts the full buffers too")
+        .did("an earlier reply has filled a buffer", "OUTER runs PING, as EXEC would, then fails")
+        .expect(before + "-ERR syntax error\r\n".length(), "bytes of replies")
+        .got(reply.mark());
+  }
+
+  private static final class Discarded implements Overflow {
+    @Override
+    public void take(byte[] bytes, int from, int to) {}
+
+    @Override
+    public void truncate(long length) {}
   }
 
   @Test

@@ -219,6 +219,21 @@ class ExactLruTest {
   }
 
   @Test
+  void plugIn_recordsWithTheLinksOfAnEarlierList_overwritesBoth() {
+    cache.set("a");
+    cache.set("b");
+    cache.set("c");
+    cache.get("b");
+    cache.get("a");
+    var second = new ExactLru(cache.keyspace, cache.clock);
+    cache.keyspace.plugIn(second);
+
+    rule("pushFirst sets both links, because a record may still have those of an earlier list")
+        .did("SET a", "SET b", "SET c", "GET b", "GET a", "CONFIG SET installs a new list")
+        .holds(second::checkInvariants);
+  }
+
+  @Test
   void use_afterAnotherPolicy_knowsTheUsesBefore() {
     var cache = new Cache();
     var limit = new MemoryLimit(cache.keyspace::usedBytes, cache.clock, new Random(1));

@@ -8,7 +8,9 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SmallTests;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -261,6 +263,38 @@ class RespWriterTest {
         .did("rollback(5)", "ok()")
         .expect(":1000+OK\r\n")
         .got(overflow.taken() + text(writer.bytes()));
+  }
+
+  @Test
+  void write_whenRoomEmptiesTheArray_continuesAtTheNewSize() {
+    Map<String, Consumer<RespWriter>> writes = new LinkedHashMap<>();
+    writes.put("integer(1234)", writer -> writer.integer(1234));
+    writes.put("bulk(40 times x)", writer -> writer.bulk(Slice.of("x".repeat(40))));
+    writes.put("simple(40 times x)", writer -> writer.simple("x".repeat(40)));
+    writes.put("simple(x, then 30 times €)", writer -> writer.simple("x" + "€".repeat(30)));
+    writes.put("nil()", RespWriter::nil);
+    writes.put("map(12)", writer -> writer.map(12));
+    writes.put("bool(true)", writer -> writer.bool(true));
+    writes.forEach((code, write) -> {
+      String reply = written(3, write);
+      for (int used = 0; used <= 300; used++) {
+        var overflow = new Elsewhere();
+        var writer = new RespWriter(256, overflow);
+        writer.protocol(3);
+        for (int i = 0; i < used; i++) {
+          writer.raw(new byte[] {'.'}, 0, 1);
+        }
+        var check =
+            rule("read array and size after room, which may send the buffer and reset size to 0")
+                .did("a writer that sends full buffers, as in the server")
+                .did(used + " times raw(\".\")", code)
+                .expect(used + " dots, " + reply);
+        write.accept(writer);
+        String all = overflow.taken() + text(writer.bytes());
+        String rest = all.replaceFirst("^\\.+", "");
+        check.got((all.length() - rest.length()) + " dots, " + rest);
+      }
+    });
   }
 
   /// An overflow that shows what it has.

@@ -32,6 +32,18 @@ class AppendEntriesTest {
 
   @Test
   @Step(1)
+  void follower_afterASnapshot_readsNoDiscardedEntry() {
+    String rule = "read terms with log.termAt, which also works for a discarded entry";
+    NodeProbe node = new NodeProbe(STAGE, 3).given(Role.FOLLOWER, 5, "a@1 b@1 c@2");
+    node.discardUpTo(2);
+    node.append(1, 5, "3@4", "", 2);
+    node.expectSent(AppendEntriesReply.rejected(5, 3, 3, 0), rule, 1);
+    node.append(1, 5, "2@1", "d@4", 2);
+    node.expectSent(AppendEntriesReply.accepted(5, 3), rule, 1);
+  }
+
+  @Test
+  @Step(1)
   @SeeHint(1)
   void staleRequest_isRejectedAndChangesNothing() {
     for (Role role : Role.values()) {

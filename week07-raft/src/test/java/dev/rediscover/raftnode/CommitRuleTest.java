@@ -57,6 +57,17 @@ class CommitRuleTest {
     expectCommitted(2, 4, 0, 1, 3, 2);
   }
 
+  @Test
+  void leader_afterASnapshot_readsNoDiscardedEntry() {
+    var node = new NodeProbe(STAGE, 3);
+    node.append(1, 4, "0@0", "a@1 b@1", 2);
+    node.discardUpTo(2);
+    node.becomeLeader();
+    node.receive(1, AppendEntriesReply.accepted(5, 2));
+    node.receive(1, AppendEntriesReply.accepted(5, 3));
+    node.expectCommitIndex(3, "log.get is only for entries that have not been applied");
+  }
+
   /// A leader has four entries of its own term, and each follower acknowledges some of them.
   private static void expectCommitted(long index, long... acknowledged) {
     var node = new NodeProbe(STAGE, acknowledged.length + 1);

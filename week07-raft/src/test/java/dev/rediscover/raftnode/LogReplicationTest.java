@@ -69,6 +69,19 @@ class LogReplicationTest {
     expectHeartbeat(8, request(7, 5, ""));
   }
 
+  @Test
+  @Step(2)
+  void heartbeat_afterASnapshot_readsNoDiscardedEntry() {
+    NodeProbe node = leader();
+    node.discardUpTo(2);
+    node.note("every nextIndex is 3");
+    Arrays.fill(node.raft().nextIndex, 3);
+    node.pause(50);
+    node.tick();
+    String rule = "read terms with log.termAt, which also works for a discarded entry";
+    node.expectSent(request(2, 1, "c@2 d@2 e@3 f@4"), rule, 3, 6);
+  }
+
   private static void expectHeartbeat(long next, Rpc expected) {
     NodeProbe node = leader();
     node.note("every nextIndex is " + next + ", and maxEntries is " + NodeProbe.MAX_ENTRIES);

@@ -1,6 +1,7 @@
 package dev.rediscover.raftnode;
 
 import dev.rediscover.project.raft.LogEntry;
+import dev.rediscover.project.raft.LogSnapshot;
 import dev.rediscover.project.raft.RaftEnvironment;
 import dev.rediscover.project.raft.Rpc;
 import dev.rediscover.project.raft.StableStorage;
@@ -62,6 +63,14 @@ final class NodeProbe extends ScriptedNode {
     entries(log).forEach(raft().log::append);
     note("it is a " + state(role, term, raft().votedFor) + ", with the log [" + logText() + "]");
     return this;
+  }
+
+  /// Discards the entries up to a committed index, as 7.5 does in the learner's cluster.
+  void discardUpTo(long index) {
+    raft().commitIndex = Math.max(raft().commitIndex, index);
+    raft().lastApplied = Math.max(raft().lastApplied, index);
+    raft().log.compact(new LogSnapshot(index, raft().log.termAt(index), ""));
+    note("a snapshot replaces the committed entries up to index " + index);
   }
 
   void expectState(Role role, long term, int votedFor, String rule) {
