@@ -27,6 +27,9 @@ final class ImportJob implements SlotImportEffects {
   private final KeyspaceGeneration generation;
   private final SlotImport machine = new SlotImport(this);
 
+  /// Not derived from the machine, because exercise 6.4 may change its state after an effect.
+  private boolean hasBegun;
+
   /// Starts the import by deleting any keys of its slots.
   ImportJob(
       SlotMigration migration,
@@ -46,6 +49,7 @@ final class ImportJob implements SlotImportEffects {
     generation = KeyspaceGeneration.of(engine);
     setPeer(Client.Peer.SOURCE);
     machine.begin();
+    hasBegun = true;
   }
 
   /// The limits for clients do not apply to keys that the source has accepted.
@@ -111,7 +115,7 @@ final class ImportJob implements SlotImportEffects {
   /// The keys of a failed import are deleted incrementally, and not during a planned failover.
   @Override
   public void clear() {
-    if (isActive()) {
+    if (!hasBegun) {
       engine.keyspaces().remove(ownership.foreign(migration.slots));
     } else {
       cleanup.add(ownership.foreign(migration.slots));
