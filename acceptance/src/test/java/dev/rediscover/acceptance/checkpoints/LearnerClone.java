@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,12 +50,17 @@ final class LearnerClone {
       CORE_ROW.matcher(page(each, "README.md")).results().forEach(row -> core.add(row.group(1)));
     }
     assertThat(core).contains(week + ".0");
+    solve(core, (_, source) -> source);
+  }
+
+  /// Solves some exercises with the reference's code, which `rewrite` may change first.
+  void solve(Set<String> ids, BiFunction<Path, String, String> rewrite) throws IOException {
     for (Path solution : files("solutions/week*/src/main/*.java")) {
       Path file = root.resolve(root.resolve("solutions").relativize(solution));
-      Matcher regions = REGION.matcher(Files.readString(solution));
-      if (regions.results().anyMatch(region -> core.contains(region.group(2)))) {
+      Matcher regions = REGION.matcher(rewrite.apply(file, Files.readString(solution)));
+      if (regions.results().anyMatch(region -> ids.contains(region.group(2)))) {
         starters.putIfAbsent(file, Files.readString(file));
-        Files.writeString(file, regions.replaceAll(r -> Matcher.quoteReplacement(code(r, core))));
+        Files.writeString(file, regions.replaceAll(r -> Matcher.quoteReplacement(code(r, ids))));
       } else if (starters.containsKey(file)) {
         Files.writeString(file, starters.remove(file));
       }

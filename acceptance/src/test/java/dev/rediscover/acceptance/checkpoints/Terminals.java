@@ -41,7 +41,9 @@ final class Terminals implements AutoCloseable {
   }
 
   /// Leaves no process running.
-  static void follow(LearnerClone clone, List<Step> steps) throws IOException {
+  ///
+  /// @return the output of the servers
+  static String follow(LearnerClone clone, List<Step> steps) throws IOException {
     try (var terminals = new Terminals(clone)) {
       for (Step step : steps) {
         try {
@@ -50,6 +52,7 @@ final class Terminals implements AutoCloseable {
           throw new AssertionError(step + " failed. The last reply: " + terminals.lastReply, e);
         }
       }
+      return String.join("", terminals.servers.stream().map(RunningCommand::output).toList());
     }
   }
 

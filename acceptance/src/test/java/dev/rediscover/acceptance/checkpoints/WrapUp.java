@@ -18,9 +18,14 @@ final class WrapUp {
 
   void follow(int week) throws IOException {
     clone.solveThrough(week);
+    followAsSolved(week);
+  }
+
+  /// Follows the session on the clone's current code, and returns the output of its servers.
+  String followAsSolved(int week) throws IOException {
     clone.type("rm -rf data").succeed();
     page = clone.page(week, "wrap-up.md");
-    Terminals.follow(clone, Transcript.read(page));
+    return Terminals.follow(clone, Transcript.read(page));
   }
 
   void followOnTheReference() throws IOException {
