@@ -23,6 +23,7 @@ final class Terminals implements AutoCloseable {
   /// The program behind `./course lab connect`, without the build check before each command.
   private static final String CLIENT =
       "java -XX:TieredStopAtLevel=1 -cp coursekit/simulator/target/classes"
+          + ":coursekit/testkit/target/classes"
           + " dev.rediscover.connect.Connect ";
 
   private static final Pattern READ = Pattern.compile("\\d+ (GET|DBSIZE|(CLUSTER )?INFO)\\b.*");
