@@ -53,7 +53,8 @@ final class AlternativeSolutionsTest {
   void mixtureThatHasPassed_isTestedAgainOnlyAfterAnEdit() throws IOException {
     pass("week1-lookup.txt");
     clone.type("./course serve --version").succeed();
-    assertThat(clone.type("./course serve --version").succeed()).doesNotContain("Running the tests");
+    assertThat(clone.type("./course serve --version").succeed())
+        .doesNotContain("Running the tests");
 
     clone.edit("Dict", "private int without(", "int without(");
     clone.type("./course test 1.1").succeed();
