@@ -78,11 +78,12 @@ final class ServeCommand implements Callable<Integer> {
       mine = build.exclusively(() -> Unchecked.get(compile));
     } while (incompatible.addAll(mine.incompatible(check)));
     mine.banner().forEach(System.out::println);
+    List<String> extensions = mine.extensions();
     try (var run = new ServerRun(catalog.root(), mine.classes())) {
       return launcher.run(arguments -> {
         var words = new ArrayList<>(run.javaArguments(program, System.getenv()));
         words.addAll(arguments);
-        words.addAll(mine.extensions());
+        words.addAll(extensions);
         return Programs.java(List.of(run.jar(), server.jar()), Map.of(), words);
       });
     }

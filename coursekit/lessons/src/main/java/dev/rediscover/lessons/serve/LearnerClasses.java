@@ -157,7 +157,7 @@ public final class LearnerClasses {
   }
 
   private boolean isServed(String id) {
-    return parts.stream().anyMatch(part -> part.exercises().contains(id));
+    return activeParts().stream().anyMatch(part -> part.exercises().contains(id));
   }
 
   private boolean isServedUntested(String id) {
