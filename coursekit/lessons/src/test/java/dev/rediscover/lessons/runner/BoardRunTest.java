@@ -100,7 +100,9 @@ class BoardRunTest {
   @Test
   void run_passesOnTheOutput_andSurvivesADamagedArchive() throws IOException {
     assertThat(run("1.1", true)).isTrue();
-    assertThat(lines).startsWith("flag pom", SERVER).contains("next: 1.2 List the words");
+    assertThat(lines)
+        .startsWith("-- output of AddTest$Inner#prints", "flag pom", SERVER)
+        .contains("next: 1.2 List the words");
     List<String> first = List.copyOf(lines);
 
     List<Path> archives = Fingerprint.files(toy.module.resolve("target/course/cds"));
