@@ -114,6 +114,7 @@ final class HandoutFiles {
     retired.addTo(files, modules);
     addProject(CourseModule.project(course.root()));
     modules.add(ProjectTrack.MODULE);
+    modules.addAll(TOOLS);
 
     ReactorPom pom = ReactorPom.read(course.root());
     Set<String> included = pom.withDependencies(modules);
