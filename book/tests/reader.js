@@ -150,16 +150,16 @@ test('on a phone, a figure fits, a chart scrolls and a text diagram is drawn', (
   assert.ok(await page.locator('.drawing svg path.line').count() > 0, 'text diagrams become SVG');
 }));
 
-test('the sidebar marks the current page as the reader goes forward and back', () => visit(exercise('6.6').link, {}, async page => {
+test('the sidebar marks the current page as the reader goes forward and back', () => visit(exercise('6.7').link, {}, async page => {
   const isCurrent = id => page.locator('.VPSidebar [aria-current=page]', {hasText: exercise(id).title}).waitFor();
   await started(page);
-  await isCurrent('6.6');
+  await isCurrent('6.7');
   assert.match(await page.locator('.VPSidebar a', {hasText: exercise('6.3').title}).textContent(), /optional/);
   assert.doesNotMatch(await page.locator('.VPSidebar a', {hasText: exercise('6.2').title}).textContent(), /optional/);
   await page.locator('.pager-link.next').click();
   await isCurrent('6.21');
   await page.locator('.pager-link.prev').click();
-  await isCurrent('6.6');
+  await isCurrent('6.7');
   await page.locator('.VPSidebar button', {hasText: 'Week 7'}).click();
   await page.locator('.VPSidebar a', {hasText: exercise('7.1').title}).click();
   await isCurrent('7.1');
