@@ -39,7 +39,7 @@ final class GivenCodeFilterTest {
   @Test
   void newAndEditedTestsRun() throws IOException {
     Files.copy(root.resolve(FILE), root.resolve(FILE).resolveSibling("MyTest.java"));
-    Files.writeString(root.resolve(FILE), "// edited", StandardOpenOption.APPEND);
+    Files.writeString(root.resolve(FILE), "class Edit {}", StandardOpenOption.APPEND);
     assertThat(isFiltered("MyTest")).isFalse();
     assertThat(isFiltered("ArrayPoolTest")).isFalse();
   }

@@ -154,7 +154,7 @@ public final class Board {
     var lines = new ArrayList<String>();
     for (String path : around.editedTests()) {
       String file = path.substring(path.lastIndexOf('/') + 1);
-      lines.add("! " + file + " was modified, so its results may be wrong");
+      lines.add("! " + file + " was modified, so its results are unreliable");
       lines.add("  restore it   git checkout -- " + run.module() + "/" + path);
     }
     return lines;

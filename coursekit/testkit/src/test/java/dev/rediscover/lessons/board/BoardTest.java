@@ -93,7 +93,7 @@ class BoardTest {
             "  layers    your own week01-cache is a dependency of this run\n",
             "  replay    ./course test 1.2 \"Toys*Mixed#put_wrong_tells\" --layers mine\n",
             "  built on your own week01-cache, not on the reference\n",
-            "! DictTest.java was modified, so its results may be wrong\n",
+            "! DictTest.java was modified, so its results are unreliable\n",
             "git checkout -- week01-cache/src/test/java/DictTest.java\n",
             "  test      ./course test 1.2 --layers mine\n");
     assertThat(text.lines().map(line -> line.replaceAll(" +", " ")))
