@@ -67,7 +67,7 @@ public final class Board {
       lines.add("");
     }
     List<String> board = isProject ? project() : learners();
-    int otherRows = rowsBelow + (isProject ? RETEST_ROWS : 0) + FailureScreens.rows(lines);
+    int otherRows = rowsBelow + (isProject ? RETEST_ROWS : 0) + ShortReport.rows(lines);
     lines.addAll(new FailureScreens(run, story, printed, otherRows).above(board));
     return String.join("\n", lines) + "\n";
   }

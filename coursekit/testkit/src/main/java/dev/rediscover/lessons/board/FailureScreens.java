@@ -1,5 +1,7 @@
 package dev.rediscover.lessons.board;
 
+import static dev.rediscover.lessons.board.ShortReport.rows;
+
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Difference;
 import dev.rediscover.lessons.Layout;
@@ -43,7 +45,6 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
           "\\S+  +(\\d+ of \\d+ exercises, .*|selected steps only)",
           "  ✗ .*");
 
-  private static final int COLUMNS = 80;
   private static final int NAMES_MAX = 3;
 
   private record Failure(ExerciseResult exercise, CheckResult check) {}
@@ -126,15 +127,6 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
     }
     lines.add("");
     return lines;
-  }
-
-  /// The rows that text takes in a terminal that wraps long lines.
-  static int rows(String text) {
-    return (text + "\n").lines().mapToInt(line -> 1 + (line.length() - 1) / COLUMNS).sum();
-  }
-
-  static int rows(List<String> lines) {
-    return lines.stream().mapToInt(FailureScreens::rows).sum();
   }
 
   private Collection<List<Failure>> byFault() {

@@ -81,7 +81,7 @@ public final class RunScreen {
 
   private void println(String line) {
     if (hasReport()) {
-      rowsBelowReport.addAndGet(FailureScreens.rows(line));
+      rowsBelowReport.addAndGet(ShortReport.rows(line));
     }
     out.println(line);
   }

@@ -14,6 +14,7 @@ final class ShortReport {
   private static final Set<String> HISTORY = Set.of("did", "after");
 
   private static final int LINES_MIN = 2;
+  private static final int COLUMNS = 80;
 
   private ShortReport() {}
 
@@ -21,7 +22,7 @@ final class ShortReport {
   static List<CheckFailed.Row> fit(List<CheckFailed.Row> rows, int room) {
     var shown = new ArrayList<>(rows);
     int[] kept = rows.stream().mapToInt(row -> isDrawing(row) ? 0 : lines(row).size()).toArray();
-    while (FailureScreens.rows(shown.stream().map(Layout::row).toList()) > room) {
+    while (rows(shown.stream().map(Layout::row).toList()) > room) {
       int tallest = 0;
       for (int i = 0; i < kept.length; i++) {
         tallest = kept[i] > kept[tallest] ? i : tallest;
@@ -36,6 +37,15 @@ final class ShortReport {
       }
     }
     return shown;
+  }
+
+  /// The rows that text takes in a terminal that wraps long lines.
+  static int rows(String text) {
+    return (text + "\n").lines().mapToInt(line -> 1 + (line.length() - 1) / COLUMNS).sum();
+  }
+
+  static int rows(List<String> lines) {
+    return lines.stream().mapToInt(ShortReport::rows).sum();
   }
 
   /// Lincheck's interleaving or a sequence diagram, which is useless without its middle.

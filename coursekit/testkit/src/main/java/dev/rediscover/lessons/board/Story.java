@@ -74,7 +74,7 @@ public final class Story {
     String flags = layers.flags() + own(thrown);
     String replay = CourseCommand.replay(run.module(), signpost.own(), check.testName(), flags);
     lines.add(Layout.row("replay", replay));
-    int room = mustFitScreen() ? ROWS_MAX - FailureScreens.rows(lines) : Integer.MAX_VALUE;
+    int room = mustFitScreen() ? ROWS_MAX - ShortReport.rows(lines) : Integer.MAX_VALUE;
     lines.addAll(1, ShortReport.fit(details, room).stream().map(Layout::row).toList());
     return lines;
   }

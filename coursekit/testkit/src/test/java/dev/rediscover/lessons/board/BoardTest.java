@@ -371,7 +371,7 @@ class BoardTest {
     var replay = new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.ALL);
 
     String text = new Board(replay.selectedBy(TestSelection.parse("", "1.2")), LESSON).text();
-    assertThat(FailureScreens.rows(text.stripTrailing())).isLessThanOrEqualTo(28);
+    assertThat(ShortReport.rows(text.stripTrailing())).isLessThanOrEqualTo(28);
     assertThat(text)
         .containsSubsequence("a long history", "replay shows more", "step 12 ", "first line")
         .containsSubsequence("last line", "Tall#history", "✗ 1.2", "next: 1.2")
