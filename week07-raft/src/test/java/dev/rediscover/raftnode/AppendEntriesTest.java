@@ -32,6 +32,7 @@ class AppendEntriesTest {
 
   @Test
   @Step(1)
+  @SeeHint(2)
   void follower_afterASnapshot_readsNoDiscardedEntry() {
     String rule = "read terms with log.termAt, which also works for a discarded entry";
     NodeProbe node = new NodeProbe(STAGE, 3).given(Role.FOLLOWER, 5, "a@1 b@1 c@2");

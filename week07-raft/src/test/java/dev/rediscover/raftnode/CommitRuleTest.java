@@ -58,6 +58,7 @@ class CommitRuleTest {
   }
 
   @Test
+  @SeeHint(2)
   void leader_afterASnapshot_readsNoDiscardedEntry() {
     var node = new NodeProbe(STAGE, 3);
     node.append(1, 4, "0@0", "a@1 b@1", 2);

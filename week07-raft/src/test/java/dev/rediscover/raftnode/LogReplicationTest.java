@@ -71,6 +71,7 @@ class LogReplicationTest {
 
   @Test
   @Step(2)
+  @SeeHint(5)
   void heartbeat_afterASnapshot_readsNoDiscardedEntry() {
     NodeProbe node = leader();
     node.discardUpTo(2);
