@@ -56,6 +56,16 @@ class DeliveryTest {
   }
 
   @Test
+  void busyUsers_displaceNoMessageOfAQuietOne() {
+    sendMany("ann", 3);
+    IntStream.range(0, 10_100).forEach(i -> Inbox.send(first, "user" + i % 20, "noise"));
+    rule("a user's messages are retained, however many the other users receive")
+        .did("ann is sent 3 messages", "20 other users are sent 10,100 in all", "ann connects")
+        .expect(sentTo("ann"))
+        .got(new Device(server, "ann").sync());
+  }
+
+  @Test
   void longText_arrivesUnchanged() {
     List.of("before", "x".repeat(1_100_000), "after").forEach(text -> send("ann", text));
     rule("a text of any length arrives unchanged")

@@ -113,6 +113,18 @@ class FeedModelTest {
   }
 
   @Test
+  void busyAccounts_displaceNoPostOfAQuietOne() {
+    requireCheapPopularPosts();
+    graph.follow("ann", "star");
+    IntStream.range(0, 99).forEach(_ -> publishNext("star"));
+    IntStream.range(0, 10).forEach(i -> graph.resize("busy" + i, POPULAR));
+    IntStream.range(0, 10_100).forEach(i -> publishNext("busy" + i % 10));
+    var check = rule("a post stays in the feed, however much the accounts outside it post");
+    check.did("ann follows only the popular star, who posts 100 times");
+    compare(check.did("10 other popular accounts post 10,100 times in all"), "ann", 100);
+  }
+
+  @Test
   void thresholdCrossing_duringACall_hidesNoPost() {
     requireCheapPopularPosts();
     for (int before : List.of(1, POPULAR)) {

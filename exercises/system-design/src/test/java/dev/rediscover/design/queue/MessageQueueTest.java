@@ -186,6 +186,36 @@ class MessageQueueTest {
   }
 
   @Test
+  void deadLettersReceipt_acknowledgesNoLaterMessage() {
+    begin("a dead letter's receipt has no effect on a message that is sent later");
+    send("ann", "poison");
+    Delivery poison = receivesThreeTimes("poison");
+    advance(31);
+    drains();
+    send("ann", "pay");
+    ack(poison);
+    drains("pay");
+    deadLettersAre("poison");
+  }
+
+  @Test
+  void deadLettersReceipt_acknowledgesNoWaitingMessage() {
+    begin("a dead letter's receipt has no effect on the message that waited behind it");
+    send("ann", "poison", "pay");
+    Delivery poison = receivesThreeTimes("poison");
+    advance(31);
+    // With another key available, receive can remove the poison and leave its successor waiting.
+    send("zoe", "open");
+    advance(1);
+    check.did("process one message");
+    var processed = new ArrayList<>(consume(1));
+    ack(poison);
+    processed.addAll(consume(MAX_RECEIVES));
+    check.did("process the rest", "sort all processed messages");
+    check.expect(List.of("open", "pay")).got(processed.stream().sorted().toList());
+  }
+
+  @Test
   void manyDeadLetters_doNotHideAnAvailableMessage() {
     begin("receive returns nothing only if no message is available");
     IntStream.range(0, 20).forEach(key -> queue().send("key-" + key, "poison"));

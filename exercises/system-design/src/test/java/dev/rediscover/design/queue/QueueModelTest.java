@@ -106,6 +106,16 @@ class QueueModelTest {
   }
 
   @Test
+  void busyKey_displacesNoMessage() {
+    begin("a message is kept, however many are sent after it");
+    send("ann", "open");
+    send("zoe", "open");
+    IntStream.range(0, 2_100).forEach(_ -> clients.getFirst().send("zoe", "noise"));
+    check.did("send 2,100 more messages for 'zoe'");
+    receiveAll();
+  }
+
+  @Test
   void retriesAndRepeatedAcks_leaveNoRecords() {
     begin("acknowledged messages use no memory, however often they were delivered");
     IntStream.range(0, 100).forEach(_ -> send(Long.toHexString(random.nextLong()), "pay"));
