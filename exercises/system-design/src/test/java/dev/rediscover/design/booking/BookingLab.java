@@ -16,7 +16,8 @@ public final class BookingLab {
       var table = new FakeSeatTable();
       var first = new BoxOffice(server.connect(), table);
       var second = new BoxOffice(server.connect(), table);
-      var diagram = new SequenceDiagram("Ann", "Redis", FakeSeatTable.LIFELINE, "Bob");
+      var diagram =
+          new SequenceDiagram(BoxOffice.class, "Ann", "Redis", FakeSeatTable.LIFELINE, "Bob");
 
       Optional<Hold> ann = diagram.call("Ann", () -> first.hold("A1", "Ann"));
       try (var sale = SteppedCall.start(diagram.as("Ann", () -> pay(first, ann)))) {

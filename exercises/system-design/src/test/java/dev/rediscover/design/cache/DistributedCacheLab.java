@@ -22,7 +22,7 @@ public final class DistributedCacheLab {
   }
 
   private static void drawStampede(Fleet fleet) {
-    var diagram = new SequenceDiagram("A", "B", "C", "Redis", "Database");
+    var diagram = new SequenceDiagram(CacheClient.class, "A", "B", "C", "Redis", "Database");
     List<SteppedCall<String>> reads = new ArrayList<>();
     for (String name : List.of("A", "B", "C")) {
       CacheClient client = fleet.newServer();

@@ -17,7 +17,7 @@ public final class ChatLab {
   /// Runs the lab.
   public static void main(String[] args) {
     try (var server = new LabServer()) {
-      var diagram = new SequenceDiagram("Bob", "Cat", "Redis", "Phone");
+      var diagram = new SequenceDiagram(Inbox.class, "Bob", "Cat", "Redis", "Phone");
       Jedis bob = server.connect();
       Jedis cat = server.connect();
       Device phone = diagram.call("Phone", () -> new Device(server, "ann"));

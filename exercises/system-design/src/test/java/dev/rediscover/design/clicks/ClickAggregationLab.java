@@ -22,7 +22,7 @@ public final class ClickAggregationLab {
     var log = new FakeLog(1);
     var old = new ClickCounter(server.connect(), log);
     var next = new ClickCounter(server.connect(), log);
-    var diagram = new SequenceDiagram("Old", "Log", "Redis", "New");
+    var diagram = new SequenceDiagram(ClickCounter.class, "Old", "Log", "Redis", "New");
     log.append(0, "hats", 10);
     try (var call = SteppedCall.start(diagram.as("Old", () -> old.process(0)))) {
       call.advanceTo(step -> step.startsWith("read partition"));

@@ -13,7 +13,7 @@ public final class NearbyDriversLab {
 
   public static void main(String[] args) {
     try (var city = new City()) {
-      var diagram = new SequenceDiagram("Rider", "West", "East", "Ann");
+      var diagram = new SequenceDiagram(DriverIndex.class, "Rider", "West", "East", "Ann");
       diagram.name(city.west.redis().nodes().getFirst(), "West");
       diagram.name(city.east.redis().nodes().getFirst(), "East");
       DriverIndex rider = city.start();

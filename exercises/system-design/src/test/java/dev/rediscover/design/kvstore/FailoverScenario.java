@@ -26,7 +26,8 @@ import redis.clients.jedis.params.SetParams;
 final class FailoverScenario implements AutoCloseable {
   final List<String> timeline = new ArrayList<>();
   final SequenceDiagram diagram =
-      new SequenceDiagram("Client", "Primary", "R1", "R2", "R3", "R4", "Controller");
+      new SequenceDiagram(
+          ReplicaGroup.class, "Client", "Primary", "R1", "R2", "R3", "R4", "Controller");
 
   private final LabServer server = new LabServer(Rediscover.builder().replicas(4));
 

@@ -52,7 +52,7 @@ final class Season implements AutoCloseable {
 
   /// A diagram of the instances A and B, and the shards S0 to S3.
   SequenceDiagram diagram() {
-    var diagram = new SequenceDiagram("A", "S0", "S1", "S2", "S3", "B");
+    var diagram = new SequenceDiagram(Leaderboard.class, "A", "S0", "S1", "S2", "S3", "B");
     for (int i = 0; i < servers.size(); i++) {
       diagram.name(servers.get(i).redis().primary(), "S" + i);
     }

@@ -26,7 +26,7 @@ public final class NewsFeedLab {
     graph.follow("ann", "bob");
     var worker = new NewsFeed(server.connect(), graph);
     var reader = new NewsFeed(server.connect(), graph);
-    var diagram = new SequenceDiagram("Worker", "Redis", "Ann");
+    var diagram = new SequenceDiagram(NewsFeed.class, "Worker", "Redis", "Ann");
     diagram.replace("fan\\d+", "<fan>");
     diagram.note("queued: post 1 by a star, post 2 by Ann's friend");
     Runnable drainQueue =

@@ -14,7 +14,7 @@ public final class MessageQueueLab {
   private MessageQueueLab() {}
 
   public static void main(String[] args) {
-    var diagram = new SequenceDiagram("Ann", "Redis", "Orders", "Bob");
+    var diagram = new SequenceDiagram(MessageQueue.class, "Ann", "Redis", "Orders", "Bob");
     List<String> sent = List.of("paid", "refunded");
     List<String> applied = new CopyOnWriteArrayList<>();
     try (var server = new LabServer()) {
@@ -43,7 +43,7 @@ public final class MessageQueueLab {
       return false;
     }
     SteppedCall.checkpoint(WRITE);
-    SequenceDiagram.message("Orders", "mark " + delivery.key() + " as " + delivery.body());
+    SequenceDiagram.message("Orders", "apply: mark " + delivery.key() + " as " + delivery.body());
     applied.add(delivery.body());
     queue.ack(delivery);
     return true;

@@ -26,7 +26,7 @@ public final class RateLimiterLab {
   private static void drawRace(LabServer server) {
     RateLimiter a = Gateways.open(server);
     RateLimiter b = Gateways.open(server);
-    var diagram = new SequenceDiagram("A", "Redis", "B");
+    var diagram = new SequenceDiagram(RateLimiter.class, "A", "Redis", "B");
     diagram.note("ann has used " + Gateways.send(a, "acme", "ann", 2) + " of her 3 requests");
     try (var first = SteppedCall.start(diagram.as("A", () -> a.tryAcquire("acme", "ann")));
         var second = SteppedCall.start(diagram.as("B", () -> b.tryAcquire("acme", "ann")))) {

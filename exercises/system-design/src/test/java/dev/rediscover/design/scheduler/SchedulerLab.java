@@ -44,7 +44,7 @@ public final class SchedulerLab {
   }
 
   private static Trial crashAfter(int point, Workers workers) {
-    var diagram = new SequenceDiagram("A", "Redis", "Bank", "B");
+    var diagram = new SequenceDiagram(Scheduler.class, "A", "Redis", "Bank", "B");
     diagram.replace("\\[\\d{10}, \\d{1,6}]", "<time>");
     String account = "u" + point;
     workers.healthy.schedule("j" + point, account, Duration.ZERO);

@@ -223,7 +223,7 @@ final class LinkRaces implements AutoCloseable {
 
     private Schedule(Start start, String... lifelines) {
       code = newCode(start);
-      diagram = new SequenceDiagram(lifelines);
+      diagram = new SequenceDiagram(LinkService.class, lifelines);
       targets.add(database.url(code));
     }
 

@@ -18,13 +18,16 @@ public final class SequenceDiagram {
   private record Client(SequenceDiagram diagram, int lifeline) {}
 
   private final DiagramLayout layout;
-  private final DiagramLabels labels = new DiagramLabels();
+  private final DiagramLabels labels;
   private final Map<Integer, String> nodesByPort = new ConcurrentHashMap<>();
   private final List<Row> rows = new ArrayList<>();
 
   /// Creates a diagram with these lifelines, from left to right. Commands go to the lifeline
   /// `Redis`, unless their node has a [name][#name].
-  public SequenceDiagram(String... lifelines) {
+  ///
+  /// @param design the class whose public methods and script constants name the arrows
+  public SequenceDiagram(Class<?> design, String... lifelines) {
+    labels = new DiagramLabels(design);
     layout = new DiagramLayout(List.of(lifelines));
   }
 
@@ -99,10 +102,11 @@ public final class SequenceDiagram {
   /// Draws a command, and returns the consumer of its reply.
   static Consumer<Object> command(int port, List<String> words) {
     Client client = CURRENT.get();
-    return client == null
-        ? _ -> {}
-        : send(
-            client.diagram.nodesByPort.getOrDefault(port, "Redis"), DiagramLabels.command(words));
+    if (client == null) {
+      return _ -> {};
+    }
+    SequenceDiagram diagram = client.diagram;
+    return send(diagram.nodesByPort.getOrDefault(port, "Redis"), diagram.labels.command(words));
   }
 
   /// The diagram, in lines of fewer than 80 columns. Repeated steps are folded, and the middle of a
@@ -124,7 +128,8 @@ public final class SequenceDiagram {
 
   private synchronized Consumer<Object> arrow(int from, String to, String request) {
     int index = rows.size();
-    rows.add(new Row(from, layout.indexOf(to), DiagramLayout.ARROW, labels.clean(request)));
+    String label = labels.withOperation(labels.clean(request));
+    rows.add(new Row(from, layout.indexOf(to), DiagramLayout.ARROW, label));
     return reply -> addReply(index, reply);
   }
 

@@ -8,7 +8,27 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
 class SequenceDiagramTest {
-  private final SequenceDiagram diagram = new SequenceDiagram("Ann", "Redis", "Bob");
+  private final SequenceDiagram diagram = new SequenceDiagram(Counter.class, "Ann", "Redis", "Bob");
+
+  private record Counter(Jedis redis) {
+    private static final String PRELUDE = "local key, amount = KEYS[1], tonumber(ARGV[1]) or 0 ";
+    private static final String ADD = "return redis.call('INCRBY', key, amount)";
+    private static final String TAKE = "return redis.call('DECRBY', key, amount)";
+
+    public void transfer() {
+      run(TAKE, "from");
+      run(ADD, "to");
+      balance();
+    }
+
+    public void balance() {
+      redis.get("to");
+    }
+
+    private void run(String script, String key) {
+      redis.eval(PRELUDE + script, 1, key, "5");
+    }
+  }
 
   private String text() {
     return String.join("\n", diagram.lines()) + "\n";
@@ -37,10 +57,25 @@ class SequenceDiagramTest {
         .isEqualTo(
             """
             Ann  Redis  Bob
-             |     |<----|  EVAL <script> 1 n => 1
+             |     |<----|  script() => 1
              |---->|     |  INCR n => 2
              |---->|     |  INCR unrecorded => ERR value is not an integer or out of range
              |---->|     |  MGET n none => [2, nil]
+            """);
+  }
+
+  @Test
+  void arrows_nameThePublicMethodAndTheScript() {
+    try (var server = new LabServer()) {
+      diagram.run("Ann", new Counter(server.connect())::transfer);
+    }
+    assertThat(text())
+        .isEqualTo(
+            """
+            Ann  Redis  Bob
+             |---->|     |  transfer: script TAKE(5) => -5
+             |---->|     |  transfer: script ADD(5) => 5
+             |---->|     |  balance: GET to => 5
             """);
   }
 
