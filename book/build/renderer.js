@@ -2,6 +2,7 @@
 
 import {address, exercisePages, isFigure, link} from './repository.js';
 import {draw, isDrawing} from './drawing.js';
+import {drawRace, isRace} from './race.js';
 
 const HTML = new Set(('a abbr b blockquote br code dd del details div dl dt em figure h1 h2 h3 h4 hr i img ins kbd li ol p pre '
   + 'small span strong sub summary sup table tbody td th thead tr u ul').split(' '));
@@ -36,6 +37,12 @@ export function inTheBook(md, base) {
     const {info, content} = tokens[index];
     if (info.trim() === 'mermaid') {
       return `<figure class="diagram"><pre>${md.utils.escapeHtml(content)}</pre></figure>\n`;
+    }
+    if (info.trim() === 'text' && isRace(content)) {
+      const {html, rest: results} = drawRace(content, md.utils.escapeHtml);
+      // Sentences wrap on a phone, but the columns of a table must stay aligned.
+      const kind = /\S {2,}\S.* {2,}\S/.test(results) ? 'results' : 'results wrapped';
+      return `${html}<pre class="${kind}" tabindex="0">${md.utils.escapeHtml(results)}</pre>\n`;
     }
     return !info.trim() && isDrawing(content) ? draw(content) : fence(tokens, index, ...rest);
   };

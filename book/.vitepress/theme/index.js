@@ -3,6 +3,7 @@ import DefaultTheme from 'vitepress/theme';
 import Board from './Board.vue';
 import {renderDiagrams} from './diagrams.js';
 import './style.css';
+import './race.css';
 
 /** Redirects a link to a section of a module's page, such as `/week01-cache/#11-a-table`, to the page of exercise 1.1. */
 function redirectToExercise(sidebar) {
