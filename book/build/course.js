@@ -1,7 +1,7 @@
 // The structure of the book, derived from the layout of the files: weeks, project track, drills and manuals.
 
 import {posix} from 'node:path';
-import {DESIGN, DESIGN_GUIDES, designs, drills, exercisePages, link, pageOf, pages} from './repository.js';
+import {DESIGN, DESIGN_GUIDES, HOME, designs, drills, exercisePages, link, pageOf, pages} from './repository.js';
 import {pointsOf, testsOf} from './tests.js';
 
 const PROJECT = 'exercises/project';
@@ -100,7 +100,12 @@ export function sidebar(generated) {
   const manual = under('docs').filter(page => ![...guides, ...internals, ...teaching].includes(page))
     .sort((a, b) => a.title.localeCompare(b.title, 'en'));
   const groups = [
-    ...group('Getting started', [...items(existing('README.md', 'START-HERE.md', 'GLOSSARY.md')), generated.board]),
+    ...group('Getting started', [
+      ...existing(HOME).map(page => item(page, 'Home')),
+      ...existing('README.md').map(page => item(page, 'Overview')),
+      ...items(existing('START-HERE.md', 'GLOSSARY.md')),
+      generated.board,
+    ]),
     ...weeks.flatMap(week => group(week.page.title, weekItems(week))),
     ...group('Project track', projectItems()),
     ...group('Interview drills', items([...existing('exercises/README.md'), ...drills])),

@@ -32,6 +32,17 @@ export function files(folder = '') {
 /** The links of these pages work only inside the release archive. */
 const ARCHIVE_CONTENTS = 'distribution/src/';
 
+/** The home page. A handout has none, and opens with its README. */
+export const HOME = 'book/home.md';
+
+/** The page that a Markdown file becomes. VitePress skips hidden folders. */
+function fileOf(path) {
+  if (exists(HOME) && [HOME, 'README.md'].includes(path)) {
+    return path === HOME ? 'index.md' : 'overview.md';
+  }
+  return path.replace(/^\.github\//, '').replace(/(^|\/)README\.md$/, '$1index.md');
+}
+
 /** Every Markdown file: `{path, text, title, headings, file, exercise}`, where `file` is the page that it becomes. */
 export const pages = files()
   .filter(path => path.endsWith('.md') && !path.startsWith(ARCHIVE_CONTENTS))
@@ -39,9 +50,7 @@ export const pages = files()
     const text = read(path);
     const all = headings(text);
     const title = all[0]?.title ?? path;
-    // VitePress skips hidden folders.
-    const file = path.replace(/^\.github\//, '').replace(/(^|\/)README\.md$/, '$1index.md');
-    return {path, text, headings: all, title, file, exercise: exerciseOf(path, title, text)};
+    return {path, text, headings: all, title, file: fileOf(path), exercise: exerciseOf(path, title, text)};
   });
 
 export const pageOf = new Map(pages.map(page => [page.path, page]));

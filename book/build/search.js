@@ -1,9 +1,9 @@
 // The options of the search. A query for a term lists the page that teaches it first.
 
 import {targets} from './markdown.js';
-import {exercisePages, link, pageOf, resolve} from './repository.js';
+import {DESIGN, exercisePages, link, pageOf, resolve} from './repository.js';
 
-/** The terms that a section teaches, by its address: an exercise's title, and the glossary entries that link to it. */
+/** The terms that a section teaches, by its address: an exercise's title, glossary entries, and a design's other names. */
 const taught = new Map();
 
 function teach(page, anchor, terms) {
@@ -18,6 +18,9 @@ for (const [, term, where] of (pageOf.get('GLOSSARY.md')?.text ?? '').matchAll(/
   if (page) {
     teach(page, first.to.match(/#(.+)$/)?.[1], term);
   }
+}
+for (const [, file, names] of (pageOf.get(`${DESIGN}/README.md`)?.text ?? '').matchAll(/^\| \[.+?\]\((.+?)\) \|([^|]*)\|/gm)) {
+  teach(pageOf.get(`${DESIGN}/${file}`), null, names);
 }
 
 /** The HTML to index. Mutant pages are left out because they reveal solutions, and highlighting because it is slow. */

@@ -7,7 +7,7 @@ import {modules, sections} from './course.js';
 import {killPages} from './kills.js';
 import {splitNavigation} from './navigation.js';
 import {readReport} from './report.js';
-import {ROOT, linked, pages} from './repository.js';
+import {HOME, ROOT, linked, pages} from './repository.js';
 import {runPage} from './runs.js';
 
 const TARGET = join(ROOT, 'book/target/pages');
@@ -19,7 +19,7 @@ export function write() {
   rmSync(TARGET, {recursive: true, force: true});
   for (const page of pages) {
     const {text, ...footer} = splitNavigation(page);
-    put(page.file, matter({source: page.path, static: true, ...footer}) + text);
+    put(page.file, matter({source: page.path, static: true, ...footer, ...(page.path === HOME && {aside: false})}) + text);
   }
   for (const {file, text} of kills) {
     put(file, matter({static: true}) + text);

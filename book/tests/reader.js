@@ -8,7 +8,7 @@ import {join} from 'node:path';
 import {after, test} from 'node:test';
 import {chromium} from 'playwright-core';
 import {sections} from '../build/course.js';
-import {isFigure, link, linked, pages, read} from '../build/repository.js';
+import {designs, isFigure, link, linked, pages, read} from '../build/repository.js';
 import {serve} from '../build/serve.js';
 import {TRACE} from './fixture.js';
 import {labelTroubles, troubles} from './legible.js';
@@ -35,7 +35,7 @@ const DESK = {width: 1440, height: 900};
 /** One page for each set of colors. These are checked in both themes. */
 const STYLED = ['/', exercise('6.4').link, '/kill-matrix/exercises.html', `/kill-matrix/runs/${TRACE}`, '/board.html', '/code/LICENSE.html'];
 /** Pages with wide tables, code or images, which only a phone is too narrow for. */
-const WIDE = ['/GLOSSARY.html', week.link, exercise('1.1').link, all.at(-1).exercises[0].link, '/docs/memory.html'];
+const WIDE = ['/overview.html', '/GLOSSARY.html', week.link, exercise('1.1').link, all.at(-1).exercises[0].link, '/docs/memory.html'];
 
 /** A page is displayed before its script has started. */
 const started = page => page.waitForFunction(() => document.querySelector('#app').__vue_app__);
@@ -94,14 +94,16 @@ for (const [name, viewport, colorScheme, paths] of [['phone', PHONE, 'dark', [..
   }));
 }
 
-test('the search lists the page that teaches a term first', () => visit('/', {}, async page => {
+test('the search lists the page that teaches a term, or the design of a product, first', () => visit('/', {}, async page => {
   await started(page);
   await page.keyboard.press('Control+k');
   const input = page.locator('.VPLocalSearchBox input');
   const best = page.locator('.VPLocalSearchBox .result').first();
   const partitions = pages.find(({path}) => path === 'GLOSSARY.md').text.match(/^\| \*\*network partition\*\*.*?\| \[(\d\.\d+)/im)[1];
   const expected = {'AppendEntries': '7.2', 'network partition': partitions, 'log compaction': '7.5', 'PSYNC': '4.3', '2.2': '2.2'};
-  for (const [query, id] of Object.entries(expected)) {
+  const products = {Uber: 'nearby-drivers', WhatsApp: 'chat', Twitter: 'news-feed', Ticketmaster: 'ticket-booking',
+    TinyURL: 'url-shortener', Kafka: 'message-queue', 'design uber': 'nearby-drivers'};
+  for (const [query, id] of Object.entries({...products, ...expected})) {
     await input.fill('');
     await best.waitFor({state: 'detached'});
     await input.fill(query);
@@ -130,6 +132,35 @@ test('every sequence diagram is rendered and is legible on a phone without scrol
     }
   });
 });
+
+test('the home page has the map and four ways in, and leads to the two-week plan', () => visit('/', {}, async page => {
+  await started(page);
+  const ways = await page.locator('.ways h2').evaluateAll(list => list.map(({id}) => id));
+  assert.deepEqual(ways, ['learn', 'prepare-for-interviews', 'teach', 'run-the-server']);
+  const bottom = await page.locator('.home img').evaluate(map => map.decode().then(() => map.getBoundingClientRect().bottom));
+  assert.ok(bottom < DESK.height, `the map ends ${bottom} pixels from the top`);
+  await page.getByRole('link', {name: 'two-week plan'}).click();
+  await page.locator('main h2', {hasText: 'Two weeks of interview preparation'}).waitFor();
+}));
+
+test('every race diagram keeps its arrows, names their operations and fits a phone', () => visit('/', {viewport: PHONE}, async page => {
+  await started(page);
+  for (const design of designs) {
+    await follow(page, {link: link(design), title: design.title});
+    const arrows = await page.locator('.race .arrow').evaluateAll(list => list.map(arrow => arrow.classList.contains('left')));
+    assert.notEqual(arrows.length, 0, design.path);
+    assert.deepEqual(arrows, design.text.match(/->\||\|<-/g).map(head => head === '|<-'), design.path);
+    const unnamed = await page.locator('.race li:has(.arrow):not(:has(b))').allTextContents();
+    assert.deepEqual(unnamed, [], design.path);
+    const outside = await page.locator('.race .label, .race .parties span').evaluateAll(list => list.filter(element => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      const {left, right} = range.getBoundingClientRect();
+      return left < 0 || right > innerWidth;
+    }).map(({textContent}) => textContent));
+    assert.deepEqual(outside, [], design.path);
+  }
+}));
 
 test('no label of a figure is clipped or collides, even in a wide font', async () => {
   const figures = [...linked.pictures].filter(isFigure);
