@@ -68,7 +68,7 @@ final class QuorumScenario implements Scenario {
     Violation first = null;
     for (Operation read : world.operations()) {
       tally.asked++;
-      if (!read.isAnswered()) {
+      if (!(read.answer() instanceof Long)) {
         tally.unanswered++;
       } else if (read.command() instanceof QuorumNode.Read) {
         tally.reads++;
@@ -95,11 +95,11 @@ final class QuorumScenario implements Scenario {
   }
 
   /// The highest version in an answer that came before a read began.
-  private static long newestBefore(Operation read, Class<?> command, World world) {
+  static long newestBefore(Operation read, Class<?> command, World world) {
     long newest = 0;
     for (Operation other : world.operations()) {
       if (command.isInstance(other.command())
-          && other.isAnswered()
+          && other.answer() instanceof Long
           && other.answeredAt() < read.askedAt()) {
         long version =
             other.command() instanceof QuorumNode.Write(long v) ? v : (long) other.answer();
