@@ -2,7 +2,11 @@ package dev.rediscover.drills.bloom;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Footprint;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
+import java.util.Random;
 import java.util.SplittableRandom;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.ForAll;
@@ -117,5 +121,17 @@ class BloomFilterTest {
     long wrong = new SplittableRandom(2).longs(500_000).filter(filter::mayHave).count();
     check.did("query 500,000 absent elements");
     check.expectThat("at most 5", Long.class, n -> n <= 5).got(wrong, "false positives");
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(1)
+  void memory_isOneBitPerPosition() {
+    var filter = new BloomFilter(100_000, 0.01);
+    new Random(1).longs(100_000).forEach(filter::add);
+    rule("the filter stores m bits, and neither a byte per bit nor the elements")
+        .did("100,000 elements at 1%, for which m bits are 120,000 bytes", "add them")
+        .expectThat("at most 300,000 bytes", Long.class, bytes -> bytes <= 300_000)
+        .got(Footprint.of(filter), "bytes");
   }
 }

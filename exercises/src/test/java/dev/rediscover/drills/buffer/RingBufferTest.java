@@ -3,8 +3,11 @@ package dev.rediscover.drills.buffer;
 import static dev.rediscover.lessons.Check.rule;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.List;
 import net.jqwik.api.AfterFailureMode;
@@ -150,5 +153,24 @@ class RingBufferTest {
       check.expect(capacity, "bytes read").got(buffer.read(to, 0, capacity));
       check.expect((byte) i, "the byte at " + i).got(to[i]);
     }
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void readAndWrite_doNotMoveTheUnreadBytes() {
+    Growth.CONSTANT.check(
+        "read and write copy only the bytes of that call",
+        "fill a buffer of capacity n, then n times: read 1 byte, write 1 byte",
+        n -> {
+          var buffer = new RingBuffer(n);
+          byte[] bytes = new byte[n];
+          buffer.write(bytes, 0, n);
+          return _ -> {
+            buffer.read(bytes, 0, 1);
+            buffer.write(bytes, 0, 1);
+          };
+        });
   }
 }

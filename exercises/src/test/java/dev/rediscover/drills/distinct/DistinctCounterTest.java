@@ -2,9 +2,15 @@ package dev.rediscover.drills.distinct;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Footprint;
+import dev.rediscover.drills.cost.Instrumented;
+import dev.rediscover.drills.cost.Operations;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import java.util.Locale;
+import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -123,5 +129,24 @@ class DistinctCounterTest {
             Long.class,
             n -> Math.abs(n - cardinality) <= cardinality / 25 || Math.abs(n - added) <= added / 25)
         .got(counter.estimate());
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void add_visitsOneRegister_andKeepsNoElements() {
+    var counter = new DistinctCounter();
+    var random = new Random(1);
+    long operations = Operations.of(() -> random.longs(1_000).forEach(counter::add));
+    rule("add takes O(1) time, so it cannot visit all registers")
+        .did("add 1,000 hashes")
+        .expectThat("at most 1,000 operations per call", Long.class, each -> each <= 1_000)
+        .got(operations / 1_000, "operations per call");
+    random.longs(50_000).forEach(counter::add);
+    rule("memory does not grow with the cardinality")
+        .did("add 51,000 hashes")
+        .expectThat("at most 100,000 bytes", Long.class, bytes -> bytes <= 100_000)
+        .got(Footprint.of(counter), "bytes");
   }
 }

@@ -2,14 +2,19 @@ package dev.rediscover.drills.intset;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Footprint;
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -208,6 +213,45 @@ class IntSetTest {
     check.expect(most, "the size").got(IntSet.intersection(all, multiples(1, most)).size());
     check.did("0 to 1,499,999 with 1,500,000 even numbers");
     check.expect(most / 2, "the size").got(IntSet.intersection(all, even).size());
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void calls_onALargeSet_meetTheTarget() {
+    Growth.LOGARITHMIC.check(
+        "contains takes O(log n) time",
+        "add n numbers, look for each",
+        n -> multiples(1, n)::contains);
+    Growth.CONSTANT.check(
+        "at takes O(1) time", "add n numbers, read each index", n -> multiples(1, n)::at);
+    Growth.LOGARITHMIC.check(
+        "adding a new maximum takes amortized O(log n) time",
+        "add n numbers, then n new maxima",
+        n -> {
+          IntSet set = multiples(1, n);
+          return _ -> set.add(set.size());
+        });
+    Growth.CONSTANT.checkPerElement(
+        "an intersection finds the common elements in O(n + m) time",
+        "intersect n even numbers with n odd numbers",
+        n -> {
+          IntSet even = multiples(2, n);
+          var odd = new IntSet();
+          IntStream.range(0, n).forEach(i -> odd.add(2 * i + 1));
+          return () -> IntSet.intersection(even, odd);
+        });
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(1)
+  void memory_isAFewBytesPerElement() {
+    rule("an element takes 4 to 8 bytes, so it cannot be boxed")
+        .did("add 10,000 numbers")
+        .expectThat("at most 10 bytes per element", Long.class, each -> each <= 10)
+        .got(Footprint.of(multiples(1, 10_000)) / 10_000, "bytes per element");
   }
 
   private static IntSet multiples(int factor, int count) {

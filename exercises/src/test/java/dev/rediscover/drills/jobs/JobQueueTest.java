@@ -2,10 +2,15 @@ package dev.rediscover.drills.jobs;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -261,6 +266,40 @@ class JobQueueTest {
     for (long ticket : tickets.reversed()) {
       check.expect(true).got(queue.done(ticket), "for ticket " + ticket);
     }
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void calls_withManyJobs_takeLogarithmicTime() {
+    Growth.LOGARITHMIC.check(
+        "add and take take amortized O(log n) time",
+        "add n jobs, then n times: add, take",
+        n -> {
+          var large = new JobQueue(3, 100, 1_000, () -> now);
+          IntStream.range(0, n).forEach(_ -> large.add("a"));
+          return _ -> {
+            large.add("b");
+            large.take();
+          };
+        });
+    Growth.LOGARITHMIC.check(
+        "done and failed take amortized O(log n) time, and take does not scan the jobs in backoff",
+        "lease n jobs, then for each: done or failed, take",
+        n -> {
+          var large = new JobQueue(3, 100, 1_000, () -> now);
+          IntStream.range(0, n).forEach(_ -> large.add("a"));
+          long[] tickets = IntStream.range(0, n).mapToLong(_ -> large.take().ticket()).toArray();
+          return job -> {
+            if (job % 2 == 0) {
+              large.done(tickets[job]);
+            } else {
+              large.failed(tickets[job]);
+            }
+            large.take();
+          };
+        });
   }
 
   @Property(tries = 300, afterFailure = AfterFailureMode.PREVIOUS_SEED)

@@ -2,8 +2,11 @@ package dev.rediscover.drills.lfu;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.CacheCosts;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -222,5 +225,27 @@ class LfuCacheTest {
       cache.get(i);
     }
     check.did("size").expect(capacity).got(cache.size());
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void getAndPut_costTheSameInALargeCache() {
+    costs().checkTime();
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(2)
+  void memory_doesNotGrowWithTheNumberOfCalls() {
+    costs().checkMemory();
+  }
+
+  private static CacheCosts costs() {
+    return new CacheCosts(capacity -> {
+      var cache = new LfuCache<Integer, Integer>(capacity);
+      return new CacheCosts.Cache(cache, cache::get, key -> cache.put(key, 0));
+    });
   }
 }

@@ -2,8 +2,11 @@ package dev.rediscover.drills.lru;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.CacheCosts;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -198,6 +201,28 @@ class LruCacheTest {
       cache.put(i, i);
     }
     check.did("size").expect(capacity).got(cache.size());
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void getAndPut_costTheSameInALargeCache() {
+    costs().checkTime();
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(2)
+  void memory_doesNotGrowWithTheNumberOfCalls() {
+    costs().checkMemory();
+  }
+
+  private static CacheCosts costs() {
+    return new CacheCosts(capacity -> {
+      var cache = new LruCache<Integer, Integer>(capacity);
+      return new CacheCosts.Cache(cache, cache::get, key -> cache.put(key, 0));
+    });
   }
 
   /// A key that counts how often one is compared.

@@ -2,7 +2,13 @@ package dev.rediscover.drills.queue;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
+import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.Unchecked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -294,5 +300,33 @@ class BoundedQueueTest {
     check.did("offer 3 for 0 ms, in another thread");
     check.expect(true).got(Actor.done(() -> queue.offer(3, 0, TimeUnit.MILLISECONDS)));
     check.did("take").expect(3).got(Actor.done(queue::take));
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void putAndTake_costTheSameInALongQueue() {
+    Growth.CONSTANT.check(
+        "put, take and size take O(1) time",
+        "put n elements, then n times: put, take, size",
+        n -> {
+          var large = new BoundedQueue<Integer>(n + 1);
+          IntStream.range(0, n).forEach(i -> uninterrupted(() -> large.put(i)));
+          return i ->
+              uninterrupted(() -> {
+                large.put(i);
+                large.take();
+                large.size();
+              });
+        });
+  }
+
+  private static void uninterrupted(Check.Work work) {
+    try {
+      work.run();
+    } catch (Throwable thrown) {
+      throw Unchecked.rethrown(thrown);
+    }
   }
 }

@@ -2,10 +2,15 @@ package dev.rediscover.drills.ratelimit;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
@@ -250,6 +255,25 @@ class TokenBucketTest {
     check.did("capacity 5, 1 a second", "take 2", "clock -10 s");
     check.did("nanos until 3").expect(0L).got(bucket.nanosUntil(3));
     check.did("take 3").expect(true).got(bucket.tryTake(3));
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void calls_costTheSameInALargeBucket() {
+    Growth.CONSTANT.check(
+        "level 2: tryTake and nanosUntil take O(1) time, however many tokens arrive",
+        "capacity n, n tokens per second; n times: wait 1 s, nanosUntil n, take n",
+        n -> {
+          var nanos = new AtomicLong();
+          var large = new TokenBucket(n, n, nanos::get);
+          return _ -> {
+            nanos.addAndGet(1_000_000_000);
+            large.nanosUntil(n);
+            large.tryTake(n);
+          };
+        });
   }
 
   @Property(tries = 500, afterFailure = AfterFailureMode.PREVIOUS_SEED)

@@ -3,8 +3,11 @@ package dev.rediscover.drills.ring;
 import static dev.rediscover.lessons.Check.rule;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.ForAll;
@@ -136,6 +140,36 @@ class HashRingTest {
         check.expect(node).got(ring.nodeOf(node + "#" + i), "for the key " + node + "#" + i);
       }
     }
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void calls_withManyNodes_takeLogarithmicTime() {
+    Growth.LOGARITHMIC.check(
+        "nodeOf takes O(log n) time",
+        "add n nodes with one virtual node each, look up n keys",
+        n -> {
+          HashRing ring = withNodes(n);
+          return key -> ring.nodeOf("key " + key);
+        });
+    Growth.LOGARITHMIC.check(
+        "add and remove take O(log n) time per virtual node",
+        "add n nodes with one virtual node each, remove and add each",
+        n -> {
+          HashRing ring = withNodes(n);
+          return node -> {
+            ring.remove("node " + node);
+            ring.add("node " + node);
+          };
+        });
+  }
+
+  private static HashRing withNodes(int count) {
+    var ring = new HashRing(1, HashRingTest::mixed);
+    IntStream.range(0, count).forEach(node -> ring.add("node " + node));
+    return ring;
   }
 
   @Property(tries = 100, afterFailure = AfterFailureMode.PREVIOUS_SEED)

@@ -2,7 +2,11 @@ package dev.rediscover.drills.sharedlimit;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -144,6 +148,20 @@ class SharedLimiterTest {
     check.did("the bank recovers", "clock +99 ms", "take").expect(false).got(limiter.tryTake());
     now += 1;
     check.did("clock +1 ms", "take").expect(true).got(limiter.tryTake());
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void tryTake_costsTheSameWithALargeBatch() {
+    Growth.CONSTANT.check(
+        "tryTake takes O(1) time",
+        "a batch of n tokens, n requests",
+        n -> {
+          var batched = new SharedLimiter(wanted -> wanted, n, 1_000, () -> 0);
+          return _ -> batched.tryTake();
+        });
   }
 
   @Property(tries = 300, afterFailure = AfterFailureMode.PREVIOUS_SEED)

@@ -2,9 +2,13 @@ package dev.rediscover.drills.skiplist;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Footprint;
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +19,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -310,6 +315,49 @@ class SkipListTest {
         .did("add 0 to 99")
         .expectThat("the generator was called", Integer.class, left -> left < LuckyDice.THROWS)
         .got(dice.left, "of its first 100 values are unused");
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void calls_onManyKeys_takeLogarithmicTime() {
+    Growth.LOGARITHMIC.check(
+        "add and remove take O(log n) time",
+        "add n keys, remove and add each",
+        n -> {
+          SkipList<Integer> list = withKeys(n);
+          return key -> {
+            list.remove(key);
+            list.add(key);
+          };
+        });
+    Growth.LOGARITHMIC.check(
+        "rank, at and size do not walk the bottom level",
+        "add n keys, call rank, at and size for each",
+        n -> {
+          SkipList<Integer> list = withKeys(n);
+          return key -> {
+            list.at(list.rank(key));
+            list.size();
+          };
+        });
+  }
+
+  private static SkipList<Integer> withKeys(int count) {
+    var list = new SkipList<Integer>(Comparator.naturalOrder(), new Random(1));
+    IntStream.range(0, count).forEach(list::add);
+    return list;
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(3)
+  void memory_isAFewLinksPerKey() {
+    rule("a node has only as many links as its height, which is two on average")
+        .did("add 5,000 keys")
+        .expectThat("at most 140 bytes per key", Long.class, each -> each <= 140)
+        .got(Footprint.of(withKeys(5_000)) / 5_000, "bytes per key");
   }
 
   /// Says the same for a hundred throws, then what comes.

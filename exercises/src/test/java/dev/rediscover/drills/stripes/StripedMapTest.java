@@ -2,7 +2,11 @@ package dev.rediscover.drills.stripes;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.WaitLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -199,5 +203,24 @@ class StripedMapTest {
     Thread other = start(() -> map.update(1, StripedMapTest::addOne));
     check.did("another thread adds 1").expect(true).got(getsThrough(other), "it completes");
     check.expect(6).got(map.get(1));
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void calls_costTheSameInALargeMap() {
+    Growth.CONSTANT.check(
+        "the time of get, update and size does not depend on the number of keys",
+        "4 stripes, n keys; call get, update and size for each",
+        n -> {
+          var large = new StripedMap<Integer, Integer>(4);
+          IntStream.range(0, n).forEach(key -> large.update(key, _ -> 0));
+          return key -> {
+            large.get(key);
+            large.update(key, old -> old + 1);
+            large.size();
+          };
+        });
   }
 }

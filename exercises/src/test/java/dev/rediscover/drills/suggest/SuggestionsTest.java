@@ -2,13 +2,17 @@ package dev.rediscover.drills.suggest;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -169,5 +173,32 @@ class SuggestionsTest {
       proposed = suggestions.of("number ");
     }
     check.expect(List.of("number 100999", "number 101999")).got(proposed);
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void calls_withManyPhrases_doNotVisitThem() {
+    Growth.CONSTANT.check(
+        "the time of a query does not depend on the number of phrases",
+        "search for n phrases that start with 1, then n times: type 1",
+        n -> {
+          Suggestions many = withPhrases(n);
+          return _ -> many.of("1");
+        });
+    Growth.LOGARITHMIC.check(
+        "searched does not visit the other phrases of a prefix",
+        "search for n phrases that start with 1, then for each again",
+        n -> {
+          Suggestions many = withPhrases(n);
+          return i -> many.searched(String.valueOf(100_000 + i), 1);
+        });
+  }
+
+  private static Suggestions withPhrases(int count) {
+    var many = new Suggestions(2);
+    IntStream.range(0, count).forEach(i -> many.searched(String.valueOf(100_000 + i), 1));
+    return many;
   }
 }

@@ -1,17 +1,25 @@
 package dev.rediscover.drills.topk;
 
 import static dev.rediscover.lessons.Check.rule;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -174,6 +182,47 @@ class TopKTest {
         .did("the 3 most frequent of " + words)
         .expect(List.of(new Counted("e", 2), new Counted("a", 1), new Counted("b", 1)))
         .got(TopK.mostFrequent(words.iterator(), 3));
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(2)
+  void mostFrequent_doesNotSortAllWords() {
+    Growth.CONSTANT.checkPerElement(
+        "mostFrequent takes O(n + d log k) time, so it cannot sort all words",
+        "the 2 most frequent of n distinct words",
+        n -> {
+          List<String> words = new Random(1).longs(n).mapToObj(Long::toString).toList();
+          return () -> TopK.mostFrequent(words.iterator(), 2);
+        });
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(1)
+  void largest_releasesTheElementsThatItRejects() {
+    var delivered = new ArrayList<WeakReference<int[]>>();
+    var retained = new AtomicLong();
+    Iterator<int[]> stream =
+        IntStream.range(0, 2_000)
+            .mapToObj(i -> {
+              if (i == 1_999) {
+                var garbage = new WeakReference<>(new Object());
+                System.gc();
+                assumeTrue(garbage.refersTo(null), "this JVM ignores System.gc()");
+                retained.set(delivered.stream().filter(each -> !each.refersTo(null)).count());
+              }
+              int[] element = {i};
+              delivered.add(new WeakReference<>(element));
+              return element;
+            })
+            .iterator();
+    TopK.largest(stream, 3, Comparator.comparingInt(element -> element[0]));
+    rule("largest needs O(k) memory, so it cannot collect the stream")
+        .did("the 3 largest of 2,000", "collect the garbage before the last element")
+        .expectThat("at most 100 elements", Long.class, count -> count <= 100)
+        .got(retained.get(), "elements still in memory");
   }
 
   @Property(tries = 500, afterFailure = AfterFailureMode.PREVIOUS_SEED)

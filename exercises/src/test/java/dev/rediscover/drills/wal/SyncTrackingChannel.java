@@ -16,6 +16,8 @@ import java.nio.channels.WritableByteChannel;
 final class SyncTrackingChannel extends FileChannel {
   private FileChannel file;
   private boolean dirty;
+  private int syncs;
+  private long writtenBytes;
 
   private SyncTrackingChannel() {}
 
@@ -44,35 +46,46 @@ final class SyncTrackingChannel extends FileChannel {
     return dirty;
   }
 
+  int syncs() {
+    return syncs;
+  }
+
+  long writtenBytes() {
+    return writtenBytes;
+  }
+
+  private long wrote(long bytes) {
+    dirty = true;
+    writtenBytes += bytes;
+    return bytes;
+  }
+
   @Override
   public void force(boolean metaData) throws IOException {
     file.force(metaData);
     dirty = false;
+    syncs++;
   }
 
   @Override
   public int write(ByteBuffer source) throws IOException {
-    dirty = true;
-    return file.write(source);
+    return (int) wrote(file.write(source));
   }
 
   @Override
   public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
-    dirty = true;
-    return file.write(sources, offset, length);
+    return wrote(file.write(sources, offset, length));
   }
 
   @Override
   public int write(ByteBuffer source, long position) throws IOException {
-    dirty = true;
-    return file.write(source, position);
+    return (int) wrote(file.write(source, position));
   }
 
   @Override
   public long transferFrom(ReadableByteChannel source, long position, long count)
       throws IOException {
-    dirty = true;
-    return file.transferFrom(source, position, count);
+    return wrote(file.transferFrom(source, position, count));
   }
 
   @Override

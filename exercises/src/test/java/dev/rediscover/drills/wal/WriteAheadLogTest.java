@@ -3,7 +3,12 @@ package dev.rediscover.drills.wal;
 import static dev.rediscover.lessons.Check.rule;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rediscover.drills.cost.Instrumented;
+import dev.rediscover.drills.cost.Operations;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -194,5 +199,46 @@ class WriteAheadLogTest {
         .did("append alpha and a record of 100,000 bytes", "flip a bit in its middle", "open")
         .expect(1, "only alpha")
         .got(open().size(), "records");
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(1)
+  void append_syncsOnce_andWritesOnlyItsRecord() throws IOException, ReflectiveOperationException {
+    try (var log = new WriteAheadLog(path, _ -> {})) {
+      log.append(new byte[100_000]);
+      SyncTrackingChannel channel = SyncTrackingChannel.installIn(log);
+      log.append(new byte[10]);
+      rule("an append writes only its own record, and syncs once")
+          .did("append 100,000 bytes", "append 10 bytes")
+          .expectThat("at most 1 sync", Integer.class, syncs -> syncs <= 1)
+          .got(channel.syncs(), "syncs");
+      rule("an append writes only its own record, and syncs once")
+          .did("append 100,000 bytes", "append 10 bytes")
+          .expectThat("at most 10,000 bytes", Long.class, bytes -> bytes <= 10_000)
+          .got(channel.writtenBytes(), "bytes written");
+    }
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void recovery_makesOnePass(@TempDir Path logs) throws IOException {
+    long limit = 2 * recoveryCostPerRecord(logs.resolve("short"), 4) + 100;
+    rule("recovery makes one pass, so its cost per record does not grow with the log")
+        .did("recover 4 records of 1,000 bytes", "recover 32 such records")
+        .expectThat("at most " + limit, Long.class, each -> each <= limit)
+        .got(recoveryCostPerRecord(logs.resolve("long"), 32), "operations per record");
+  }
+
+  private static long recoveryCostPerRecord(Path file, int records) throws IOException {
+    try (var log = new WriteAheadLog(file, _ -> {})) {
+      for (int i = 0; i < records; i++) {
+        log.append(new byte[1_000]);
+      }
+    }
+    return Operations.of(() -> Unchecked.run(() -> new WriteAheadLog(file, _ -> {}).close()))
+        / records;
   }
 }

@@ -2,11 +2,15 @@ package dev.rediscover.drills.wheel;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.drills.cost.Growth;
+import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -205,5 +209,32 @@ class TimerWheelTest {
       cancelled += large.cancel(timer) ? 1 : 0;
     }
     check.expect(100_000, "timers that could be cancelled").got(cancelled);
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void calls_costTheSameWithManyTimers() {
+    Growth.CONSTANT.check(
+        "schedule and cancel take O(1) time, even in a crowded slot",
+        "schedule n timers in one slot, then for each: cancel it, schedule another",
+        n -> {
+          var large = new TimerWheel(8);
+          var timers =
+              IntStream.range(0, n).mapToObj(i -> large.schedule(8L * (i + 1), () -> {})).toList();
+          return i -> {
+            large.cancel(timers.get(i));
+            large.schedule(8L * (i + 1), () -> {});
+          };
+        });
+    Growth.CONSTANT.check(
+        "a tick visits only the current slot",
+        "2n slots, n timers in the second half, n ticks",
+        n -> {
+          var large = new TimerWheel(2 * n);
+          IntStream.range(1, n).forEach(i -> large.schedule((long) n + i, () -> {}));
+          return _ -> large.tick();
+        });
   }
 }
