@@ -63,18 +63,20 @@ class SyllabusPageTest {
 
   @Test
   void interviewDaysHaveTheTimesOfTheirDrillsAndStayUnderThreeHours() {
-    List<MatchResult> rows = find("^\\| \\d+ \\| (\\[[^|]+) \\| (\\d+) \\|", PAGE);
+    List<MatchResult> rows = find("^\\| \\d+ \\| (\\[[^|]+) \\| (\\d+) \\|(.*)", PAGE);
     assertThat(rows).hasSize(12);
     String budget = find("^\\*Minutes\\* is the drill's.*", PAGE).getFirst().group();
-    int rest =
-        find("(\\d+) minutes", budget).stream().mapToInt(n -> Integer.parseInt(n.group(1))).sum();
+    List<Integer> parts =
+        find("(\\d+) minutes", budget).stream().map(n -> Integer.valueOf(n.group(1))).toList();
     for (MatchResult row : rows) {
       int sum = 0;
       for (MatchResult link : find("\\(\\.\\./(.+?)\\)", row.group(1))) {
         sum += LessonPage.read(COURSE.root().resolve(link.group(1))).minutesToBeat();
       }
       assertThat(Integer.parseInt(row.group(2))).as(row.group()).isEqualTo(sum);
-      assertThat(sum + rest).as(row.group()).isLessThan(180);
+      int reading = row.group(3).startsWith(" none ") ? 0 : parts.get(1);
+      int design = parts.stream().skip(2).mapToInt(Integer::intValue).sum();
+      assertThat(sum + parts.getFirst() + reading + design).as(row.group()).isLessThan(180);
     }
   }
 
