@@ -102,10 +102,10 @@ final class DeskCommands {
         description =
             "A week (week05), keyword or level (easy, medium, hard) to choose a question;"
                 + " coding or design for a 45-minute round, optionally with a drill or design; next"
-                + " for the design round's next prompt, and facts for its numbers; sheet with a"
-                + " design to print it for a friend; interview for both rounds; answer for the"
-                + " model answer; a number to record how many of its points you covered, or after"
-                + " a design round one number per part.")
+                + " for the round's next prompt, and facts for the interviewer's answers; sheet"
+                + " with a design, or with coding and a drill, to print it for a friend; interview"
+                + " for both rounds; answer for the model answer; a number to record how many of"
+                + " its points you covered, or after a round one number per part.")
     private List<String> words = new ArrayList<>();
 
     MockCommand(Context context) {

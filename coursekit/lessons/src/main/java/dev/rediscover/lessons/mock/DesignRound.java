@@ -1,37 +1,32 @@
 package dev.rediscover.lessons.mock;
 
+import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.mock.Round.Phase;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The mock's design round: the interviewer's part of a system design page.
-///
-/// @param task the opening statement
-/// @param facts the answers to the candidate's questions
-/// @param phases the timed sections, in order
+/// Turns a system design page into a round.
 @NullMarked
-record DesignRound(String id, String title, String task, List<String> facts, List<Phase> phases) {
+final class DesignRound {
   private static final String INTERVIEWER = "**Interviewer:**";
 
-  /// A section of the page, planned from minute `from` to minute `to`.
-  record Phase(String heading, int from, int to, List<String> prompts, List<String> points) {}
+  private DesignRound() {}
 
   /// The rounds of all designs. A handout has none.
-  static List<DesignRound> read(Path root) {
+  static List<Round> read(Path root) {
     return DesignTrack.pages(root).stream()
         .map(page -> parse(DesignTrack.idOf(page), LessonPage.read(page)))
         .filter(round -> round.prompts() > 0)
         .toList();
   }
 
-  private static DesignRound parse(String id, LessonPage page) {
+  private static Round parse(String id, LessonPage page) {
     var phases = new ArrayList<Phase>();
     int minute = 0;
     for (LessonPage part : page.sections(2)) {
@@ -51,7 +46,12 @@ record DesignRound(String id, String title, String task, List<String> facts, Lis
     String quotation = introduction.replaceFirst("(?ms)\\n.*?^(?=> )", "\n\n");
     String task = Markdown.plain(QuestionPages.asked(quotation));
     List<String> facts = bullets(page, "The interviewer's facts");
-    return new DesignRound(id, page.title(), task, facts, phases);
+    String place = DesignTrack.MODULE + "/" + id + ".md";
+    List<String> nextSteps =
+        List.of(
+            "Find your level: " + place + "#rubric",
+            "Watch the naive design fail: " + CourseCommand.of("lab", id));
+    return new Round("design", id, page.title(), place, task, facts, phases, nextSteps);
   }
 
   /// The list in the folded block with this summary.
@@ -62,23 +62,5 @@ record DesignRound(String id, String title, String task, List<String> facts, Lis
         .filter(line -> line.startsWith("- "))
         .map(line -> Markdown.plain(line.substring(2)))
         .toList();
-  }
-
-  /// Whether each word occurs in the ID or the title.
-  boolean isAbout(List<String> words) {
-    return words.stream().allMatch((id + " " + title).toLowerCase(Locale.ROOT)::contains);
-  }
-
-  int prompts() {
-    return phases.stream().mapToInt(phase -> phase.prompts().size()).sum();
-  }
-
-  int minutes() {
-    return phases.getLast().to();
-  }
-
-  /// The path and anchor of one of the page's sections.
-  String link(String heading) {
-    return DesignTrack.MODULE + "/" + id + ".md#" + Lesson.anchor(heading);
   }
 }

@@ -1,10 +1,7 @@
 package dev.rediscover.lessons.mock;
 
 import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.ExercisePages;
-import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.mock.Question.Level;
-import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.workspace.DeskError;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,18 +14,17 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /// An interviewer: `mvn -Dmock` asks a question of the course and starts a clock, `-Dmock=answer` says what a good
 /// answer has, and `-Dmock=3` notes that three points of it were in yours.
 public final class Mock {
   private static final int ROUND_MINUTES = 45;
 
-  /// The longest drill that leaves time for follow-ups in a coding round.
-  private static final int DRILL_MINUTES = 35;
-
   private final Path root;
   private final List<Question> questions;
-  private final List<DesignRound> rounds;
+  private final List<Round> designs;
+  private final List<Round> drills;
   private final MockRecord record;
   private final LongSupplier clock;
   private final Random random;
@@ -39,7 +35,8 @@ public final class Mock {
     this.clock = clock;
     this.random = random;
     questions = QuestionPages.read(root);
-    rounds = DesignRound.read(root);
+    designs = DesignRound.read(root);
+    drills = CodingRound.read(root, questions);
     record = new MockRecord(root);
   }
 
@@ -58,23 +55,25 @@ public final class Mock {
     var words = new ArrayList<>(List.of(wanted.toLowerCase(Locale.ROOT).split("[ ,+]+")));
     if (wanted.equals("answer")) {
       return currentRound().map(this::review).or(this::movedAnswer).orElseGet(this::answer);
-    } else if (wanted.equals("next") && !rounds.isEmpty()) {
+    } else if (wanted.equals("next")) {
       return next(runningRound());
-    } else if (wanted.equals("facts") && !rounds.isEmpty()) {
-      return new DesignScreens(runningRound()).facts();
+    } else if (wanted.equals("facts")) {
+      return new RoundScreens(runningRound()).facts();
     } else if (wanted.matches("\\d{1,9}")) {
       return note(Integer.parseInt(wanted));
     } else if (isScore(words)) {
-      return score(DesignScore.parse(runningRound(), words));
+      return score(RoundScore.parse(runningRound(), words));
     } else if (wanted.equals("interview")) {
       return interview();
     } else if (words.remove("coding")) {
-      return codingRound(words);
-    } else if (!rounds.isEmpty() && words.remove("sheet")) {
+      return words.remove("sheet")
+          ? new RoundScreens(pickDrill(words)).sheet()
+          : start(pickDrill(words));
+    } else if (!designs.isEmpty() && words.remove("sheet")) {
       return sheet(words);
     }
     // If no round matches, "design" is an ordinary keyword.
-    DesignRound round = words.remove("design") ? pickRound(words) : null;
+    Round round = words.remove("design") ? pickDesign(words) : null;
     return round == null ? ask(wanted) : start(round);
   }
 
@@ -100,17 +99,16 @@ public final class Mock {
             + wanted
             + "\". Try a week (week05), a level (easy, medium or hard), or a word such as raft,"
             + " lock or replica."
-            + (rounds.isEmpty() ? "" : "\n" + roundNames()));
+            + (designs.isEmpty() ? "" : "\n" + roundNames()));
   }
 
   private String roundNames() {
-    return "The design rounds are: "
-        + String.join(", ", rounds.stream().map(DesignRound::id).toList());
+    return "The design rounds are: " + String.join(", ", designs.stream().map(Round::id).toList());
   }
 
   private Optional<List<String>> startMoved(String wanted) {
     for (MovedQuestion moved : MovedQuestion.ALL) {
-      DesignRound round = pickRound(List.of(moved.design()));
+      Round round = pickDesign(List.of(moved.design()));
       if (round != null && moved.question().isAbout(wanted)) {
         var lines = new ArrayList<>(List.of(moved.notice(), ""));
         lines.addAll(start(round));
@@ -152,8 +150,8 @@ public final class Mock {
     return pick(questions, Question::text, wanted);
   }
 
-  private DesignRound pickRound(List<String> words) {
-    return pick(rounds, DesignRound::title, each -> each.isAbout(words));
+  private Round pickDesign(List<String> words) {
+    return pick(designs, Round::title, each -> each.isAbout(words));
   }
 
   /// One by chance, of those that were asked least often.
@@ -230,22 +228,22 @@ public final class Mock {
         100 * allSaid / all);
   }
 
-  private List<String> start(DesignRound round) {
+  private List<String> start(Round round) {
     record.asked(round.title(), round.phases().size(), clock.getAsLong());
-    return new DesignScreens(round).opening();
+    return new RoundScreens(round).opening();
   }
 
   private List<String> sheet(List<String> words) {
-    DesignRound round = pickRound(words);
+    Round round = pickDesign(words);
     if (round == null) {
       throw new DeskError(
           "No design matches \"" + String.join(" ", words) + "\".\n" + roundNames());
     }
-    return new DesignScreens(round).sheet();
+    return new RoundScreens(round).sheet();
   }
 
-  private List<String> review(DesignRound round) {
-    return new DesignScreens(round).review(elapsed());
+  private List<String> review(Round round) {
+    return new RoundScreens(round).review(elapsed());
   }
 
   /// Outside a round, one or two numbers are keywords.
@@ -254,95 +252,59 @@ public final class Mock {
     return numbers > 2 || (numbers == words.size() && currentRound().isPresent());
   }
 
-  private List<String> score(DesignScore score) {
+  private List<String> score(RoundScore score) {
     record.said(score.passedParts());
     var lines = new ArrayList<>(score.report());
     lines.add("");
-    lines.addAll(new DesignScreens(score.round()).nextSteps());
+    lines.addAll(score.round().nextSteps());
     lines.add(history());
     return lines;
   }
 
-  private DesignRound runningRound() {
-    String none = "No design round is running. Run: " + CourseCommand.of("mock", "design");
+  private Round runningRound() {
+    String none = "No round is running. Run: " + CourseCommand.of("mock", "interview");
     return currentRound().orElseThrow(() -> new DeskError(none));
   }
 
-  /// The design round that was started last, unless a question has been asked since.
-  private Optional<DesignRound> currentRound() {
+  /// The round that was started last, unless a question has been asked since.
+  private Optional<Round> currentRound() {
     MockRecord.Line last = record.last();
-    return rounds.stream()
+    return Stream.concat(designs.stream(), drills.stream())
         .filter(round -> last != null && round.title().equals(last.question()))
         .findFirst();
   }
 
-  private List<String> next(DesignRound round) {
+  private List<String> next(Round round) {
     int number = record.revealed() + 1;
     if (number > round.prompts()) {
       return review(round);
     }
     record.revealed(number);
-    return new DesignScreens(round).prompt(number, elapsed());
+    return new RoundScreens(round).prompt(number, elapsed());
   }
 
   private long elapsed() {
     return Math.max(0, clock.getAsLong() - record.last().second());
   }
 
-  /// A drill and two of its follow-ups. Without words, the drill is one that fits into the round.
-  private List<String> codingRound(List<String> words) {
-    Question followUp =
-        pick(each ->
-            isOfDrill(each)
-                && (words.isEmpty()
-                    ? minutesOfDrill(each) <= DRILL_MINUTES
-                    : words.stream().allMatch(drillOf(each)::contains)));
-    if (followUp == null) {
+  /// Without words, the drill is one that fits into a round of the usual length.
+  private Round pickDrill(List<String> words) {
+    Round drill =
+        pick(
+            drills,
+            Round::title,
+            each -> words.isEmpty() ? each.minutes() <= ROUND_MINUTES : each.isAbout(words));
+    if (drill == null) {
       String named = words.isEmpty() ? "" : " named \"" + String.join(" ", words) + "\"";
       throw new DeskError("There are no drills" + named + " in " + root.resolve("exercises"));
     }
-    Question.Source source = followUp.source();
-    String id = drillOf(followUp);
-    int coding = Math.max(DRILL_MINUTES, minutesOfDrill(followUp));
-    int end = coding + ROUND_MINUTES - DRILL_MINUTES;
-    record.asked(followUp, clock.getAsLong() + 60L * coding);
-    var lines = new ArrayList<String>();
-    lines.add("This coding round takes " + end + " minutes. Set a timer, and think aloud.");
-    lines.add("");
-    lines.add("0:00  " + source.topic());
-    lines.add("      Read \"The question\" in " + source.place() + ", and close the page.");
-    for (Path file : ExercisePages.filesToEdit(root.resolve(source.place()))) {
-      lines.add("      Edit: " + SourcePaths.pathIn(root, file));
-    }
-    lines.add("      Test: " + CourseCommand.of("test", id));
-    lines.add("      If you have solved it before: " + CourseCommand.of("reset", id));
-    lines.add(MockText.time(coding) + "  Follow-up questions, even if the code is unfinished:");
-    lines.addAll(MockText.wrapped("      ", followUp.text()));
-    questions.stream()
-        .filter(each -> each.source().equals(source) && !each.equals(followUp))
-        .limit(1)
-        .forEach(each -> lines.addAll(MockText.wrapped("      ", each.text())));
-    lines.add(MockText.time(end) + "  " + CourseCommand.of("mock", "answer"));
-    lines.add("      The answers to all follow-ups are in " + source.link());
-    return lines;
+    return drill;
   }
 
   private List<String> interview() {
-    var lines = new ArrayList<>(codingRound(List.of()));
-    String design = CourseCommand.of("mock", rounds.isEmpty() ? "hard" : "design");
-    lines.addAll(List.of("", "After a break, start the design round: " + design));
+    var lines = new ArrayList<>(start(pickDrill(List.of())));
+    String design = CourseCommand.of("mock", designs.isEmpty() ? "hard" : "design");
+    lines.addAll(List.of("", "After this round and a break, start the design round: " + design));
     return lines;
-  }
-
-  private static boolean isOfDrill(Question question) {
-    return question.level() == Level.MEDIUM && question.source().place().startsWith("exercises/");
-  }
-
-  private static String drillOf(Question question) {
-    return question.source().place().replaceAll("^exercises/|\\.md$", "");
-  }
-
-  private int minutesOfDrill(Question question) {
-    return LessonPage.read(root.resolve(question.source().place())).minutesToBeat();
   }
 }

@@ -63,7 +63,7 @@ final class MockRecord {
     write();
   }
 
-  /// How many prompts of the current design round have been shown.
+  /// How many prompts of the current round have been shown.
   int revealed() {
     String count = Files.exists(prompts) ? Place.read(prompts).strip() : "";
     return count.matches("[1-9]\\d{0,3}") ? Integer.parseInt(count) : 1;

@@ -26,8 +26,16 @@ final class MockText {
         targetMinutes);
   }
 
-  /// Wraps a text after `lead`, with a hanging indent.
+  /// Wraps each line of a text, with `lead` before the first and a hanging indent.
   static List<String> wrapped(String lead, String text) {
+    var lines = new ArrayList<String>();
+    for (String line : text.split("\n", -1)) {
+      lines.addAll(wrappedLine(lines.isEmpty() ? lead : " ".repeat(lead.length()), line));
+    }
+    return lines;
+  }
+
+  private static List<String> wrappedLine(String lead, String text) {
     var lines = new ArrayList<String>();
     var line = new StringBuilder(lead);
     for (String word : text.split(" ")) {

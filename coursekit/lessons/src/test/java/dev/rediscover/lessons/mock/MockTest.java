@@ -41,6 +41,28 @@ class MockTest {
       """
       # A list
 
+      ## The question
+
+      "Write a list."
+
+      ## Ask first
+
+      <details><summary>Is it sorted?</summary>
+
+      No, *never*.
+
+      </details>
+
+      ## Example
+
+      ```java
+      list.size(); // returns 0
+      ```
+
+      ## Your turn
+
+      - `size` counts the elements.
+
       Edit: [List](src/main/java/toy/List.java)
 
       ## Follow-ups
@@ -234,23 +256,32 @@ class MockTest {
   }
 
   @Test
-  void codingRound_namesTheFileAndTheTestCommand() {
+  void codingRound_revealsTheFactsTheContractAndTheFollowUpsInTurn() {
     assertThat(mock("coding"))
+        .containsSubsequence("A list, 41 minutes", "Write a list.", "0:37  Follow-ups", "1 of 3")
+        .doesNotContain("never", "counts", "threads", "cache");
+    assertThat(mock("next"))
         .containsSubsequence(
-            "0:00  A list\n",
+            "Is it sorted? No, never.",
+            "- size counts the elements.\n",
+            "    list.size(); // returns 0\n",
             "Edit: exercises/src/main/java/toy/List.java\n",
-            "Test: " + CourseCommand.of("test", "list"),
-            "0:35  Follow-up",
-            "With threads?")
-        .doesNotContain("cache");
+            "Test: " + CourseCommand.of("test", "list"))
+        .doesNotContain("threads");
+    assertThat(mock("facts")).endsWith("No, never.");
     now += 38 * 60;
-    assertThat(mock("answer")).contains("You took 3:00", "  2  or none");
+    assertThat(mock("next")).contains("at minute 38", "With threads?").doesNotContain("A lock");
+    assertThat(mock("answer")).contains("You took 38:00", "list.md#follow-ups", "[ ] or none");
+    assertThatThrownBy(() -> mock("3,3,3")).hasMessageContaining("at most its number of points");
+    assertThat(mock("3,2,1")).contains("6 of 8 points", "1 of 2  Follow-ups");
+    assertThat(root.resolve("kept/mock.txt")).hasContent("1000\t2\t3\tA list");
+    assertThat(mock("sheet,coding,list")).contains("Ask: With threads?", " mock coding list");
     assertThatThrownBy(() -> mock("coding,tree")).hasMessageContaining("no drills named \"tree\"");
   }
 
   @Test
   void interview_isACodingRound_andNamesTheDesignRound() {
-    assertThat(mock("interview")).contains("0:00  A list\n").endsWith(" mock hard");
+    assertThat(mock("interview")).startsWith("A list, ").endsWith(" mock hard");
     ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     assertThat(mock("interview")).endsWith(" mock design");
   }
@@ -258,7 +289,7 @@ class MockTest {
   @Test
   void designRound_revealsOnePromptAtATime() {
     ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
-    assertThatThrownBy(() -> mock("next")).hasMessageContaining("No design round is running");
+    assertThatThrownBy(() -> mock("next")).hasMessageContaining("No round is running");
 
     assertThat(mock("design"))
         .containsSubsequence(
@@ -286,7 +317,7 @@ class MockTest {
   @Test
   void designRound_revealsTheFactsAfterTheQuestions_andThePointsAtTheEnd() {
     ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
-    assertThatThrownBy(() -> mock("facts")).hasMessageContaining("No design round is running");
+    assertThatThrownBy(() -> mock("facts")).hasMessageContaining("No round is running");
 
     assertThat(mock("design")).doesNotContain("nine", "Asks for");
     assertThat(mock("next"))
@@ -317,7 +348,7 @@ class MockTest {
   @Test
   void designScore_withWrongCounts_leavesTheRoundOpen() {
     ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
-    assertThatThrownBy(() -> mock("1,1,1")).hasMessageContaining("No design round is running");
+    assertThatThrownBy(() -> mock("1,1,1")).hasMessageContaining("No round is running");
     mock("design");
 
     for (String counts : List.of("1,4", "1,1,1", "1,1,x,1", "99999999999")) {

@@ -32,7 +32,7 @@ class QuestionPagesTest {
         .isNotEmpty()
         .hasSameSizeAs(DesignTrack.pages(ROOT))
         .allSatisfy(round -> assertThat(round.task()).isNotBlank().doesNotContain("This page"))
-        .extracting(DesignRound::id)
+        .extracting(Round::id)
         .isSubsetOf(Labs.find(ROOT).keySet());
     assertThat(ALL).filteredOn(each -> each.level() == Level.HARD).hasSize(3);
   }
@@ -41,15 +41,30 @@ class QuestionPagesTest {
   void designs_eachHaveFactsAndThreePointsPerPart() {
     assertThat(DesignRound.read(ROOT))
         .allSatisfy(round -> assertThat(round.facts()).as(round.id()).isNotEmpty())
-        .flatExtracting(DesignRound::phases)
+        .flatExtracting(Round::phases)
         .allSatisfy(phase -> assertThat(phase.points()).hasSize(3));
+  }
+
+  @Test
+  void drills_eachHaveARoundWithFactsAndAnExample_thatCanBeScored() {
+    assertThat(CodingRound.read(ROOT, ALL))
+        .isNotEmpty()
+        .allSatisfy(round -> {
+          assertThat(round.task()).startsWith("\"");
+          assertThat(round.facts()).hasSizeGreaterThan(2);
+          assertThat(round.phases().get(1).prompts().getFirst())
+              .contains("// returns ")
+              .doesNotContain("Hint", "```");
+          assertThat(round.phases())
+              .allSatisfy(phase -> assertThat(phase.points()).hasSizeBetween(2, 9));
+        });
   }
 
   /// A learner's history identifies a round by its title.
   @Test
   void designs_keepTheirReleasedTitles() {
     assertThat(DesignRound.read(ROOT))
-        .extracting(DesignRound::title)
+        .extracting(Round::title)
         .doesNotHaveDuplicates()
         .contains(
             "Design a distributed cache",

@@ -159,6 +159,20 @@ public record Markdown(
     return (words.contains("\n") ? words.replaceAll("\\s*\n\\s*", " ") : words).strip();
   }
 
+  /// Several paragraphs for a terminal. Code keeps its text, and is indented instead of fenced.
+  public static List<String> plainLines(String text) {
+    var shown = new ArrayList<String>();
+    boolean isCode = false;
+    for (String line : text.strip().replaceAll("(\\R){3,}", "\n\n").lines().toList()) {
+      if (FENCE.matcher(line).matches()) {
+        isCode = !isCode;
+      } else {
+        shown.add(isCode ? "  " + line : plain(line));
+      }
+    }
+    return shown;
+  }
+
   /// How many words the page has, code blocks and folded hints' markup left aside.
   public int words() {
     int words = 0;

@@ -1,15 +1,15 @@
 package dev.rediscover.lessons.mock;
 
 import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.mock.DesignRound.Phase;
+import dev.rediscover.lessons.mock.Round.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/// What the mock prints during a design round.
+/// What the mock prints during a round.
 @NullMarked
-record DesignScreens(DesignRound round) {
+record RoundScreens(Round round) {
   private static final String SHEET_INSTRUCTIONS =
       "Keep this sheet from the candidate. Read the task and each prompt aloud, and start each"
           + " part on time. Tick a point if the candidate makes it without your help, in any"
@@ -22,7 +22,7 @@ record DesignScreens(DesignRound round) {
     for (Phase phase : round.phases()) {
       lines.add("  " + MockText.time(phase.from()) + "  " + phase.heading());
     }
-    lines.addAll(List.of("", "The timer is running. Answer aloud while you draw.", ""));
+    lines.addAll(List.of("", "The timer is running. Think aloud while you work.", ""));
     lines.addAll(prompt(1, 0));
     return lines;
   }
@@ -62,9 +62,8 @@ record DesignScreens(DesignRound round) {
       lines.addAll(listed("     [ ] ", phase.points()));
     }
     lines.add("");
-    lines.add(
-        "Enter the counts to see your weak parts, for example: " + DesignScore.example(round));
-    lines.addAll(nextSteps());
+    lines.add("Enter the counts to see your weak parts, for example: " + RoundScore.example(round));
+    lines.addAll(round.nextSteps());
     return lines;
   }
 
@@ -85,15 +84,9 @@ record DesignScreens(DesignRound round) {
     lines.add("");
     lines.add(MockText.time(round.minutes()) + "  Stop, and give the candidate this sheet.");
     lines.add("To record the result, start the round and enter each part's ticks, for example:");
-    lines.add("  " + CourseCommand.of("mock", "design", round.id()));
-    lines.add("  " + DesignScore.example(round));
+    lines.add("  " + CourseCommand.of("mock", round.kind(), round.id()));
+    lines.add("  " + RoundScore.example(round));
     return lines;
-  }
-
-  List<String> nextSteps() {
-    return List.of(
-        "Find your level: " + round.link("Rubric"),
-        "Watch the naive design fail: " + CourseCommand.of("lab", round.id()));
   }
 
   private List<String> task() {

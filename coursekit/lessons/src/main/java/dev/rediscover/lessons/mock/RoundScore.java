@@ -8,29 +8,40 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/// The result of a design round.
+/// The result of a round.
 ///
-/// @param counts how many of its three points the candidate made in each part
+/// @param counts how many points the candidate made in each part
 @NullMarked
-record DesignScore(DesignRound round, List<Integer> counts) {
-  private static final int POINTS = 3;
+record RoundScore(Round round, List<Integer> counts) {
   private static final int PASS_MARK = 2;
 
   /// Reads one count per part.
-  static DesignScore parse(DesignRound round, List<String> words) {
+  static RoundScore parse(Round round, List<String> words) {
     int parts = round.phases().size();
-    if (words.size() != parts || !words.stream().allMatch(word -> word.matches("[0-3]"))) {
+    if (words.size() != parts
+        || !IntStream.range(0, parts)
+            .allMatch(part -> words.get(part).matches("[0-" + points(round, part) + "]"))) {
+      int most = IntStream.range(0, parts).map(part -> points(round, part)).max().orElse(0);
       throw new DeskError(
-          "Give " + parts + " numbers from 0 to 3, one per part, for example: " + example(round));
+          "Give "
+              + parts
+              + " numbers from 0 to "
+              + most
+              + ", one per part and at most its number of points, for example: "
+              + example(round));
     }
-    return new DesignScore(round, words.stream().map(Integer::valueOf).toList());
+    return new RoundScore(round, words.stream().map(Integer::valueOf).toList());
+  }
+
+  private static int points(Round round, int part) {
+    return round.phases().get(part).points().size();
   }
 
   /// A command that scores the round.
-  static String example(DesignRound round) {
+  static String example(Round round) {
     var words = new ArrayList<>(List.of("mock"));
     for (int part = 0; part < round.phases().size(); part++) {
-      words.add(String.valueOf(POINTS - (part % POINTS)));
+      words.add(String.valueOf(points(round, part) - (part % points(round, part))));
     }
     return CourseCommand.of(words.toArray(String[]::new));
   }
@@ -44,7 +55,8 @@ record DesignScore(DesignRound round, List<Integer> counts) {
   List<String> report() {
     int total = counts.stream().mapToInt(Integer::intValue).sum();
     var lines = new ArrayList<String>();
-    lines.add("You made " + total + " of " + (POINTS * counts.size()) + " points.");
+    int possible = round.phases().stream().mapToInt(phase -> phase.points().size()).sum();
+    lines.add("You made " + total + " of " + possible + " points.");
     lines.add(
         "You passed "
             + passedParts()
@@ -64,6 +76,7 @@ record DesignScore(DesignRound round, List<Integer> counts) {
 
   private String weakPart(int part) {
     String heading = round.phases().get(part).heading();
-    return "  " + counts.get(part) + " of " + POINTS + "  " + heading + ": " + round.link(heading);
+    String made = counts.get(part) + " of " + points(round, part);
+    return "  " + made + "  " + heading + ": " + round.link(heading);
   }
 }
