@@ -14,6 +14,7 @@ public final class ExerciseId {
   public static final Comparator<String> IN_ORDER =
       Comparator.comparingInt(ExerciseId::week)
           .thenComparingInt(ExerciseId::place)
+          .thenComparing(ExerciseId::exercise)
           .thenComparingInt(ExerciseId::step)
           .thenComparing(Comparator.naturalOrder());
 
@@ -24,7 +25,8 @@ public final class ExerciseId {
   private static final int FIRST_HUNT = 31;
 
   private static final Pattern NUMBERED = Pattern.compile("\\d{1,9}(\\.\\d{1,9}){1,2}");
-  private static final Pattern STEP = Pattern.compile("\\d{1,9}(\\.\\d{1,9}){2}");
+  private static final Pattern STEP =
+      Pattern.compile("(\\d{1,9}\\.\\d{1,9}|[a-z]+(-[a-z]+)*)\\.\\d{1,9}");
 
   private ExerciseId() {}
 
@@ -48,6 +50,11 @@ public final class ExerciseId {
     return STEP.matcher(id).matches();
   }
 
+  /// Whether an ID names a level, which is a step of a drill, as `window-counter.2` does.
+  public static boolean isLevel(String id) {
+    return isStep(id) && !NUMBERED.matcher(id).matches();
+  }
+
   /// The ID of an exercise's step, or for step 0 that of the exercise.
   public static String ofStep(String exercise, int step) {
     return step == 0 ? exercise : exercise + "." + step;
@@ -60,7 +67,7 @@ public final class ExerciseId {
 
   /// The number of a step: 1 for `4.2.1`, and 0 for any other ID.
   public static int step(String id) {
-    return isStep(id) ? part(id, 2) : 0;
+    return isStep(id) ? Integer.parseInt(id.substring(id.lastIndexOf('.') + 1)) : 0;
   }
 
   private static int place(String id) {

@@ -3,6 +3,7 @@ package dev.rediscover.lessons;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,13 +36,14 @@ public record Lesson(Map<String, Section> sections, Map<String, Section> steps) 
   public static Lesson read(Path module) {
     Map<String, Section> sections = inReadme(LessonPage.readOrEmpty(module.resolve("README.md")));
     var steps = new TreeMap<String, Section>();
+    var pages = new HashMap<>(ExercisePages.byId(module));
     for (Path file : ExercisePages.markdownIn(module)) {
       String name = file.getFileName().toString();
       if (name.matches(ExerciseId.REGEX + "\\.md")) {
-        sections.put(name.replace(".md", ""), section(name, LessonPage.read(file)));
+        pages.putIfAbsent(name.replace(".md", ""), file);
       }
     }
-    for (Map.Entry<String, Path> file : ExercisePages.byId(module).entrySet()) {
+    for (Map.Entry<String, Path> file : pages.entrySet()) {
       String place = module.relativize(file.getValue()).toString().replace('\\', '/');
       LessonPage page = LessonPage.read(file.getValue());
       sections.put(file.getKey(), section(place, page));

@@ -45,6 +45,14 @@ public record TestSelection(List<Integer> weeks, List<String> exercises) {
     return isAll()
         || exercises.contains(id)
         || exercises.contains(ExerciseId.exercise(id))
-        || weeks.contains(week);
+        || weeks.contains(week)
+        || exercises.stream().anyMatch(selected -> isLaterLevel(selected, id));
+  }
+
+  /// A level reshapes the code of the earlier ones, so their tests run with it.
+  private static boolean isLaterLevel(String selected, String id) {
+    return ExerciseId.isLevel(id)
+        && ExerciseId.exercise(selected).equals(ExerciseId.exercise(id))
+        && ExerciseId.step(selected) > ExerciseId.step(id);
   }
 }

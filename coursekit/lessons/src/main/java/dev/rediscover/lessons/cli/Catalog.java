@@ -139,7 +139,10 @@ final class Catalog {
   /// The module of an exercise, step, drill, design lab or stage.
   Path moduleOf(String id) {
     if (id.matches("\\d+\\.\\d+\\..*")) {
-      return moduleOfStep(id);
+      return moduleOfStep(id, id.substring(0, id.indexOf('.', id.indexOf('.') + 1)));
+    }
+    if (ExerciseId.isLevel(id)) {
+      return moduleOfStep(id, ExerciseId.exercise(id));
     }
     if (id.matches("[pP]\\d.*")) {
       requireStage(id);
@@ -174,8 +177,7 @@ final class Catalog {
     throw new UsageError(String.join("\n", lines));
   }
 
-  private Path moduleOfStep(String id) {
-    String exercise = id.substring(0, id.indexOf('.', id.indexOf('.') + 1));
+  private Path moduleOfStep(String id, String exercise) {
     Path module = moduleOf(exercise);
     List<String> steps = lesson(module).stepsOf(exercise);
     if (steps.contains(id)) {

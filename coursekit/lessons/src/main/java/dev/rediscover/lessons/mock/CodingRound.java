@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.mock;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.mock.Round.Phase;
@@ -11,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Turns a drill into a round: clarifying questions, the code, and two follow-ups.
+/// Turns a drill into a round: clarifying questions, the code or each level, and two follow-ups.
 @NullMarked
 final class CodingRound {
   private static final int QUESTION_MINUTES = 2;
@@ -56,7 +57,10 @@ final class CodingRound {
   private Round round(List<Question> questions) {
     String place = SourcePaths.pathIn(root, file);
     add("Ask first", QUESTION_MINUTES, "What do you need to know first?", QUESTION_POINTS);
-    addCoding();
+    if (page.steps().isEmpty()) {
+      addCoding();
+    }
+    page.steps().forEach(this::addLevel);
     questions.stream()
         .filter(each -> each.source().place().equals(place))
         .limit(FOLLOW_UPS)
@@ -76,6 +80,11 @@ final class CodingRound {
     add("Your turn", minutes, codingPrompt(contract, id), CODING_POINTS);
   }
 
+  private void addLevel(LessonPage.Step level) {
+    String prompt = codingPrompt(level.requirements(), ExerciseId.ofStep(id, level.number()));
+    add(level.title(), level.content().estimatedMinutes(), prompt, CODING_POINTS);
+  }
+
   private String body(String heading) {
     return page.section(heading).text().replaceFirst(".*\n", "");
   }
@@ -86,7 +95,9 @@ final class CodingRound {
     ExercisePages.filesToEdit(file)
         .forEach(source -> lines.add("Edit: " + SourcePaths.pathIn(root, source)));
     lines.add("Test: " + CourseCommand.of("test", tested));
-    lines.add("If you have solved the drill before: " + CourseCommand.of("reset", id));
+    if (ExerciseId.step(tested) <= 1) {
+      lines.add("If you have solved the drill before: " + CourseCommand.of("reset", id));
+    }
     return String.join("\n", lines);
   }
 

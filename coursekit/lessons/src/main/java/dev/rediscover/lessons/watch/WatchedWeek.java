@@ -13,6 +13,8 @@ import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.runner.EarlierStages;
@@ -119,6 +121,9 @@ final class WatchedWeek {
     hands.say(Layout.row("read", moduleName() + "/" + section.place()));
     linkedSources().forEach(file -> hands.say(Layout.row("edit", file)));
     hands.say("");
+    if (ExerciseId.isLevel(id)) {
+      showRequirements();
+    }
     hintsNamed.clear();
     // The finished steps run again, so that a later step cannot break them unnoticed.
     Stream<String> finished =
@@ -126,6 +131,15 @@ final class WatchedWeek {
             .filter(isDone.or(workspace.progress()::isStale))
             .filter(step -> !step.equals(id));
     hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")));
+  }
+
+  /// The page folds a level's requirements, so that the learner does not see them early.
+  private void showRequirements() {
+    Path page = module.resolve(lesson.of(ExerciseId.exercise(id)).place());
+    LessonPage.readOrEmpty(page).steps().stream()
+        .filter(level -> level.number() == ExerciseId.step(id))
+        .forEach(level -> Markdown.plainLines(level.requirements()).forEach(hands::say));
+    hands.say("");
   }
 
   /// The steps of the current exercise.
@@ -230,7 +244,7 @@ final class WatchedWeek {
   private void advance(String next, String message) {
     hands.clear();
     hands.say(message);
-    if (ExerciseId.isStep(id)) {
+    if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
       hands.say(
           Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
     }

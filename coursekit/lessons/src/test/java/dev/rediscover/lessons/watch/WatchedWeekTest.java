@@ -3,6 +3,7 @@ package dev.rediscover.lessons.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.board.StepPages;
 import dev.rediscover.lessons.runner.EarlierStages;
 import dev.rediscover.lessons.workspace.ToyRepository;
@@ -122,6 +123,52 @@ class WatchedWeekTest {
     week.ended(true);
     assertThat(screen.lines.getFirst()).startsWith("✓ 7.2 Replication is done.");
     assertThat(screen.runs).containsExactly("7.2.1", "7.2.1,7.2.2", "7.1");
+  }
+
+  @Test
+  void level_isShownOnceThePreviousOnePasses_andRunsWithIt() {
+    module = root.resolve("exercises");
+    ToyRepository.write(
+        module.resolve("toy-store.md"),
+        """
+        # A store
+
+        ### Level 1
+
+        <details><summary>Requirements</summary>
+
+        Store `values`.
+
+        </details>
+
+        ### Level 2
+
+        <details><summary>Requirements</summary>
+
+        Expire them.
+
+        </details>
+
+        Test: `./course test toy-store` (2 tests)
+        """);
+    WatchedWeek week = watched("toy-store");
+    week.ended(false);
+    assertThat(screen.lines).contains("Store values.").doesNotContain("Expire them.");
+
+    done.add("toy-store.1");
+    week.ended(true);
+    assertThat(screen.lines)
+        .containsSubsequence("✓ toy-store.1 Level 1 is done.", "Expire them.")
+        .noneMatch(line -> line.contains("See it run"));
+    assertThat(screen.runs).containsExactly("toy-store.1", "toy-store.1,toy-store.2");
+  }
+
+  @Test
+  void level_selectsTheEarlierLevels_butAStepOnlyItself() {
+    var selection = TestSelection.parse("", "toy-store.2,4.2.2");
+    assertThat(List.of("toy-store.1", "toy-store.2", "toy-store.3", "toy.1", "4.2.1", "4.2.2"))
+        .filteredOn(selection::includes)
+        .containsExactly("toy-store.1", "toy-store.2", "4.2.2");
   }
 
   @Test

@@ -30,7 +30,7 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
   private static final Pattern TEST =
       Pattern.compile("(?:Step test|Test): `\\./course test ([\\w.-]+)` \\((\\d{1,4}) tests?\\)");
   private static final Pattern COMMAND = Pattern.compile("Test:(?:[^`]*`)?([^`]*).*");
-  private static final Pattern STEP = Pattern.compile("Step (\\d{1,2}): (.+)");
+  private static final Pattern STEP = Pattern.compile("(?:Step|Level) (\\d{1,2})(?:: (.+))?");
 
   /// The `Time:` line of an exercise, whose path is `core` or `optional`.
   public record Time(int minutes, String path) {
@@ -42,8 +42,17 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
   /// A `Test:` or `Step test:` line.
   public record TestCommand(String id, int count) {}
 
-  /// A `### Step N: title` section, which ends before the exercise's `Test:` line.
-  public record Step(int number, String title, LessonPage content) {}
+  /// A `### Step N: title` or `### Level N` section, which ends before the exercise's `Test:` line.
+  public record Step(int number, String title, LessonPage content) {
+    /// The folded requirements of a drill's level, or an empty string.
+    public String requirements() {
+      return content.folds().stream()
+          .filter(fold -> fold.summary().startsWith("Requirements"))
+          .map(fold -> fold.body().split("(?m)^" + ToDoList.EDIT, 2)[0])
+          .findFirst()
+          .orElse("");
+    }
+  }
 
   public static LessonPage parse(String text) {
     Markdown markdown = Markdown.read(text);
@@ -130,7 +139,8 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
         int test = section.lineOf("Test:");
         int end = test == 0 ? section.last : test - 1;
         var content = new LessonPage(markdown, section.title, section.first, end);
-        steps.add(new Step(Integer.parseInt(step.group(1)), step.group(2), content));
+        String name = Objects.toString(step.group(2), section.title);
+        steps.add(new Step(Integer.parseInt(step.group(1)), name, content));
       }
     }
     return steps;

@@ -39,6 +39,10 @@ final class DrillPage {
       String told = "the list of the drills has no line with a link to it and " + minutes;
       problems.add(Problem.at(page, told));
     }
+    int levels = content.steps().stream().mapToInt(s -> s.content().estimatedMinutes()).sum();
+    if (levels != 0 && levels != content.minutesToBeat()) {
+      problems.add(Problem.at(page, "the levels add up to " + levels + " minutes"));
+    }
     return problems;
   }
 }

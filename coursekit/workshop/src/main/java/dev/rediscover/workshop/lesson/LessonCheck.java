@@ -79,6 +79,8 @@ public final class LessonCheck {
     problems.addAll(RequiredHeadings.check(page, drill.content(), RequiredHeadings.DRILL));
     problems.addAll(DrillPage.check(page, id, drill.content(), list));
     problems.addAll(InterviewAnswers.checkSections(page, drill.content()));
+    problems.addAll(StepCheck.check(drill, testsOf(id)));
+    problems.addAll(HintCheck.check(drill, testsOf(id)));
     checkEdit(drill);
     checkTest(drill);
   }
@@ -180,8 +182,8 @@ public final class LessonCheck {
 
   /// The regions that each step of an exercise asks for, in order; empty if it has no steps.
   public static List<Set<Region>> regionsByStep(CourseModule module, StarterTree tree, String id) {
-    Path file = module.pages().get(id);
-    if (file == null) {
+    Path file = module.isDrills() ? module.drill(id) : module.pages().get(id);
+    if (file == null || !Files.exists(file)) {
       return List.of();
     }
     ExercisePage page = ExercisePage.read(module, id, file);
@@ -264,14 +266,18 @@ public final class LessonCheck {
     List<Listed> own = testsOf(section.id());
     checkTestLine(
         section, "Test:", Math.max(1, section.content().lineOf("Test:")), section.id(), own.size());
+    int earlier = 0;
     for (LessonPage.Step step : section.content().steps()) {
       int count = (int) own.stream().filter(test -> test.step() == step.number()).count();
       int line = Math.max(step.content().first(), step.content().lineOf("Step test:"));
       if (count == 0) {
         problem(line, "no test has @Step(" + step.number() + ")");
       } else {
-        checkTestLine(section, "Step test:", line, section.id() + "." + step.number(), count);
+        String id = ExerciseId.ofStep(section.id(), step.number());
+        checkTestLine(section, "Step test:", line, id, earlier + count);
       }
+      // A level's command also runs the earlier levels.
+      earlier += module.isDrills() ? count : 0;
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
@@ -52,7 +53,11 @@ final class StepCheck {
         && page.content().time().filter(LessonPage.Time::isCore).isPresent()) {
       problem(step.content().first(), "a step may take at most " + STEP_MINUTES_MAX + " minutes");
     }
-    if (step.content().lineOf("See it run:") == 0) {
+    if (ExerciseId.isLevel(ExerciseId.ofStep(page.id(), position))) {
+      if (step.requirements().isBlank()) {
+        problem(step.content().first(), "this level has no folded `Requirements`");
+      }
+    } else if (step.content().lineOf("See it run:") == 0) {
       problem(step.content().first(), "this step has no `See it run:` line");
     }
   }

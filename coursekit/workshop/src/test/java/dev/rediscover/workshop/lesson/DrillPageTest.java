@@ -28,6 +28,13 @@ class DrillPageTest {
   }
 
   @Test
+  void levels_addUpToTheTimeToBeat() {
+    String level = "### Level 1\n\nTime: about 15 minutes\n\nEdit:";
+    assertThat(wrong(PAGE.replace("Edit:", level), LIST))
+        .containsExactly("the levels add up to 15 minutes");
+  }
+
+  @Test
   void page_asItShouldBe_hasNoProblem() {
     assertThat(wrong(PAGE, LIST)).isEmpty();
     assertThat(RequiredHeadings.check("a-list.md", LessonPage.parse(PAGE), RequiredHeadings.DRILL))
