@@ -64,19 +64,22 @@ class SyllabusPageTest {
   @Test
   void interviewDaysHaveTheTimesOfTheirDrillsAndStayUnderThreeHours() {
     List<MatchResult> rows = find("^\\| \\d+ \\| (\\[[^|]+) \\| (\\d+) \\|(.*)", PAGE);
-    assertThat(rows).hasSize(12);
+    assertThat(rows).hasSize(14);
     String budget = find("^\\*Minutes\\* is the drill's.*", PAGE).getFirst().group();
     List<Integer> parts =
         find("(\\d+) minutes", budget).stream().map(n -> Integer.valueOf(n.group(1))).toList();
     for (MatchResult row : rows) {
       int sum = 0;
+      int followUps = 0;
       for (MatchResult link : find("\\(\\.\\./(.+?)\\)", row.group(1))) {
         sum += LessonPage.read(COURSE.root().resolve(link.group(1))).minutesToBeat();
+        followUps += parts.getFirst();
       }
       assertThat(Integer.parseInt(row.group(2))).as(row.group()).isEqualTo(sum);
       int reading = row.group(3).startsWith(" none ") ? 0 : parts.get(1);
       int design = parts.stream().skip(2).mapToInt(Integer::intValue).sum();
-      assertThat(sum + parts.getFirst() + reading + design).as(row.group()).isLessThan(180);
+      int rest = followUps + reading + (row.group(3).endsWith(" none |") ? 0 : design);
+      assertThat(sum + rest).as(row.group()).isLessThan(180);
     }
   }
 
@@ -85,7 +88,8 @@ class SyllabusPageTest {
   void interviewDaysNameTheirQuestionsAndRepeatNone() {
     var questions = new ArrayList<String>();
     for (MatchResult row : find("^\\| \\d+ \\| \\[[^|]+ \\| \\d+ \\|.*$", PAGE)) {
-      assertThat(row.group()).containsPattern("\\(\\.\\./exercises/system-design[^)]+\\) \\|$");
+      assertThat(row.group())
+          .containsPattern("(\\(\\.\\./exercises/system-design[^)]+\\)|none) \\|$");
       find("\\(\\.\\./(exercises/.+?)\\)", row.group())
           .forEach(link -> questions.add(link.group(1)));
     }
