@@ -31,6 +31,10 @@ import org.slf4j.MarkerFactory;
 public final class Following implements LinkEffects, PrimaryHandler.Listener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
 
+  /// Recognized by its bytes, because a learner's link may change its state before or after a send.
+  private static final Slice LINK_CAPABILITIES =
+      new CommandBytes().of(Words.of("REPLCONF", "capa", "eof", "capa", "psync2")).copy();
+
   /// Replaces the link's own capabilities. Valkey sends hash field TTLs only to a replica that reports
   /// version 9. Redis accepts the options before that one and replies with an error, which is ignored.
   private static final Slice CAPABILITIES =
@@ -224,7 +228,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
 
   @Override
   public void send(Slice bytes) {
-    connection.send(link.state() == ReplicaLink.State.CAPABILITIES ? CAPABILITIES : bytes);
+    connection.send(bytes.equals(LINK_CAPABILITIES) ? CAPABILITIES : bytes);
   }
 
   @Override

@@ -35,6 +35,9 @@ public final class Replicas {
 
   private static final long NO_LIMIT = 0;
 
+  /// An interval that never passes, but that a learner's code can add to a time without overflow.
+  private static final long NEVER_MILLIS = Long.MAX_VALUE / 2;
+
   private final NodeContext context;
   private final Persistence persistence;
   private final AckWaiters ackWaiters;
@@ -92,7 +95,7 @@ public final class Replicas {
     return new PrimarySettings(
         makesStream.getAsBoolean()
             ? config.replication.replPingReplicaPeriod.get() * 1000
-            : Long.MAX_VALUE,
+            : NEVER_MILLIS,
         config.replication.replTimeout.get() * 1000,
         snapshotDelayMillis(),
         // Whoever looks after the output of all clients looks after how far replicas are behind,
@@ -108,7 +111,7 @@ public final class Replicas {
             SnapshotLock.User.RDB_SAVE,
             SnapshotLock.User.AOF_REWRITE,
             SnapshotLock.User.SLOT_EXPORT)) {
-      return Long.MAX_VALUE;
+      return NEVER_MILLIS;
     }
     long enough = config.replication.replDisklessSyncMaxReplicas.get();
     return enough > 0 && waiting() >= enough
