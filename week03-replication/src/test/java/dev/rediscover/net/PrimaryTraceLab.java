@@ -5,6 +5,7 @@ import dev.rediscover.replication.Primary;
 import dev.rediscover.replication.PrimaryEffects;
 import dev.rediscover.replication.PrimarySettings;
 import dev.rediscover.replication.Replica;
+import dev.rediscover.replication.StandIns;
 import dev.rediscover.replication.WriteStream;
 import dev.rediscover.resp.RespLimits;
 import dev.rediscover.resp.RespReader;
@@ -51,6 +52,7 @@ public final class PrimaryTraceLab implements PrimaryEffects {
   private PrimaryTraceLab(Socket socket) throws IOException {
     trace = new LabTrace(socket);
     primary = new Primary(stream, PrimarySettings.DEFAULT, this, PrimaryTraceLab::randomId);
+    StandIns.forPsyncAndTimers(primary);
   }
 
   /// @param arguments the port to listen on, 7000 by default

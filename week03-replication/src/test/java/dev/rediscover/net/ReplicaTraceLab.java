@@ -7,6 +7,7 @@ import dev.rediscover.replication.LinkEffects;
 import dev.rediscover.replication.LinkSettings;
 import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.replication.ReplicaLink.State;
+import dev.rediscover.replication.StandIns;
 import dev.rediscover.replication.WriteStream;
 import dev.rediscover.resp.Words;
 import java.io.IOException;
@@ -33,17 +34,23 @@ public final class ReplicaTraceLab implements LinkEffects {
   private final StringBuilder magic = new StringBuilder();
   private long snapshotBytes;
 
-  private ReplicaTraceLab(Socket socket) throws IOException {
+  private ReplicaTraceLab(Socket socket, boolean ownPsync) throws IOException {
     trace = new LabTrace(socket);
     var stream = new WriteStream(History.NO_ID, 1 << 20);
     link = new ReplicaLink(stream, LinkSettings.of(7001), this, false);
+    if (ownPsync) {
+      StandIns.forTimers(link);
+    } else {
+      StandIns.forPsyncAndTimers(link);
+    }
   }
 
-  /// @param arguments the primary's port, 7000 by default
+  /// @param arguments the primary's port, 7000 by default, and then `psync` to run your
+  ///     handlers of exercise 4.8 instead of the stand-in
   public static void main(String... arguments) throws IOException {
     int port = arguments.length > 0 ? LabPorts.parse(arguments[0], 1) : 7000;
     try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      var lab = new ReplicaTraceLab(socket);
+      var lab = new ReplicaTraceLab(socket, List.of(arguments).contains("psync"));
       lab.link.connected(Uptime.millis());
       lab.trace.run(lab::turn);
     } catch (ConnectException _) {

@@ -1,14 +1,34 @@
 package dev.rediscover.prediction;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.question.HuntLoader;
+import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.question.Prediction;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.InvocationTargetException;
 import org.junit.jupiter.api.Test;
 
 @Exercise("4.21")
 class ReplicationPredictionsTest {
+  /// Runs an answer's method on the compiled reference. An answer that was computed before exercise
+  /// 4.8 existed calls code that is now part of it, and must still pass.
+  private static String onReference(String method) {
+    Class<?> answers = ReplicationPredictions.class;
+    try (InputStream pack = HuntPack.class.getResourceAsStream(HuntPack.resource(3))) {
+      var loader = new HuntLoader(HuntPack.read(pack).right(), answers.getClassLoader());
+      return (String) loader.loadClass(answers.getName()).getMethod(method).invoke(null);
+    } catch (InvocationTargetException e) {
+      throw Unchecked.rethrown(e.getCause());
+    } catch (IOException | ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   @Test
   void goingOn_isWhatTheNodeAllows() {
-    Prediction.of("4.21", ReplicationPredictions.goingOn())
+    Prediction.of("4.21", onReference("goingOn"))
         .inTheForm("five answers, each yes or no, such as yes yes no no yes", "((yes|no) ?){5}")
         .lookAgainAt(
             "a node remembers two replication IDs and the offset up to which the older"
@@ -19,7 +39,7 @@ class ReplicationPredictionsTest {
   @Test
   @Exercise("4.22")
   void waiting_countsWhoHasSaidSo() {
-    Prediction.of("4.22", ReplicationPredictions.waiting())
+    Prediction.of("4.22", onReference("waiting"))
         .inTheForm("five numbers, such as 2 2 1 0 1", "(\\d ){4}\\d")
         .lookAgainAt(
             "WAIT counts online replicas by their acknowledged offset, and REPLCONF ACK"

@@ -7,6 +7,7 @@ import static dev.rediscover.replication.Wire.shorten;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.Step;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
@@ -72,23 +73,36 @@ class HistoryTest {
 
   @Test
   @Exercise(value = "4.6", points = 2)
-  @SeeHint(2)
+  @SeeHint(1)
+  void promotion_keepsTheOldIdAsSecondary() {
+    history.promote(id('c'), START + 500);
+
+    rule("promote() takes the new ID, and keeps the old one with the offset of the promotion")
+        .did("ID a", "promote(<id c>, " + (START + 500) + ")")
+        .expect("id <id c>, secondId <id a>, secondEnd " + (START + 500))
+        .got(ids());
+  }
+
+  @Test
+  @Exercise("4.8")
+  @Step(3)
+  @SeeHint(5)
   void promotedNode_letsTheOthersGoOn_upToWhereTheStreamsPart() {
     written(500);
     history.promote(id('c'), START + 500);
     written(100);
     String[] did = {HOLDS_500, "promote(<id c>, " + (START + 500) + ")", "append 100 bytes"};
 
-    rule("promote() takes the new ID, and keeps the old one with the offset of the promotion")
-        .did(did)
-        .expect("id <id c>, secondId <id a>, secondEnd " + (START + 500))
-        .got(ids());
     String upTo = "canContinue() accepts the secondary ID up to and including secondEnd";
     asks(id('a'), START + 400, true, upTo, did);
     asks(id('a'), START + 500, true, upTo, did);
     asks(id('a'), START + 501, false, "beyond secondEnd, the old history has diverged", did);
     asks(id('a'), START - 1, false, "the secondary ID also needs an offset in the backlog", did);
-    asks(id('c'), START + 550, true, "secondEnd does not limit the current ID", did);
+    String current = "the current ID is accepted exactly for the offsets in the backlog";
+    asks(id('c'), START + 100, true, current, did);
+    asks(id('c'), START + 550, true, current, did);
+    asks(id('c'), START - 1, false, current, did);
+    asks(id('c'), START + 601, false, current, did);
     asks(id('f'), START + 400, false, "an unknown replication ID needs a full resync", did);
 
     long promoted = (1L << 31) - 5;
@@ -102,8 +116,9 @@ class HistoryTest {
   }
 
   @Test
-  @Exercise(value = "4.6", points = 2)
-  @SeeHint(2)
+  @Exercise("4.8")
+  @Step(3)
+  @SeeHint(5)
   void promotedNode_thatHoldsNothingOfTheStream_letsNobodyGoOn() {
     for (boolean holdsIt : new boolean[] {true, false}) {
       WriteStream stream = new WriteStream(id('a'), 100_000);
@@ -120,8 +135,9 @@ class HistoryTest {
   }
 
   @Test
-  @Exercise(value = "4.6", points = 2)
-  @SeeHint(1)
+  @Exercise("4.8")
+  @Step(3)
+  @SeeHint(5)
   void secondPromotion_forgetsTheFirstStream() {
     written(500);
     history.promote(id('b'), START + 300);
@@ -131,29 +147,26 @@ class HistoryTest {
 
     asks(id('a'), START + 200, false, rule, did);
     asks(id('b'), START + 400, true, rule, did);
+
+    history.promote(id('d'), 0);
+    rule("a promotion at offset 0 shares that offset with the old ID")
+        .did("ID c, an empty backlog", "promote(<id d>, 0)")
+        .expect(true, "canContinue(<id c>, 0)")
+        .got(history.canContinue(id('c'), 0, new Backlog(1000)));
   }
 
   @Test
-  @Exercise(value = "4.7", points = 2)
+  @Exercise(value = "4.7", points = 3)
   @SeeHint(1)
   void renamedStream_keepsTheReplicasOfThisReplica() {
-    written(500);
     history.renamed(id('c'), START + 500);
     String did = "renamed(<id c>, " + (START + 500) + ")";
     String expected = "id <id c>, secondId <id a>, secondEnd " + (START + 500);
 
     rule("renamed() takes the new ID, and keeps the old one with the offset of the change")
-        .did(HOLDS_500, did)
+        .did("ID a", did)
         .expect(expected)
         .got(ids());
-    asks(
-        id('a'),
-        START + 450,
-        true,
-        "sub-replicas can still resync with the old ID",
-        HOLDS_500,
-        did);
-    written(100);
     history.renamed(id('c'), START + 600);
     rule("renamed() with an ID equal to the current one changes nothing")
         .did(did, "renamed(<id c>, " + (START + 600) + ")")
@@ -180,20 +193,7 @@ class HistoryTest {
   }
 
   @Test
-  @Exercise(value = "4.6", points = 2)
-  @SeeHint(2)
-  void currentId_afterAPromotion_isLimitedOnlyByTheBacklog() {
-    written(500);
-    history.promote(id('c'), START + 300);
-    String rule = "the current ID is accepted exactly for the offsets in the backlog";
-    String[] did = {HOLDS_500, "promote(<id c>, " + (START + 300) + ")"};
-    asks(id('c'), START + 100, true, rule, did);
-    asks(id('c'), START - 1, false, rule, did);
-    asks(id('c'), START + 501, false, rule, did);
-  }
-
-  @Test
-  @Exercise(value = "4.7", points = 2)
+  @Exercise(value = "4.7", points = 3)
   @SeeHint(1)
   void renamed_toTheSecondaryId_swapsTheIds() {
     history.renamed(id('c'), 100);
@@ -206,7 +206,7 @@ class HistoryTest {
 
   @Test
   @Exercise(value = "4.6", points = 2)
-  @SeeHint(1)
+  @SeeHint(2)
   void promotion_withoutNewWrites_stillKeepsTheOldId() {
     char letter = 'a';
     for (long offset : new long[] {0, 0, START, START}) {
@@ -220,9 +220,6 @@ class HistoryTest {
       check
           .expect(shorten("id " + id(letter) + ", secondId " + old + ", secondEnd " + offset))
           .got(ids());
-      check
-          .expect(true, "a partial resync")
-          .got(history.canContinue(old, offset, new Backlog(1000, offset)));
     }
   }
 

@@ -25,8 +25,9 @@ class PrimaryStateTest {
   private final WriteStream stream = new WriteStream(id('a'), 1000);
   private final Wire wire = new Wire();
   private final Primary primary =
-      new Primary(
-          stream, new PrimarySettings(Long.MAX_VALUE, 60_000, DELAY, 0), wire, wire::newMark);
+      StandIns.forPsyncAndTimers(
+          new Primary(
+              stream, new PrimarySettings(Long.MAX_VALUE, 60_000, DELAY, 0), wire, wire::newMark));
 
   private Replica replica(int number) {
     return primary.replica(T, number);
@@ -589,6 +590,7 @@ class PrimaryStateTest {
   void snapshot_withAnyDelay_includesEveryWaitingReplica() {
     for (long delay : new long[] {1, 1500, 90_000, 1L << 32}) {
       var node = new Primary(stream, new PrimarySettings(1, 1, 0, 0), wire, wire::newMark);
+      StandIns.forPsyncAndTimers(node);
       node.settings(new PrimarySettings(Long.MAX_VALUE, 60_000, delay, 0));
       for (int number = 0; number < 20; number++) {
         node.psync(0, 100 * number, "?", -1);

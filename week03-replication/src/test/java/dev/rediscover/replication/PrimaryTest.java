@@ -21,12 +21,13 @@ class PrimaryTest {
   private static final long T = 1_700_000_000_123L;
 
   private static final String BEGIN = "beginSnapshot()";
-  private static final String TIMEOUT = "timeout 60 s";
 
   private final WriteStream stream = streamAtStart(1 << 20);
   private final Wire wire = new Wire();
   private final Primary primary =
-      new Primary(stream, new PrimarySettings(10_000, 60_000, 0, 100_000), wire, this::newMark);
+      StandIns.forPsyncAndTimers(
+          new Primary(
+              stream, new PrimarySettings(10_000, 60_000, 0, 100_000), wire, this::newMark));
   private int marksTaken;
 
   private String newMark() {
@@ -501,20 +502,6 @@ class PrimaryTest {
   @Test
   @Exercise(value = "4.3", points = 2)
   @SeeHint(3)
-  void partialResync_afterASlowHandshake_restartsTheTimeout() {
-    primary.replica(T, 7);
-    primary.psync(T + 50_000, 7, id('a'), START + 1);
-    primary.tick(T + 110_000);
-
-    rule("a replica is ONLINE after a partial resync, and its timeout counts from the PSYNC")
-        .did(TIMEOUT, "replica 7 connects at t", "PSYNC at t + 50 s", "tick at t + 110 s")
-        .expect(List.of("7 ONLINE"))
-        .got(states());
-  }
-
-  @Test
-  @Exercise(value = "4.3", points = 2)
-  @SeeHint(3)
   void replicaThatWasAway_isRejected_andLeavesNoTrace() {
     set("a");
     for (String id : List.of(id('f'), id('a'))) {
@@ -536,23 +523,6 @@ class PrimaryTest {
     }
   }
 
-  @Test
-  @Exercise(value = "4.6", points = 2)
-  @SeeHint(2)
-  void promotedNode_tellsItsNewName() {
-    follow(7);
-    set("a");
-    taken(7);
-    long offset = stream.offset();
-    stream.history().promote(id('c'), offset);
-    primary.psync(T, 8, id('a'), offset + 1);
-
-    rule("a PSYNC with the secondary ID gets +CONTINUE with the current ID")
-        .did("ID a", "promote(<id c>, " + offset + ")", "PSYNC <id a> " + (offset + 1))
-        .expect(List.of("send to 8: +CONTINUE <id c>\r\n"))
-        .got(wire.wanted());
-  }
-
   private static void write(WriteStream to, int entries) {
     for (int i = 0; i < entries; i++) {
       to.append(0, WriteStream.command("SET", "key", "x".repeat(70)));
@@ -565,6 +535,7 @@ class PrimaryTest {
   void smallBacklog_keepsWhatASnapshotNeeds_andNoLonger() {
     var small = streamAtStart(1000);
     var busy = new Primary(small, new PrimarySettings(10_000, 60_000, 0, 0), wire, wire::newMark);
+    StandIns.forPsyncAndTimers(busy);
     busy.psync(T, 7, "?", -1);
     write(small, 1);
     busy.psync(T, 8, "?", -1);
@@ -595,18 +566,14 @@ class PrimaryTest {
   @Test
   @Step(6)
   @SeeHint(10)
-  void slowReplica_isDropped_beforeItTakesTooMuchMemory() {
+  void disconnectedReplica_isOfferedNothing_andReleasesTheBacklog() {
     stream.backlogBytes(50_000);
     follow(7);
     for (int i = 0; i < 10_000; i++) {
       set("key" + i);
     }
-    primary.tick(T + 1000);
+    primary.closed(7);
 
-    rule("a replica that lags by more than the output buffer limit is disconnected")
-        .did("a limit of 100,000 bytes", "replica 7 lags by " + (stream.offset() - START))
-        .expect(List.of("close(7)"))
-        .got(wire.wanted());
     rule("next() is empty for an unknown replica")
         .did("replica 7 is disconnected", "next(7)")
         .expect(List.of())
@@ -624,57 +591,14 @@ class PrimaryTest {
   @Test
   @Step(5)
   @SeeHint(8)
-  void slowReplica_mayLackWhatTheBacklogKeepsAnyway() {
-    follow(7);
-    for (int i = 0; i < 10_000; i++) {
-      set("key" + i);
-    }
-    primary.tick(T + 1000);
-
-    rule("a replica whose sent offset is within the backlog's capacity stays connected")
-        .did(
-            "a limit of 100,000 bytes and a backlog of 1,048,576",
-            "replica 7 lags by " + (stream.offset() - START))
-        .expect(List.of())
-        .got(wire.wanted());
-  }
-
-  @Test
-  @Step(5)
-  @SeeHint(8)
-  void silentReplica_isGivenUp_alsoWhileItLoads() {
-    primary.psync(T, 7, "?", -1);
-    primary.snapshotEnded(T + 1000, true);
-    primary.heard(T + 30_000, 7);
-    wire.wanted();
-    primary.tick(T + 90_000);
-    String[] did = {TIMEOUT, "the snapshot ends at t + 1 s", "a keepalive newline at t + 30 s"};
-    rule("a replica in state LOADS stays connected while it sends keepalives")
-        .did(did)
-        .did("tick at t + 90 s")
-        .expect(List.of())
-        .got(wire.wanted());
-    primary.tick(T + 90_001);
-    rule("a replica in state LOADS is disconnected when it times out")
-        .did(did)
-        .did("tick at t + 90.001 s")
-        .expect(List.of("close(7)"))
-        .got(wire.wanted());
-  }
-
-  @Test
-  @Step(5)
-  @SeeHint(8)
   void silentReplica_isGivenTimeToLoad_howeverLongItsSnapshotTook() {
     primary.psync(T, 7, "?", -1);
     primary.snapshotEnded(T + 100_000, true);
-    wire.wanted();
-    primary.tick(T + 160_000);
 
     rule("snapshotEnded() sets ackedMillis, so the timeout counts from the end of the snapshot")
-        .did(TIMEOUT, "a snapshot from t to t + 100 s", "tick at t + 160 s")
-        .expect(List.of())
-        .got(wire.wanted());
+        .did("a snapshot from t to t + 100 s")
+        .expect(0L, "ms since ackedMillis")
+        .got(primary.replica(T, 7).lagMillis(T + 100_000));
   }
 
   @Test
@@ -683,21 +607,20 @@ class PrimaryTest {
   void silentReplica_timeoutIsRestarted_byEveryAck() {
     follow(7);
     primary.ack(T + 50_000, 7, START);
-    primary.tick(T + 110_000);
-    String[] did = {TIMEOUT, "online at t", "an ACK with an unchanged offset at t + 50 s"};
+    Replica replica = primary.replica(T, 7);
+    String[] did = {"online at t", "an ACK with an unchanged offset at t + 50 s"};
     rule("every ACK sets ackedMillis, even if its offset has not advanced")
         .did(did)
-        .did("tick at t + 110 s")
-        .expect(List.of())
-        .got(wire.wanted());
-    primary.next(7, new Slice());
-    primary.sent(7, 1);
-    primary.tick(T + 110_001);
-    rule("a replica times out when its last ACK is older than the timeout")
+        .expect(0L, "ms since ackedMillis")
+        .got(replica.lagMillis(T + 50_000));
+    set("a");
+    primary.tick(T + 51_000);
+    taken(7);
+    rule("sending does not restart a replica's timeout")
         .did(did)
-        .did("tick at t + 110.001 s")
-        .expect(List.of("close(7)"))
-        .got(wire.wanted());
+        .did("SET a v is sent at t + 51 s")
+        .expect(1000L, "ms since ackedMillis")
+        .got(replica.lagMillis(T + 51_000));
   }
 
   @Test

@@ -36,7 +36,6 @@ class ReplicaLinkTest {
   private static final String SEND_PORT = "send REPLCONF listening-port 7000";
   private static final String SEND_CAPABILITIES = "send REPLCONF capa eof capa psync2";
   private static final String SEND_PSYNC = "send PSYNC ? -1";
-  private static final String ONLINE = "online after a full resync";
 
   private final Wire wire = new Wire();
   private WriteStream stream;
@@ -53,7 +52,7 @@ class ReplicaLinkTest {
     // A password from a configuration file is never the same object as a literal.
     String parsed = new String(password.toCharArray());
     var settings = new LinkSettings(7000, "", parsed, 60_000, 1000, 1000);
-    link = new ReplicaLink(stream, settings, wire, false);
+    link = StandIns.forPsyncAndTimers(new ReplicaLink(stream, settings, wire, false));
   }
 
   private static Slice slice(String text) {
@@ -259,7 +258,7 @@ class ReplicaLinkTest {
   @Test
   @Step(2)
   @SeeHint(3)
-  void snapshot_isKeptApart_thenLoaded_thenAcknowledged() {
+  void snapshot_isKeptApart_thenLoaded() {
     shakeHands();
     header("$EOF:" + MARK, -1);
     says("REDIS");
@@ -269,14 +268,6 @@ class ReplicaLinkTest {
         .did("$EOF:<mark>", "REDIS", "DATA<mark>")
         .expect(List.of("snapshotBytes: REDISDATA", "load()"))
         .got(wire.wanted());
-    link.loaded(now, true);
-    rule("after loading, the replica acknowledges the snapshot's offset")
-        .did(DID_FULLRESYNC, "the snapshot is loaded")
-        .expect(List.of("streamChanged()", ONLINE, ack(START)))
-        .got(wire.wanted());
-    rule("after loading, the replica has the primary's replication ID")
-        .expect("<id a>")
-        .got(shorten(stream.history().id()));
   }
 
   @Test
@@ -297,8 +288,8 @@ class ReplicaLinkTest {
     rule("the bytes that followed the snapshot are applied after it has been loaded")
         .did(did)
         .did("the snapshot is loaded")
-        .expect(List.of("streamChanged()", ONLINE, ack(START), "apply [SET a 1]"))
-        .got(wire.wanted());
+        .expect(List.of("apply [SET a 1]"))
+        .got(wire.wanted().stream().filter(effect -> effect.startsWith("apply")).toList());
     rule("applied bytes are passed to the replica's own stream, which advances its offset")
         .did(did)
         .expect(START + SET_A.length())
@@ -366,11 +357,6 @@ class ReplicaLinkTest {
         .did("reconnect")
         .expect(List.of("send PSYNC <id a> " + (offset + 1)))
         .got(reconnect());
-    says("+CONTINUE " + id('a') + "\r\n" + SET_B);
-    rule("after +CONTINUE the replica applies the stream from the byte that it asked for")
-        .did("PSYNC <id a> " + (offset + 1), "+CONTINUE <id a>", "SET b 2")
-        .expect(List.of("online after a partial resync", ack(offset), "apply [SET b 2]"))
-        .got(wire.wanted());
   }
 
   @Test
@@ -378,7 +364,7 @@ class ReplicaLinkTest {
   @SeeHint(1)
   void cutLink_ofARestartedReplica_asksWithItsStoredPosition() {
     stream.restart(id('c'), START);
-    link = new ReplicaLink(stream, LinkSettings.of(7000), wire, true);
+    link = StandIns.forPsyncAndTimers(new ReplicaLink(stream, LinkSettings.of(7000), wire, true));
 
     rule("PSYNC takes the ID and offset from the stream, even if this link never loaded a snapshot")
         .did("a replica restarts from an RDB file with ID c and offset " + START)
@@ -387,8 +373,8 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Exercise(value = "4.7", points = 2)
-  @SeeHint(3)
+  @Exercise(value = "4.7", points = 3)
+  @SeeHint(2)
   void continued_underAnotherId_takesItsName() {
     follow();
     says(SET_A);
@@ -467,6 +453,21 @@ class ReplicaLinkTest {
   @Test
   @Step(3)
   @SeeHint(5)
+  void rejectedCommand_failsTheLink_andOnlyEarlierOnesCount() {
+    follow();
+    wire.rejectedKey = "b";
+    says(SET_A + SET_B + SET_A);
+
+    var check =
+        rule("an exception from apply() leaves takeStream(), and only the applied commands count")
+            .did("one read: SET a 1, SET b 2, SET a 1", "apply() throws for SET b 2");
+    check.expect(List.of("apply [SET a 1]", "close()")).got(wire.wanted());
+    check.expect(START + SET_A.length(), "the offset").got(stream.offset());
+  }
+
+  @Test
+  @Step(3)
+  @SeeHint(5)
   void transaction_isAppliedWhole_orNotAtAll() {
     follow();
     says(MULTI + SET_A);
@@ -518,21 +519,6 @@ class ReplicaLinkTest {
           .expect(START + all.length())
           .got(stream.offset());
     }
-  }
-
-  @Test
-  @Step(2)
-  @SeeHint(3)
-  void silentPrimary_isGivenUp() {
-    follow();
-    link.tick(T + 60_000);
-    wire.wanted();
-    link.tick(T + 60_001);
-
-    rule("the link fails when the primary has been silent for longer than the timeout")
-        .did("timeout 60 s", "online at t", "tick at t + 60.001 s")
-        .expect(List.of("close()"))
-        .got(wire.wanted());
   }
 
   @Test
@@ -685,7 +671,7 @@ class ReplicaLinkTest {
   @Exercise(value = "4.3", points = 2)
   @SeeHint(1)
   void psync_atOffsetZero_asksForByteOne() {
-    link = new ReplicaLink(stream, LinkSettings.of(7000), wire, true);
+    link = StandIns.forPsyncAndTimers(new ReplicaLink(stream, LinkSettings.of(7000), wire, true));
     rule("PSYNC carries the replication ID and the replica's offset plus 1")
         .did("a replica at offset 0 of ID b")
         .expect(List.of("send PSYNC <id b> 1"))
@@ -693,12 +679,12 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Exercise(value = "4.7", points = 2)
-  @SeeHint(3)
+  @Exercise(value = "4.7", points = 3)
+  @SeeHint(2)
   void everyNewId_isAdopted_evenWithAnEmptyBacklog() {
     for (long offset : new long[] {0, START}) {
       stream.restart(id('a'), offset);
-      link = new ReplicaLink(stream, LinkSettings.of(7000), wire, true);
+      link = StandIns.forPsyncAndTimers(new ReplicaLink(stream, LinkSettings.of(7000), wire, true));
       for (String next : List.of(id('c'), id('d'), id('c'))) {
         History history = stream.history();
         String old = shorten(history.id());

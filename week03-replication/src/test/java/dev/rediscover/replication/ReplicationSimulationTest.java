@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.Step;
 import dev.rediscover.replication.FailoverScenario.Choice;
 import dev.rediscover.simulator.KillRate;
 import dev.rediscover.simulator.Scenario;
@@ -17,9 +18,10 @@ import org.junit.jupiter.api.Timeout;
 ///
 /// The board shows how to repeat a run that failed, and where its picture is. `-Dseeds=20000` runs so many
 /// of each scenario.
-@Exercise(value = "4.7", points = 3)
+@Exercise("4.9")
+@Step(2)
 @Timeout(300)
-@SeeHint(2)
+@SeeHint(5)
 class ReplicationSimulationTest {
   private static final long SEEDS = Long.getLong("seeds", 500);
 

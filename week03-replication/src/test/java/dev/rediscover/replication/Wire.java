@@ -26,6 +26,12 @@ final class Wire implements PrimaryEffects, LinkEffects {
   private int sentTo;
   private int marks;
 
+  /// Runs during [#online], where a server reads the link's state.
+  Runnable onOnline = () -> {};
+
+  /// The key whose commands [#apply] rejects with an exception, or null.
+  String rejectedKey;
+
   /// A replication ID. Each call returns a new object, as parsing one from a socket does.
   static String id(char letter) {
     return String.valueOf(letter).repeat(40);
@@ -145,6 +151,9 @@ final class Wire implements PrimaryEffects, LinkEffects {
   public void apply(List<Words> commands) {
     List<String> texts = new ArrayList<>();
     for (Words words : commands) {
+      if (words.count() > 1 && text(words.word(1)).equals(rejectedKey)) {
+        throw new IllegalArgumentException("this replica cannot execute the command");
+      }
       StringBuilder command = new StringBuilder(text(words.word(0)));
       for (int i = 1; i < words.count(); i++) {
         command.append(' ').append(text(words.word(i)));
@@ -156,6 +165,7 @@ final class Wire implements PrimaryEffects, LinkEffects {
 
   @Override
   public void online(boolean resumed) {
+    onOnline.run();
     note(resumed ? "online after a partial resync" : "online after a full resync");
   }
 }
