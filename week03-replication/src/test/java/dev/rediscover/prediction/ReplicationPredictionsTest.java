@@ -8,17 +8,20 @@ import dev.rediscover.lessons.question.Prediction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
 
 @Exercise("4.21")
 class ReplicationPredictionsTest {
-  /// Runs an answer's method on the compiled reference. An answer that was computed before exercise
-  /// 4.8 existed calls code that is now part of it, and must still pass.
-  private static String onReference(String method) {
-    Class<?> answers = ReplicationPredictions.class;
+  /// Runs a check of this class on the compiled reference. An answer that was computed before
+  /// exercise 4.8 existed calls code that is now part of it, and must still pass.
+  private static void onReference(String check) {
+    Class<?> tests = ReplicationPredictionsTest.class;
     try (InputStream pack = HuntPack.class.getResourceAsStream(HuntPack.resource(3))) {
-      var loader = new HuntLoader(HuntPack.read(pack).right(), answers.getClassLoader());
-      return (String) loader.loadClass(answers.getName()).getMethod(method).invoke(null);
+      var loader = new HuntLoader(HuntPack.read(pack).right(), tests.getClassLoader());
+      Method method = loader.loadClass(tests.getName()).getDeclaredMethod(check);
+      method.setAccessible(true);
+      method.invoke(null);
     } catch (InvocationTargetException e) {
       throw Unchecked.rethrown(e.getCause());
     } catch (IOException | ReflectiveOperationException e) {
@@ -28,7 +31,11 @@ class ReplicationPredictionsTest {
 
   @Test
   void goingOn_isWhatTheNodeAllows() {
-    Prediction.of("4.21", onReference("goingOn"))
+    onReference("checkGoingOn");
+  }
+
+  static void checkGoingOn() {
+    Prediction.of("4.21", ReplicationPredictions.goingOn())
         .inTheForm("five answers, each yes or no, such as yes yes no no yes", "((yes|no) ?){5}")
         .lookAgainAt(
             "a node remembers two replication IDs and the offset up to which the older"
@@ -39,7 +46,11 @@ class ReplicationPredictionsTest {
   @Test
   @Exercise("4.22")
   void waiting_countsWhoHasSaidSo() {
-    Prediction.of("4.22", onReference("waiting"))
+    onReference("checkWaiting");
+  }
+
+  static void checkWaiting() {
+    Prediction.of("4.22", ReplicationPredictions.waiting())
         .inTheForm("five numbers, such as 2 2 1 0 1", "(\\d ){4}\\d")
         .lookAgainAt(
             "WAIT counts online replicas by their acknowledged offset, and REPLCONF ACK"
