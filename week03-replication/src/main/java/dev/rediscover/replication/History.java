@@ -13,7 +13,7 @@ package dev.rediscover.replication;
 ///
 /// Thread: engine.
 ///
-/// Exercises 4.3, 4.6 and 4.7.
+/// Exercises 4.3, 4.6, 4.7 and 4.8.
 public final class History {
   /// The id of no stream.
   public static final String NO_ID = "0".repeat(40);
@@ -45,14 +45,23 @@ public final class History {
   }
 
   /// Exercise 4.3: whether a replica can have a partial resync: its replication ID equals [#id],
-  /// and the backlog holds its offset. From exercise 4.6 on, [#secondId] is accepted too, for
-  /// offsets up to and including [#secondEnd].
+  /// and the backlog holds its offset. The given lines pass on a request with [#secondId].
   ///
   /// @param otherId the replica's replication ID
   /// @param offset the replica's replication offset
   public boolean canContinue(String otherId, long offset, Backlog backlog) {
+    if (secondEnd >= 0 && secondId.equals(otherId)) {
+      return canContinueSecondary(offset, backlog);
+    }
     throw new UnsupportedOperationException(
         "exercise 4.3: return whether a partial resync is possible");
+  }
+
+  /// Exercise 4.8, step 3: whether a replica at this offset of [#secondId] can have a partial
+  /// resync.
+  private boolean canContinueSecondary(long offset, Backlog backlog) {
+    throw new UnsupportedOperationException(
+        "exercise 4.8: return whether the secondary ID allows a partial resync");
   }
 
   /// Exercise 4.6: promotes this node. It takes a new replication ID, and its current one becomes

@@ -29,22 +29,21 @@ import java.util.function.Supplier;
 /// Thread: engine.
 /// Invariant: the backlog keeps what each replica that [Replica#reads()] has not been sent.
 ///
-/// Exercises 4.2, 4.3 and 4.5.
+/// Exercises 4.2, 4.3 and 4.5. [PrimaryProtocol] handles PSYNC and the timers.
 public final class Primary {
   /// Ends a snapshot whose length nobody knows when it begins: a random text of so many bytes.
   static final int MARK_BYTES = 40;
 
-  private static final Slice NEWLINE = Slice.of("\n");
-
   private final WriteStream stream;
-  private PrimarySettings settings;
+  PrimarySettings settings;
   private final PrimaryEffects effects;
   private final Supplier<String> marks;
   private final Map<Integer, Replica> replicas = new LinkedHashMap<>();
+  private PrimaryProtocol protocol;
 
   private boolean snapshotRuns;
   private String mark;
-  private long pingedMillis;
+  long pingedMillis;
 
   /// @param marks makes a random text of 40 characters, never the same
   public Primary(
@@ -56,6 +55,7 @@ public final class Primary {
     this.settings = settings;
     this.effects = effects;
     this.marks = marks;
+    this.protocol = new PrimaryProtocol(this, stream, effects);
   }
 
   /// From now on replicas are treated so.
@@ -78,16 +78,22 @@ public final class Primary {
   /// @param id the stream that its bytes are of, or `?` if it has none
   /// @param asked the first byte that it does not have, counted from 1
   public void psync(long nowMillis, int number, String id, long asked) {
-    Replica replica = replica(nowMillis, number);
-    stream.on(true);
-    if (id.equals("?") || !goesOn(nowMillis, replica, id, asked)) {
-      replica.state = Replica.State.WAITS;
-      replica.waitsSinceMillis = nowMillis;
-      maybeBeginSnapshot(nowMillis);
-    } else {
-      // The timeout counts from here, however long the handshake took.
-      replica.ackedMillis = nowMillis;
-    }
+    protocol.onPsync(nowMillis, replica(nowMillis, number), id, asked);
+  }
+
+  /// Replies `+CONTINUE` to a request that [History#canContinue] allows under either ID, and brings
+  /// the replica online.
+  void acceptPartialResync(long nowMillis, Replica replica, long firstByte) {
+    goesOn(nowMillis, replica, stream.history().id(), firstByte);
+  }
+
+  /// Starts a snapshot for the replicas in state WAITS, if one is due.
+  void startSnapshotIfDue(long nowMillis) {
+    maybeBeginSnapshot(nowMillis);
+  }
+
+  /// Makes the backlog keep every byte that a replica has yet to be sent.
+  void pinBacklog() {
     keepWhatIsNeeded();
   }
 
@@ -167,8 +173,8 @@ public final class Primary {
   /// to say that it lives.
   public void heard(long nowMillis, int number) {
     Replica replica = replicas.get(number);
-    if (replica != null && replica.state == Replica.State.LOADS) {
-      replica.ackedMillis = Math.max(replica.ackedMillis, nowMillis);
+    if (replica != null) {
+      protocol.onKeepalive(nowMillis, replica);
     }
   }
 
@@ -195,38 +201,11 @@ public final class Primary {
       pingedMillis = nowMillis;
       return;
     }
-    boolean ping = nowMillis - pingedMillis >= settings.pingMillis();
-    if (ping) {
-      pingedMillis = nowMillis;
-      stream.ping();
-    }
+    protocol.sendHeartbeats(nowMillis);
     for (Replica replica : List.copyOf(replicas.values())) {
-      check(nowMillis, replica, ping);
+      protocol.checkReplica(nowMillis, replica);
     }
     maybeBeginSnapshot(nowMillis);
-  }
-
-  private void check(long nowMillis, Replica replica, boolean ping) {
-    boolean waits = replica.state == Replica.State.WAITS;
-    if (waits && ping) {
-      // It has no stream yet in which it could see a PING.
-      effects.send(replica.number(), NEWLINE);
-    }
-    boolean speaks =
-        !replica.isSilent
-            && (replica.state == Replica.State.LOADS || replica.state == Replica.State.ONLINE);
-    if (speaks && replica.lagMillis(nowMillis) > settings.timeoutMillis()) {
-      drop(replica, "timed out after " + replica.lagMillis(nowMillis) + " ms");
-    } else if (replica.reads() && isTooFarBehind(replica)) {
-      drop(replica, stream.offset() - replica.sent + " bytes exceed the output buffer limit");
-    }
-  }
-
-  /// What the backlog keeps in any case costs nothing. A limit below that would end a replica again and again
-  /// that has just been allowed to go on.
-  private boolean isTooFarBehind(Replica replica) {
-    long allowed = Math.max(settings.unsentBytesMax(), stream.backlog().capacity());
-    return settings.unsentBytesMax() > 0 && stream.offset() - replica.sent > allowed;
   }
 
   /// The connection of a replica has ended.
@@ -279,7 +258,7 @@ public final class Primary {
     return found;
   }
 
-  private void drop(Replica replica, String reason) {
+  void drop(Replica replica, String reason) {
     replicas.remove(replica.number());
     keepWhatIsNeeded();
     effects.close(replica.number(), reason);

@@ -1,12 +1,10 @@
 package dev.rediscover.replication;
 
-import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.ProtocolException;
 import dev.rediscover.resp.Words;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalLong;
 
 /// The side of replication that follows: a replica's link to its primary.
 ///
@@ -26,7 +24,7 @@ import java.util.OptionalLong;
 /// Thread: engine.
 /// Invariant: `stream.offset()` is the number of bytes of the primary's stream that this node has applied.
 ///
-/// Exercises 4.2, 4.3 and 4.7.
+/// Exercises 4.2, 4.3 and 4.7. [ReplicaProtocol] handles PSYNC and the timers.
 public final class ReplicaLink {
   /// How far the two have come.
   public enum State {
@@ -43,16 +41,15 @@ public final class ReplicaLink {
     ONLINE
   }
 
-  private static final Slice NEWLINE = Slice.of("\n");
-
   private final WriteStream stream;
-  private LinkSettings settings;
+  LinkSettings settings;
   private final LinkEffects effects;
+  private ReplicaProtocol protocol;
 
-  private State state = State.DOWN;
+  State state = State.DOWN;
   private AnswerReader answers = new AnswerReader();
   private SnapshotFrame frame;
-  private StreamReader reader;
+  StreamReader reader;
 
   /// What has come of the stream while the snapshot is loaded: see [#wantsBytes()].
   private byte[] early = new byte[0];
@@ -61,17 +58,17 @@ public final class ReplicaLink {
   private boolean asked;
 
   /// The stream that a snapshot is of, and its offset there.
-  private String snapshotId;
+  String snapshotId;
 
-  private long snapshotOffset;
+  long snapshotOffset;
 
-  private long heardMillis;
-  private long ackedMillis;
-  private long retryAtMillis;
+  long heardMillis;
+  long ackedMillis;
+  long retryAtMillis;
 
   /// Whether the node may ask to go on where it is. Not if its data are not of any stream: it must begin
   /// with a snapshot.
-  private boolean hasHistory;
+  boolean hasHistory;
 
   /// Whether the primary is to be asked to take over.
   private boolean handsOver;
@@ -83,6 +80,7 @@ public final class ReplicaLink {
     this.settings = settings;
     this.effects = effects;
     this.hasHistory = hasHistory;
+    this.protocol = new ReplicaProtocol(this, stream, effects);
   }
 
   /// From now on the link behaves so.
@@ -124,32 +122,7 @@ public final class ReplicaLink {
   /// What must be done as time passes: tries to connect, says how far the node is, gives up a primary that
   /// is silent.
   public void tick(long nowMillis) {
-    if (state == State.DOWN) {
-      if (nowMillis >= retryAtMillis) {
-        state = State.CONNECTING;
-        heardMillis = nowMillis;
-        effects.connect();
-      }
-      return;
-    }
-    if (nowMillis - heardMillis > settings.timeoutMillis() && state != State.LOADING) {
-      // Redis' words: people search for them.
-      String what =
-          isOnline()
-              ? "MASTER timeout: no data nor PING received"
-              : "Timeout connecting to the MASTER";
-      fail(nowMillis, what + ", no data for " + (nowMillis - heardMillis) + " ms");
-      return;
-    }
-    if (nowMillis - ackedMillis >= settings.ackMillis()) {
-      ackedMillis = nowMillis;
-      if (state == State.ONLINE) {
-        ack();
-      } else if (state == State.SNAPSHOT || state == State.LOADING) {
-        // The primary has no other way to see that this node lives.
-        effects.send(NEWLINE);
-      }
-    }
+    protocol.tick(nowMillis);
   }
 
   /// The connection stands.
@@ -164,9 +137,9 @@ public final class ReplicaLink {
   ///
   /// @param reason a sentence for the log
   public void closed(long nowMillis, String reason) {
-    // A link that was up is tried again at once: then little has been missed.
-    retryAtMillis = state == State.ONLINE ? nowMillis : nowMillis + settings.retryMillis();
+    boolean wasOnline = isOnline();
     state = State.DOWN;
+    protocol.onDisconnect(nowMillis, wasOnline);
   }
 
   /// Bytes have come from the primary.
@@ -226,13 +199,18 @@ public final class ReplicaLink {
   }
 
   private void askForStream() {
-    state = State.PSYNC;
     if (handsOver) {
+      state = State.PSYNC;
       String next = Long.toString(stream.offset() + 1);
       effects.send(WriteStream.command("PSYNC", stream.history().id(), next, "FAILOVER"));
       return;
     }
-    effects.send(hasHistory ? missing() : WriteStream.command("PSYNC", "?", "-1"));
+    protocol.sendPsync();
+  }
+
+  /// The PSYNC command that asks for a partial resync.
+  Slice partialResyncRequest() {
+    return missing();
   }
 
   /// Exercise 4.3: returns the PSYNC command for a partial resync: the stream's replication ID and
@@ -243,26 +221,15 @@ public final class ReplicaLink {
   }
 
   private void answeredPsync(long nowMillis, String answer) {
-    String[] parts = answer.split(" ");
-    if (parts[0].equals("+CONTINUE")) {
-      resume(parts.length > 1 ? parts[1] : stream.history().id());
-    } else if (parts[0].equals("+FULLRESYNC") && parts.length == 3) {
-      OptionalLong offset = Numbers.parseLong(Slice.of(parts[2]));
-      snapshotId = parts[1];
-      snapshotOffset = offset.orElseThrow(() -> new IllegalArgumentException(answer));
+    protocol.onPsyncReply(nowMillis, answer);
+    if (state != State.DOWN) {
       handsOver = false;
-      state = State.FRAME;
-    } else {
-      fail(nowMillis, "the primary answers PSYNC with " + answer);
     }
   }
 
-  /// The primary goes on where this node is.
-  private void resume(String id) {
-    if (!id.equals(stream.history().id())) {
-      takeOver(id);
-    }
-    goOnline(true);
+  /// Adopts a replication ID that differs from the current one.
+  void adoptReplicationId(String id) {
+    takeOver(id);
   }
 
   /// Exercise 4.7: adopts the new replication ID that `+CONTINUE` announced, at the current offset,
@@ -302,26 +269,12 @@ public final class ReplicaLink {
     if (state != State.LOADING) {
       return;
     }
-    if (!well) {
-      hasHistory = false;
-      fail(nowMillis, "the primary's snapshot could not be loaded");
-      return;
-    }
-    stream.restart(snapshotId, snapshotOffset);
-    hasHistory = true;
-    effects.streamChanged();
-    goOnline(false);
+    protocol.onSnapshotLoaded(nowMillis, well);
     byte[] kept = early;
     early = new byte[0];
-    received(nowMillis, Slice.of(kept));
-  }
-
-  private void goOnline(boolean resumed) {
-    state = State.ONLINE;
-    handsOver = false;
-    reader = new StreamReader();
-    effects.online(resumed);
-    ack();
+    if (isOnline()) {
+      received(nowMillis, Slice.of(kept));
+    }
   }
 
   /// Exercise 4.2: handles bytes of the replication stream. Complete commands and transactions are
@@ -344,11 +297,11 @@ public final class ReplicaLink {
   }
 
   /// Tells the primary how much this node has applied.
-  private void ack() {
+  void ack() {
     effects.send(WriteStream.command("REPLCONF", "ACK", Long.toString(stream.offset())));
   }
 
-  private void fail(long nowMillis, String reason) {
+  void fail(long nowMillis, String reason) {
     closed(nowMillis, reason);
     effects.close(reason);
   }

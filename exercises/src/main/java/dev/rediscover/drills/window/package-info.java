@@ -1,0 +1,2 @@
+/// The drill `window-counter`: a counter of recent hits, in four levels.
+package dev.rediscover.drills.window;
