@@ -6,9 +6,6 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -27,15 +24,7 @@ class CommittedEntriesTest {
   }
 
   private CompletableFuture<Message> committed(long term, long index, ByteString bytes) {
-    var data = StateMachineLogEntryProto.newBuilder().setLogData(bytes);
-    var entry =
-        LogEntryProto.newBuilder().setTerm(term).setIndex(index).setStateMachineLogEntry(data);
-    TransactionContext transaction =
-        TransactionContext.newBuilder()
-            .setServerRole(RaftPeerRole.FOLLOWER)
-            .setStateMachine(machine)
-            .setLogEntry(entry.build())
-            .build();
+    TransactionContext transaction = RatisArguments.transaction(machine, term, index, bytes);
     return copy.guard.call("applyTransaction", () -> machine.applyTransaction(transaction));
   }
 

@@ -5,16 +5,11 @@ import static dev.rediscover.lessons.Check.rule;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageDirectory;
-import org.apache.ratis.server.storage.RaftStorageMetadataFile;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,49 +25,11 @@ class LogSnapshotsTest {
 
   /// Where Ratis lets a state machine keep its files.
   private RaftStorage storage() {
-    var directory =
-        new RaftStorageDirectory() {
-          @Override
-          public File getRoot() {
-            return folder.toFile();
-          }
-
-          @Override
-          public boolean isHealthy() {
-            return true;
-          }
-        };
-    return new RaftStorage() {
-      @Override
-      public void initialize() {}
-
-      @Override
-      public RaftStorageDirectory getStorageDir() {
-        return directory;
-      }
-
-      @Override
-      public RaftStorageMetadataFile getMetadataFile() {
-        throw new IllegalStateException("not for state machines");
-      }
-
-      @Override
-      public CorruptionPolicy getLogCorruptionPolicy() {
-        return CorruptionPolicy.EXCEPTION;
-      }
-
-      @Override
-      public void close() {}
-    };
+    return RatisArguments.storage(folder);
   }
 
   private long takeSnapshot() {
     return copy.guard.call("takeSnapshot", machine::takeSnapshot);
-  }
-
-  @BeforeEach
-  void makeTheFolder() throws IOException {
-    Files.createDirectories(storage().getStorageDir().getStateMachineDir().toPath());
   }
 
   @Test
@@ -315,6 +272,31 @@ class LogSnapshotsTest {
             .got(copy.saves.size() - started);
       }
     }
+  }
+
+  @Test
+  @SeeHint(4)
+  void snapshot_isLoadedByOneCall() throws IOException {
+    machine.begin(storage());
+    takeSnapshot();
+    copy.saved("grape 414", new Place(2, 40));
+    copy.loads.clear();
+    machine.begin(storage());
+    rule("load calls Copy.load once, because a running node would serve reads between two calls")
+        .did("a snapshot with grape 414", "load")
+        .expect(List.of("grape 414"))
+        .got(copy.loads);
+  }
+
+  @Test
+  void snapshot_isRegisteredByTheThreadThatCompletesIt() throws IOException {
+    machine.begin(storage());
+    takeSnapshot();
+    copy.saved("grape 414", new Place(2, 40));
+    rule("saved runs on the thread that completes the future, which purges the log next")
+        .did("takeSnapshot", "the future of Copy.save completes at index 40")
+        .expect(true, "the snapshot is registered when complete() returns")
+        .got(machine.getLatestSnapshot() != null);
   }
 
   @Test

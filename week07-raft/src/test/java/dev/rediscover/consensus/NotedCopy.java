@@ -13,6 +13,7 @@ final class NotedCopy implements Copy, Leadership {
   final List<String> taken = new ArrayList<>();
   final List<CompletableFuture<byte[]>> answers = new ArrayList<>();
   final List<CompletableFuture<Place>> saves = new ArrayList<>();
+  final List<String> loads = new ArrayList<>();
   String loaded = "Copy.load was never called";
   final BlockingGuard guard = new BlockingGuard();
   byte[] lastEntry;
@@ -51,6 +52,7 @@ final class NotedCopy implements Copy, Leadership {
       throw loadFailure;
     }
     loaded = snapshot == null ? "Copy.load(null)" : Files.readString(snapshot);
+    loads.add(loaded);
   }
 
   @Override
