@@ -32,7 +32,8 @@ final class Rules {
           "java/util/random",
           "java/util/regex",
           "java/util/stream",
-          "java/util/zip");
+          "java/util/zip",
+          "org/apache/ratis/protocol/exceptions");
 
   /// Packages of which some solutions need everything, and the others nothing.
   private static final Set<String> WITH_THE_REFERENCE =
