@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// code of a released one. Each row has the released ID and the new ID.
 @Timeout(1800)
 @ParameterizedClass
-@CsvSource({"4.2, 4.8", "4.3, 4.8", "6.6, 6.7"})
+@CsvSource({"4.2, 4.8", "4.3, 4.8", "6.6, 6.7", "8.1, 8.8", "8.2, 8.8"})
 class RebuiltExerciseTest {
   private static final String RELEASE = "f7e1e1f0f";
 
