@@ -45,7 +45,7 @@ class StoreSnapshotTest {
         .did("initialize", "getGroupId")
         .expect(StoreFixture.GROUP)
         .got(store.machine.getGroupId());
-    rule("the life cycle state is RUNNING after initialize")
+    rule("the lifecycle state is RUNNING after initialize")
         .did("initialize in an empty directory")
         .expect(LifeCycle.State.RUNNING)
         .got(store.machine.getLifeCycleState());
@@ -175,7 +175,7 @@ class StoreSnapshotTest {
   @Step(3)
   @SeeHint(5)
   void pause_isVisibleToRatis() {
-    var check = rule("the life cycle state is PAUSED after pause").did("initialize", "pause");
+    var check = rule("the lifecycle state is PAUSED after pause").did("initialize", "pause");
     store.machine.pause();
     check.expect(LifeCycle.State.PAUSED).got(store.machine.getLifeCycleState());
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -100,7 +101,7 @@ final class SnapshotFiles {
   }
 
   private static Path directory(SimpleStateMachineStorage storage) {
-    return storage.getSnapshotFile(0, 0).getParentFile().toPath();
+    return Objects.requireNonNull(storage.getSnapshotFile(0, 0).toPath().getParent());
   }
 
   /// Flushes a file or a directory to disk. Only POSIX systems can do that for a directory.
