@@ -1,22 +1,10 @@
 package dev.rediscover.consensus;
 
-import static org.apache.ratis.statemachine.impl.SimpleStateMachineStorage.SNAPSHOT_REGEX;
-
-import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.security.DigestInputStream;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
-import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -25,7 +13,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -34,7 +21,6 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,51 +89,16 @@ final class CopyMachine extends BaseStateMachine {
   /// A snapshot of another server is about to come. Without these two steps Ratis would end this server.
   @Override
   public void pause() {
-    // Ratis has the whole snapshot now, and deletes the old one and the log next, without a sync.
-    syncReceived();
+    SnapshotFiles.syncReceived(files);
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
-  }
-
-  private void syncReceived() {
-    Path received = storage.getStorageDir().getTmpDir().toPath();
-    if (!Files.isDirectory(received)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(received)) {
-      for (Path path : all.toList()) {
-        sync(path);
-      }
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
-  }
-
-  /// Flushes a file or a directory to disk. Only POSIX systems can do that for a directory.
-  private static void sync(Path path) throws IOException {
-    boolean isDirectory = Files.isDirectory(path);
-    if (isDirectory && !path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      return;
-    }
-    var mode = isDirectory ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-    try (FileChannel channel = FileChannel.open(path, mode)) {
-      channel.force(true);
-    }
-  }
-
-  /// The MD5 of a file. Ratis' own method overflows at 2 GB.
-  private static MD5Hash md5(Path file) throws IOException {
-    try (var in = new DigestInputStream(Files.newInputStream(file), MD5FileUtil.newMD5())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return MD5Hash.newInstance(in.getMessageDigest().digest());
-    }
   }
 
   /// It has come.
   @Override
   public void reinitialize() throws IOException {
     // Ratis has renamed the directory that holds the snapshot.
-    sync(storage.getStorageDir().getRoot().toPath());
+    SnapshotFiles.sync(storage.getStorageDir().getRoot().toPath());
     load();
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -162,19 +113,8 @@ final class CopyMachine extends BaseStateMachine {
   }
 
   /// The newest snapshot in the folder, or null if there's none.
-  ///
-  /// @throws IOException if its sum can't be read. Ratis takes that for none, and a copy that began with nothing would
-  ///     wait forever for entries that the log no longer has
   private SingleFileSnapshotInfo newest() throws IOException {
-    SingleFileSnapshotInfo newest = files.loadLatestSnapshot();
-    Path folder = files.getSnapshotFile(0, 0).toPath().getParent();
-    try (Stream<Path> all = Files.list(folder)) {
-      Stream<String> names = all.map(file -> file.getFileName().toString());
-      if (newest == null && names.anyMatch(SNAPSHOT_REGEX.asMatchPredicate())) {
-        throw new IOException("cannot read the checksum of the newest snapshot in " + folder);
-      }
-    }
-    return newest;
+    return SnapshotFiles.findLatest(files);
   }
 
   @Override
@@ -215,20 +155,8 @@ final class CopyMachine extends BaseStateMachine {
     }
   }
 
-  /// A whole file becomes the newest snapshot. Its name says which entry is the last one in it, and a sum beside it tells
-  /// the receiver whether it has come whole. The sum comes first: if the disk has no room for it, the last snapshot
-  /// stays the newest.
   private void register(Path next, Place last) throws IOException {
-    File file = files.getSnapshotFile(last.term(), last.index());
-    MD5Hash sum = md5(next);
-    sync(next);
-    MD5FileUtil.saveMD5File(file, sum);
-    MD5FileUtil.verifySavedMD5(file, sum);
-    Files.move(next, file.toPath(), StandardCopyOption.REPLACE_EXISTING);
-    // The log may be purged from here on.
-    sync(file.toPath().getParent());
-    files.updateLatestSnapshot(
-        new SingleFileSnapshotInfo(new FileInfo(file.toPath(), sum), last.term(), last.index()));
+    SnapshotFiles.register(files, next, TermIndex.valueOf(last.term(), last.index()));
   }
 
   @Override

@@ -1,0 +1,75 @@
+package dev.rediscover.consensus;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.jspecify.annotations.NullMarked;
+
+/// A map of strings that Apache Ratis replicates. Each server of the group has one instance.
+///
+/// Thread: Ratis applies entries on one thread, but calls `query` and `pause` on others.
+@NullMarked
+final class StoreStateMachine extends BaseStateMachine {
+  private final Map<String, String> data = new HashMap<>();
+  private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+
+  /// Exercise 8.8, step 1: executes a committed `SET`, `DEL` or `INCR`, and returns its reply.
+  @Override
+  public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    throw new UnsupportedOperationException("exercise 8.8: execute a committed command");
+  }
+
+  /// Exercise 8.8, step 1: answers a `GET`, which is not in the log.
+  @Override
+  public synchronized CompletableFuture<Message> query(Message request) {
+    throw new UnsupportedOperationException(
+        "exercise 8.8: answer a read without changing anything");
+  }
+
+  /// Exercise 8.8, step 2: starts the state machine from its newest snapshot, if it has one.
+  @Override
+  public synchronized void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
+      throws IOException {
+    throw new UnsupportedOperationException(
+        "exercise 8.8: open the storage, restore the newest snapshot and start running");
+  }
+
+  /// Exercise 8.8, step 2: tells Ratis where the snapshots are.
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    throw new UnsupportedOperationException(
+        "exercise 8.8: return the storage that holds the snapshots");
+  }
+
+  /// Exercise 8.8, step 2: writes a snapshot and returns the index of its last entry.
+  @Override
+  public synchronized long takeSnapshot() throws IOException {
+    throw new UnsupportedOperationException(
+        "exercise 8.8: write a snapshot and return its last index");
+  }
+
+  /// Exercise 8.8, step 3: prepares for the leader's snapshot to replace this server's.
+  @Override
+  public synchronized void pause() {
+    SnapshotFiles.syncReceived(storage);
+    throw new UnsupportedOperationException(
+        "exercise 8.8: report that the state machine is paused");
+  }
+
+  /// Exercise 8.8, step 3: continues from the snapshot that Ratis has installed.
+  @Override
+  public synchronized void reinitialize() throws IOException {
+    SnapshotFiles.syncInstalled(storage);
+    throw new UnsupportedOperationException(
+        "exercise 8.8: restore the installed snapshot and run again");
+  }
+}
