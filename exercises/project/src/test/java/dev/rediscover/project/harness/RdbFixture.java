@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Builds and reads RDB files of strings, using only what the page of stage p3.5 describes.
+/// Builds and reads RDB files of strings. It writes only what the page of stage p3.5 describes, but
+/// also reads compressed strings, as a real replica does.
 public final class RdbFixture {
   private final StringBuilder out = new StringBuilder("REDIS0009");
 
@@ -102,6 +103,7 @@ public final class RdbFixture {
       case 0xC0 -> Integer.toString(in.get());
       case 0xC1 -> Integer.toString(Short.reverseBytes(in.getShort()));
       case 0xC2 -> Integer.toString(Integer.reverseBytes(in.getInt()));
+      case 0xC3 -> readCompressed(in);
       default -> {
         int length = readLength(in, first);
         var text = new String(in.array(), in.arrayOffset() + in.position(), length, ISO_8859_1);
@@ -109,6 +111,28 @@ public final class RdbFixture {
         yield text;
       }
     };
+  }
+
+  /// LZF data consists of literal runs and of copies from the text so far.
+  private static String readCompressed(ByteBuffer in) throws ProtocolException {
+    int compressedLength = readLength(in, in.get() & 0xFF);
+    int length = readLength(in, in.get() & 0xFF);
+    int end = in.position() + compressedLength;
+    var text = new StringBuilder();
+    while (in.position() < end) {
+      int control = in.get() & 0xFF;
+      boolean isLiteral = control < 32;
+      int count = isLiteral ? control + 1 : (control >> 5) + 2;
+      count += control >= 0xE0 ? in.get() & 0xFF : 0;
+      int distance = isLiteral ? 0 : ((control & 0x1F) << 8) + (in.get() & 0xFF) + 1;
+      for (int i = 0; i < count; i++) {
+        text.append(isLiteral ? (char) (in.get() & 0xFF) : text.charAt(text.length() - distance));
+      }
+    }
+    if (text.length() != length) {
+      throw new ProtocolException("the compressed string before byte " + end + " is damaged");
+    }
+    return text.toString();
   }
 
   private static int readLength(ByteBuffer in, int first) throws ProtocolException {
