@@ -4,6 +4,7 @@ import module java.base;
 
 import dev.rediscover.project.command.CommandError;
 import dev.rediscover.project.config.ServerFlags;
+import dev.rediscover.project.protocol.RespFrame;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.retry.ClientRetryEvent;
 import org.apache.ratis.conf.RaftProperties;
@@ -111,8 +112,11 @@ final class RaftService implements RaftEngine {
     return submit(() -> client.io().send(read));
   }
 
+  /// Ratis 3.3.0 sees that a new member has caught up only when it stores an entry. After an attempt
+  /// that timed out, it may already have them all, so each attempt appends one.
   @Override
   public CompletableFuture<?> addMember(String id, String address) {
+    var _ = read(RespFrame.encodeCommand(List.of("GET", id)));
     return reconfigure(id, List.of(parsePeer(id + "=" + address)));
   }
 

@@ -1,6 +1,7 @@
 package dev.rediscover.project.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.platform.commons.support.ReflectionSupport.tryToReadFieldValue;
 
 import dev.rediscover.lessons.Poll;
@@ -9,30 +10,42 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The stages allow a lease, but the reference has none, so each of its reads needs a majority.
+/// The cases in which the reference must work around Ratis.
 @Timeout(120)
-class RatisReadTest {
+class RatisServiceTest {
   private static final String GET = "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n";
 
   @TempDir private Path directory;
+  private int firstPort;
+  private int secondPort;
+  private int unusedPort;
 
+  @BeforeEach
+  void choosePorts() throws IOException {
+    try (var one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var three = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      firstPort = one.getLocalPort();
+      secondPort = two.getLocalPort();
+      unusedPort = three.getLocalPort();
+    }
+  }
+
+  /// The stages allow a lease, but the reference has none, so each of its reads needs a majority.
   @Test
   void idleLeaderWithoutAMajority_answersNoRead() throws Exception {
-    int firstPort;
-    int secondPort;
-    try (var one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      firstPort = one.getLocalPort();
-      secondPort = other.getLocalPort();
-    }
     String peers = "n1=127.0.0.1:" + firstPort + ",n2=127.0.0.1:" + secondPort;
     RaftService first = start("n1", firstPort, peers);
     RaftService second = start("n2", secondPort, peers);
@@ -51,6 +64,43 @@ class RatisReadTest {
       stop(first);
       stop(second);
     }
+  }
+
+  @Test
+  void nodeThatHasTheLogFromAFailedChange_isAddedToAnIdleGroup() throws Exception {
+    String peers = "n1=127.0.0.1:" + firstPort;
+    RaftService leader = start("n1", firstPort, peers);
+    RaftService added = start("n2", secondPort, peers);
+    try {
+      Poll.eventually("n1 leads", leader::isLeader);
+      leader.read(GET).get();
+      var client = (RaftClient) field(leader, "client");
+      var members = List.of(peer("n1", firstPort), peer("n2", secondPort));
+      var deadListener = List.of(peer("n3", unusedPort));
+      RaftLog log = node(added).getRaftLog();
+      long last = node(leader).getRaftLog().getNextIndex() - 1;
+      Poll.eventually(
+          "n2 has the log from a change that fails",
+          () -> {
+            assertThatIOException()
+                .isThrownBy(() -> client.admin().setConfiguration(members, deadListener));
+            return log.getLastCommittedIndex() >= last;
+          });
+
+      // Like the stage, this repeats a request whose outcome is unknown.
+      String address = "127.0.0.1:" + secondPort;
+      Poll.eventually(
+          "n2 is added", () -> leader.addMember("n2", address).handle((_, e) -> e == null).join());
+
+      assertThat(node(leader).getRaftConf().getCurrentPeers()).hasSize(2);
+    } finally {
+      stop(leader);
+      stop(added);
+    }
+  }
+
+  private static RaftPeer peer(String id, int port) {
+    return RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
   }
 
   private RaftService start(String id, int port, String peers) throws IOException {
