@@ -278,12 +278,14 @@ class RoomsTest {
     return type.getPackageName().replace(ROOT, "");
   }
 
-  /// Within a room, too, files import downwards.
+  /// Within a room, too, files import downwards. The two exceptions are released classes, whose
+  /// constructors must create the handlers of 4.8 and 4.9, and whose state those handlers change.
   @Test
   void filesOfARoom_importInNoCircle() {
     assertThat(Knots.in(classes))
         .as("files of one package that know each other in a circle")
-        .isEmpty();
+        .containsExactly(
+            "replication: Primary, PrimaryProtocol", "replication: ReplicaLink, ReplicaProtocol");
   }
 
   @Test
