@@ -85,7 +85,8 @@ final class LocalGroup implements AutoCloseable {
           .did("start the member " + name)
           .holds(server::start);
       RaftServer.Division division = server.getDivision(group.getGroupId());
-      check.expect(true, "it runs the given machine").got(division.getStateMachine() == machine);
+      boolean runsIt = machine.equals(division.getStateMachine());
+      check.expect(true, "it runs the given machine").got(runsIt);
       running.put(name, division);
     } finally {
       if (!running.containsKey(name)) {

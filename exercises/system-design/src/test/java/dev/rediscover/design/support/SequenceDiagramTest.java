@@ -10,7 +10,7 @@ import redis.clients.jedis.Jedis;
 class SequenceDiagramTest {
   private final SequenceDiagram diagram = new SequenceDiagram(Counter.class, "Ann", "Redis", "Bob");
 
-  private record Counter(Jedis redis) {
+  record Counter(Jedis redis) {
     private static final String PRELUDE = "local key, amount = KEYS[1], tonumber(ARGV[1]) or 0 ";
     private static final String ADD = "return redis.call('INCRBY', key, amount)";
     private static final String TAKE = "return redis.call('DECRBY', key, amount)";
