@@ -99,6 +99,18 @@ class HintedHandoffTest {
 
   @Test
   @SeeHint(2)
+  void acknowledgmentOfANewerVersion_deletesTheHint() {
+    store("d", JAM);
+    tick();
+    a.receive("d", new HintAck("cart", 3));
+    store("d", MILK);
+    a.receive("d", new HintAck("cart", 3));
+    tick();
+    a.expect("an acknowledgment of a newer version deletes a hint too");
+  }
+
+  @Test
+  @SeeHint(2)
   void acknowledgments_paceTheDelivery() {
     a.receive("d", new HintAck("cart", 2));
     a.expect("an acknowledgment from a replica without hints is ignored");

@@ -107,7 +107,7 @@ class StoreCommandsTest {
   @SeeHint(2)
   void query_neverWrites() {
     store.apply(4, "SET k 7");
-    for (String query : List.of("SET k 8", "INCR k", "DEL k", "", "GET", "GET k k")) {
+    for (String query : List.of("SET k 8", "INCR k", "DEL k", "", "GET", "GET k k", "GET k ")) {
       String reply = store.query(query);
       var check =
           rule("a query is not replicated, so anything but GET with one key is an error")

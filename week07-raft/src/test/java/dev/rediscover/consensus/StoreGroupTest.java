@@ -40,6 +40,20 @@ class StoreGroupTest {
     }
   }
 
+  @Test
+  @Step(4)
+  @SeeHint(7)
+  void eachMember_listensOnItsOwnAddress() throws IOException {
+    try (var servers = new LocalGroup(folder, "a", "b")) {
+      servers.start("a");
+      servers.start("b");
+      rule("two members reach each other, and elect a leader")
+          .did("start a", "start b")
+          .expectThat("a or b", String.class, List.of("a", "b")::contains)
+          .got(servers.leader());
+    }
+  }
+
   private static String increment(LocalGroup servers) throws IOException {
     try (RaftClient client =
         RaftClient.newBuilder()
