@@ -176,7 +176,8 @@ class PrimaryTimersTest {
         Replica replica = add(7, state);
         replica.isSilent = true;
         write(unsent);
-        String did = "7 is in state " + state + ", with isSilent";
+        String did =
+            "replica 7 is in state " + state + ", with isSilent, acked = 0, sent = " + replica.sent;
         boolean dropped = replica.reads() && unsent > 5000;
         expectDrop(dropped, 1, rule, "a limit of 5000 bytes", did, unsent + " bytes are written");
       }

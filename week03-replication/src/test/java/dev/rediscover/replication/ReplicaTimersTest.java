@@ -94,10 +94,9 @@ class ReplicaTimersTest {
       tick(30_000);
       check.did("tick at t + 30000").expect(state).got(replica.link.state());
       boolean fails = state != State.LOADING;
-      check
-          .did("tick at t + 30001")
-          .expect(fails ? List.of("close()") : List.of())
-          .got(tick(30_001));
+      // A misplaced heartbeat breaks a different rule, which has its own test.
+      List<String> effects = tick(30_001).stream().filter(it -> !it.startsWith("send ")).toList();
+      check.did("tick at t + 30001").expect(fails ? List.of("close()") : List.of()).got(effects);
       check.expect(fails ? State.DOWN : state).got(replica.link.state());
     }
   }
