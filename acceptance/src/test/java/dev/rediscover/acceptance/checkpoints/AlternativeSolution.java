@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /// One learner's solutions, from a file in `alternatives`. They are model-written.
 ///
 /// A line such as `## 1.1 Dict.find` is followed by the code for that method's region, and
-/// `## 1.1 Dict` by further members. The exercise's other methods are the reference's.
+/// `## 1.1 Dict` by further members. The exercise's other methods are the reference's, so an
+/// empty section solves a prerequisite.
 final class AlternativeSolution {
   private static final Pattern SECTION =
       Pattern.compile("(?ms)^## (\\S+) (\\w+)\\.?(\\w*)\n(.*?)(?=^## |\\z)");
