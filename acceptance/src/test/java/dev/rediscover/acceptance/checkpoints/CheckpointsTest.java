@@ -35,7 +35,7 @@ final class CheckpointsTest {
   @Test
   void week4_feedsAReplicaAndFailsOver() throws IOException {
     wrapUp.follow(4);
-    clone.edit("History", "otherId.equals(secondId)", "false");
+    clone.edit("History", "offset <= secondEnd", "false");
     wrapUp.followUntil("INFO stats", "…\nsync_full:1\nsync_partial_ok:0\n…\n");
   }
 
