@@ -6,6 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// with the reference in all other exercises.
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ResourceLock(PageValues.PORTS)
 final class AlternativeSolutionsTest {
   private final LearnerClone clone = new LearnerClone();
 

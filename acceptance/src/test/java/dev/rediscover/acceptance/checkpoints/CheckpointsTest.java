@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Follows the end of each wrap-up with the core path solved up to that week. A second run with a
 /// planted bug must give a specific wrong output, which shows that the learner's code is what runs.
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)
+@ResourceLock(PageValues.PORTS)
 final class CheckpointsTest {
   private final LearnerClone clone = new LearnerClone();
   private final WrapUp wrapUp = new WrapUp(clone);

@@ -2,8 +2,10 @@ package dev.rediscover.acceptance.checkpoints;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Week 1 of [CheckpointsTest]. It is a class of its own because CI runs it on every change.
+@ResourceLock(PageValues.PORTS)
 final class FirstCheckpointTest {
   private final LearnerClone clone = new LearnerClone();
   private final WrapUp wrapUp = new WrapUp(clone);

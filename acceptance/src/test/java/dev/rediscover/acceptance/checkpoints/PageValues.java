@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 
 /// Maps the values on a page that differ in each run, such as ports and IDs, to those of this run.
 final class PageValues {
+  /// The lock of a test that follows a page, because two at once would choose the same ports.
+  static final String PORTS = "the ports of the pages";
+
   private static final Pattern WORD = Pattern.compile("\\w+");
 
   /// Group 1 is a value that the output defines, and that later steps may refer to.
