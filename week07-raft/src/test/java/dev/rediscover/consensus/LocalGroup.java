@@ -85,7 +85,8 @@ final class LocalGroup implements AutoCloseable {
           .did("start the member " + name)
           .holds(server::start);
       RaftServer.Division division = server.getDivision(group.getGroupId());
-      boolean runsIt = machine.equals(division.getStateMachine());
+      @SuppressWarnings("ReferenceEquality") // The proxy passes equals on to the real machine.
+      boolean runsIt = division.getStateMachine() == machine;
       check.expect(true, "it runs the given machine").got(runsIt);
       running.put(name, division);
     } finally {
