@@ -26,8 +26,9 @@ public final class ProgressNotes {
 
   private ProgressNotes() {}
 
-  /// The exercises and steps that are written but have no result, as in a new clone. For the
-  /// project, these are all required stages if none has a result.
+  /// The exercises and steps that are written but have no result, as in a new clone, or a stale one
+  /// from before the last update. For the project, these are all required stages if none has a
+  /// result.
   public static List<String> untested(Path module, Lesson lesson, Map<String, String> options) {
     Progress progress = Progress.read(module, options);
     Set<String> known = progress.results().keySet();
@@ -35,16 +36,20 @@ public final class ProgressNotes {
       return List.of();
     }
     LearnerCode code = CurrentCode.of(module, options);
+    // An update can change the given helpers of a solved exercise. Git writes this file in a merge.
+    long updated = module.resolveSibling(".git/ORIG_HEAD").toFile().lastModified();
+    boolean retests = updated > Progress.file(module, options).toFile().lastModified();
     Stream<String> retired =
         new RetiredExercises(module)
             .written().stream().filter(id -> !progress.retired().containsKey(id));
     Stream<String> current =
         lesson.sections().keySet().stream()
             .filter(id -> !lesson.of(id).test().isEmpty() && !OptionalStages.contains(id))
-            .filter(id -> !progress.hasPassed(id) && !progress.isStale(id))
+            .filter(id -> !progress.hasPassed(id) && (retests || !progress.isStale(id)))
             .flatMap(
                 id -> lesson.stepsOf(id).isEmpty() ? Stream.of(id) : lesson.stepsOf(id).stream())
-            .filter(id -> !known.contains(id) && code.isWritten(id));
+            .filter(id -> !known.contains(id) || (retests && progress.isStale(id)))
+            .filter(code::isWritten);
     return Stream.concat(retired, current).distinct().sorted(ExerciseId.IN_ORDER).toList();
   }
 
