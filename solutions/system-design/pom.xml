@@ -11,6 +11,7 @@
   <artifactId>solution-system-design</artifactId>
 
   <properties>
+    <forkCount>2</forkCount>
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
 
