@@ -112,8 +112,8 @@ final class RaftService implements RaftEngine {
     return submit(() -> client.io().send(read));
   }
 
-  /// Ratis 3.3.0 sees that a new member has caught up only when it stores an entry. After an attempt
-  /// that timed out, it may already have them all, so each attempt appends one.
+  /// Ratis 3.3.0 sees that a new member has caught up only when it stores an entry. After an
+  /// attempt that timed out, it may already have them all, so each attempt appends one.
   @Override
   public CompletableFuture<?> addMember(String id, String address) {
     var _ = read(RespFrame.encodeCommand(List.of("GET", id)));
