@@ -227,14 +227,18 @@ class RaftDataSafetyTest {
     String megabyte = "x".repeat(1 << 20);
     int automatic = group.follower();
     int manual = group.leader();
-    assertThat(group.ask(automatic, "CONFIG", "SET", "raft-bytes-kept", "4mb")).isEqualTo(OK);
     for (int i = 0; i < 40; i++) {
       Poll.until("a write", () -> group.ask(group.leader(), "SET", "large", megabyte).equals(OK));
     }
-    assertThat(raftBytes(manual)).isGreaterThan(40L << 20);
+    // Either member can lag after a change of leader, so neither compacts until both are full.
+    Poll.until("full logs", () -> Math.min(raftBytes(manual), raftBytes(automatic)) > (40L << 20));
+    Poll.until("a write", () -> group.ask(group.leader(), "SET", "last", "x").equals(OK));
+    group.awaitOld(manual, "$1\r\nx\r\n", "GET", "last");
+    group.awaitOld(automatic, "$1\r\nx\r\n", "GET", "last");
     snapshot(manual);
     Poll.until("RAFT SNAPSHOT frees the log", () -> raftBytes(manual) < (20L << 20));
-    group.awaitOld(automatic, ":" + (1 << 20) + "\r\n", "STRLEN", "large");
+    assertThat(group.ask(automatic, "CONFIG", "SET", "raft-bytes-kept", "4mb")).isEqualTo(OK);
+    Poll.until("a write", () -> group.ask(group.leader(), "SET", "small", "x").equals(OK));
     Poll.until("the byte limit frees the log", () -> raftBytes(automatic) < (24L << 20));
     assertThat(folder.resolve(group.port(manual) + "/dump.rdb")).doesNotExist();
   }
