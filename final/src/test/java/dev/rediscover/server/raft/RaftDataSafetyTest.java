@@ -239,6 +239,7 @@ class RaftDataSafetyTest {
     Poll.until("RAFT SNAPSHOT frees the log", () -> raftBytes(manual) < (20L << 20));
     assertThat(group.ask(automatic, "CONFIG", "SET", "raft-bytes-kept", "4mb")).isEqualTo(OK);
     Poll.until("a write", () -> group.ask(group.leader(), "SET", "small", "x").equals(OK));
+    group.awaitOld(automatic, ":" + (1 << 20) + "\r\n", "STRLEN", "large");
     Poll.until("the byte limit frees the log", () -> raftBytes(automatic) < (24L << 20));
     assertThat(folder.resolve(group.port(manual) + "/dump.rdb")).doesNotExist();
   }
