@@ -37,7 +37,7 @@ tests_of() {
     function step(path) {
       if (path ~ /^acceptance\//) return acceptance_step(path)
       if (path ~ /\/(Term|LastReleaseUpdate)Test\./) return "term-and-update"
-      if (path ~ /\/(CloneUpdate|RebuiltExercise|ReleasedClone|ReleasedHandout)Test\./) return "upgrades"
+      if (path ~ /\/(CloneUpdate|RebuiltExercise|Released(Clone|Handout|Programs))Test\./) return "upgrades"
       if (path ~ /\/WrongSolutionsTest\./) return "wrong-servers"
       if (path ~ /\/project\/proof\//) return "project-checks"
       if (path ~ /\/(Linearizability|Membership|Partition|RaftSnapshot)StageTest\./) return "project-checks"

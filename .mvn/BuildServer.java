@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /// Builds the server and the benchmark for `./serve` and `serve.cmd`, unless they are current:
@@ -105,8 +106,25 @@ public final class BuildServer {
           "The build failed. To check your setup: ." + File.separator + "course doctor");
       return false;
     }
+    if (!completeOwnWeeks()) {
+      return false;
+    }
     Files.move(begun, stamp, StandardCopyOption.REPLACE_EXISTING);
     return true;
+  }
+
+  /// Runs `FormerlyGiven` of the course's tools if the server is built on a week of the learner's.
+  private boolean completeOwnWeeks() throws IOException, InterruptedException {
+    try (var file = new JarFile(jar.toFile())) {
+      if (!file.getManifest().getMainAttributes().getValue("Class-Path").contains("lib/mine-")) {
+        return true;
+      }
+    }
+    var course =
+        File.separatorChar == '\\'
+            ? new ProcessBuilder(root.resolve("course.cmd").toString(), "--complete-server")
+            : new ProcessBuilder("/bin/sh", root.resolve("course").toString(), "--complete-server");
+    return course.inheritIO().start().waitFor() == 0;
   }
 
   private ProcessBuilder maven() {

@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +44,15 @@ final class BuildServerTest {
       Files.createDirectories(root.resolve(name).getParent());
       Files.createFile(root.resolve(name));
     }
+    writeServerJar("lib/solution-week01-cache.jar");
+  }
+
+  private void writeServerJar(String classPath) throws IOException {
+    var manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+    Path jar = root.resolve("final/target/rediscover.jar");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
   }
 
   private void installMaven(int status) throws IOException {
@@ -99,6 +111,16 @@ final class BuildServerTest {
     assertThat(build("-Dlayers=mine", 0)).isEmpty();
     Files.writeString(given.resolve("Slice.java"), "class Slice {}");
     assertThat(build("-Dlayers=mine", 0)).contains("package");
+  }
+
+  @Test
+  void serverOnTheLearnersWeeksIsNotBuiltUntilTheToolsHaveCompletedIt() throws IOException {
+    installMaven(0);
+    writeServerJar("lib/mine-week01-cache.jar");
+    Files.writeString(root.resolve("course"), "echo \"$@\"; exit 1");
+    Files.writeString(root.resolve("course.cmd"), "@echo %*\r\n@exit /b 1\r\n");
+    assertThat(build("", 1)).contains("--complete-server");
+    assertThat(build("", 1)).contains(BUILD);
   }
 
   @Test

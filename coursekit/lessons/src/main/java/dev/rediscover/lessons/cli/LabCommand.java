@@ -2,12 +2,14 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Labs;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.build.Nearest;
 import dev.rediscover.lessons.project.GivenHost;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.project.ServerConfig;
 import dev.rediscover.lessons.runner.ModuleTests;
+import dev.rediscover.lessons.serve.FormerlyGiven;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +90,7 @@ final class LabCommand implements Callable<Integer> {
       List<String> goal = List.of("test-compile", "-Dbench=" + String.join(" ", main));
       return new Build(catalog, options).maven(List.of(module), goal);
     }
-    return run(catalog, options, module, main, Path.of(""));
+    return run(catalog, options, module, main, Path.of(""), FormerlyGiven.LABS.contains(name));
   }
 
   /// Builds and runs a server in another language. Unlike a Java lab, it runs in its own folder.
@@ -109,6 +111,16 @@ final class LabCommand implements Callable<Integer> {
   /// Compiles a module, and runs a main class on its test class path.
   static int run(
       Catalog catalog, Map<String, String> options, Path module, List<String> main, Path folder) {
+    return run(catalog, options, module, main, folder, false);
+  }
+
+  private static int run(
+      Catalog catalog,
+      Map<String, String> options,
+      Path module,
+      List<String> main,
+      Path folder,
+      boolean usesFormerlyGiven) {
     var build = new Build(catalog, options);
     Workspace workspace = build.workspace(module);
     if (!build.exclusively(() -> ModuleTests.compile(workspace))) {
@@ -116,7 +128,11 @@ final class LabCommand implements Callable<Integer> {
     }
     var command = new ArrayList<>(QUIET_LIBRARIES);
     command.addAll(main);
-    ProcessBuilder java = Programs.java(workspace.classPath(), options, command);
+    var classPath = new ArrayList<>(workspace.classPath());
+    if (usesFormerlyGiven) {
+      classPath.addFirst(Unchecked.get(() -> FormerlyGiven.jar(workspace, System.out::println)));
+    }
+    ProcessBuilder java = Programs.java(classPath, options, command);
     return Programs.run(java.directory(folder.toAbsolutePath().toFile()));
   }
 }

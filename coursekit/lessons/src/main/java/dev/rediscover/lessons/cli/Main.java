@@ -1,10 +1,12 @@
 package dev.rediscover.lessons.cli;
 
+import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.serve.FormerlyGiven;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/// What the launchers start: a request from Maven if the arguments are `--maven FILE`, and
-/// otherwise a command line.
+/// What the launchers start: a request from Maven (`--maven FILE`), one from the server's build
+/// (`--complete-server`), or a command line.
 @NullMarked
 final class Main {
   private Main() {}
@@ -12,6 +14,10 @@ final class Main {
   public static void main(String[] args) {
     if (args.length == 2 && args[0].equals("--maven")) {
       System.exit(MavenRequest.answer(Context.root(), Path.of(args[1])));
+    }
+    if (args.length == 1 && args[0].equals("--complete-server")) {
+      Unchecked.run(() -> FormerlyGiven.completeServer(Context.root(), System.err::println));
+      return;
     }
     Course.main(args);
   }

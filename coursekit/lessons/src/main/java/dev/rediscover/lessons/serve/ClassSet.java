@@ -66,6 +66,11 @@ public final class ClassSet {
     models.remove(name);
   }
 
+  void retain(Collection<String> names) {
+    files.keySet().retainAll(names);
+    models.keySet().retainAll(names);
+  }
+
   public Collection<ClassModel> all() {
     return models.values();
   }
@@ -94,6 +99,13 @@ public final class ClassSet {
     MessageDigest digest = Fingerprint.sha256();
     files.values().forEach(digest::update);
     return HexFormat.of().formatHex(digest.digest());
+  }
+
+  /// Replaces the files of these classes under a folder that already has their packages.
+  void writeTo(Path folder) throws IOException {
+    for (Map.Entry<String, byte[]> entry : files.entrySet()) {
+      Files.write(folder.resolve(entry.getKey() + ".class"), entry.getValue());
+    }
   }
 
   public void writeJar(Path file) throws IOException {

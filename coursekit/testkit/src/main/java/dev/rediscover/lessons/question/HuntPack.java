@@ -45,7 +45,7 @@ public record HuntPack(
   }
 
   /// The pack that has the hunt of an exercise.
-  static HuntPack with(String exercise) {
+  public static HuntPack with(String exercise) {
     int week = ExerciseId.week(exercise);
     // A module that takes two weeks has the number of its first one.
     for (int first = week; first >= week - 1; first--) {
