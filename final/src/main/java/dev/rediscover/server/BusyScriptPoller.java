@@ -20,6 +20,8 @@ record BusyScriptPoller(
   }
 
   private void poll() {
+    // The timer that admits clients during loading cannot run inside a script from the AOF.
+    clients.serve();
     loop.pollSockets();
     if (shutdown.isStuck()) {
       // After SHUTDOWN NOSAVE, a client that loses its connection must find the port closed.

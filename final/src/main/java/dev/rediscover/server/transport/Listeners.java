@@ -152,8 +152,6 @@ public final class Listeners {
       channel.close();
       throw new IOException(bound.cause().getMessage(), bound.cause());
     }
-    // Netty would start accepting in a later task, which a slow script in the AOF can delay.
-    channel.read();
     return channel;
   }
 

@@ -42,7 +42,6 @@ public final class SocketFile {
           "can't listen on the Unix socket " + file + ": " + bound.cause().getMessage(),
           bound.cause());
     }
-    bound.channel().read();
     if (!config.network.unixsocketgroup.get().isEmpty()) {
       setGroup(file, config.network.unixsocketgroup.get());
     }
