@@ -23,18 +23,6 @@ class SyllabusPageTest {
     return Pattern.compile(regex, Pattern.MULTILINE).matcher(text).results().toList();
   }
 
-  /// [TrackHoursTest] ties the table in `START-HERE.md` to the pages.
-  @Test
-  void weeksHaveTheHoursOfBothTracks() {
-    String start = Texts.read(COURSE.root().resolve("START-HERE.md"));
-    List<MatchResult> rows = find("^\\| (?:\\[(\\d)]|Total).*\\| ([\\d.]+ \\| [\\d.]+) \\|$", PAGE);
-    assertThat(rows).hasSize(9);
-    for (MatchResult row : rows) {
-      String label = row.group(1) == null ? "Total" : row.group(1);
-      assertThat(start).contains("| " + label + " | " + row.group(2) + " |");
-    }
-  }
-
   @Test
   void termCoversEveryCoreExerciseOnceWithItsHours() {
     var minutes = new TreeMap<String, Integer>(ExerciseId.IN_ORDER);
