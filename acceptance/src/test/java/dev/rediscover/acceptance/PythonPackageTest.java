@@ -56,7 +56,7 @@ final class PythonPackageTest {
     String commands =
         Checkout.codeBlock(PAGE, "pip wheel").strip()
             + " --no-build-isolation\n"
-            + Checkout.codeBlock(PAGE, "pip uninstall")
+            + Checkout.codeBlock("CHANGELOG.md", "pip uninstall")
             + Checkout.codeBlock(PAGE, "pip install");
     ReleaseBuild build = ReleaseBuild.get();
     // Adds only python/target to the shared build.
