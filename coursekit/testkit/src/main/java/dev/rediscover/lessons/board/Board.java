@@ -67,9 +67,9 @@ public final class Board {
       lines.add("");
     }
     List<String> board = isProject ? project() : learners();
-    int otherRows = rowsBelow + (isProject ? RETEST_ROWS : 0) + ShortReport.rows(lines);
-    lines.addAll(new FailureScreens(run, story, printed, otherRows).above(board));
-    return String.join("\n", lines) + "\n";
+    int otherRows = rowsBelow + (isProject ? RETEST_ROWS : 0);
+    var screens = new FailureScreens(run, story, printed, otherRows);
+    return String.join("\n", screens.between(lines, board)) + "\n";
   }
 
   private List<String> learners() {

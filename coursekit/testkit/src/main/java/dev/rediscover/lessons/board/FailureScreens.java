@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 /// Chooses the failed checks that the board shows in full: at most one for each fault.
 ///
 /// @param printed the check whose screen is already in view, or null
-/// @param otherRows the rows that warnings and the tests' output take
+/// @param otherRows the rows that the tests' output and watch mode take
 @NullMarked
 record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed, int otherRows) {
-  /// The rows for the reports and the board of a focused run. A 30-row terminal then has room for
-  /// watch mode's keys and the cursor.
-  private static final int SCREEN_ROWS = 28;
+  private static final int TERMINAL_ROWS = 30;
+
+  /// The rows for the reports and the board of a focused run, which leave room for watch mode's
+  /// keys and the cursor.
+  private static final int SCREEN_ROWS = TERMINAL_ROWS - 2;
 
   /// The rows for the reports alone, above the long board of a week or module.
   private static final int REPORT_ROWS = 40;
@@ -45,37 +47,55 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
           "\\S+  +(\\d+ of \\d+ exercises, .*|selected steps only)",
           "  ✗ .*");
 
+  /// What else gives way, in order, if the screen is still too tall: blank lines, notes on
+  /// untested code and on checks that did not run, and the pointers to the next step.
+  private static final List<String> LAST_RESORT =
+      List.of(
+          "",
+          "! Your code for .*|  test it .*",
+          "\\d+ checks? (was|were) not run: .*",
+          "(?s)  edit .*",
+          "next: .*");
+
   private static final int NAMES_MAX = 3;
 
   private record Failure(ExerciseResult exercise, CheckResult check) {}
 
-  /// The reports that have yet to be printed, and then the board.
-  List<String> above(List<String> board) {
+  /// The warnings, the reports that have yet to be printed, and then the board.
+  List<String> between(List<String> warnings, List<String> board) {
+    var lines = new ArrayList<>(warnings);
     List<List<Failure>> faults = List.copyOf(byFault());
     if (faults.isEmpty()) {
-      return board;
+      lines.addAll(board);
+      return lines;
     }
-    int room = run.isFocused() ? SCREEN_ROWS - otherRows - rows(board) : REPORT_ROWS;
-    var lines = new ArrayList<>(reports(faults, room));
-    int excess = run.isFocused() ? rows(lines) - room : 0;
+    int room =
+        run.isFocused() ? SCREEN_ROWS - otherRows - rows(warnings) - rows(board) : REPORT_ROWS;
+    List<String> reports = reports(faults, room);
     Failure first = faults.getFirst().getFirst();
-    if (first.check().equals(printed)) {
-      lines.subList(0, report(first).size()).clear();
-    }
-    lines.addAll(shortened(board, excess));
-    return lines;
+    int inView = first.check().equals(printed) ? report(first).size() : 0;
+    lines.addAll(reports.subList(inView, reports.size()));
+    lines.addAll(shortened(board, run.isFocused() ? rows(reports) - room : 0));
+    int height = rows(reports.subList(0, inView)) + otherRows + rows(lines);
+    return story.mustFitScreen() ? without(LAST_RESORT, lines, height - TERMINAL_ROWS) : lines;
   }
 
   /// Makes room for a long report.
   private static List<String> shortened(List<String> board, int excess) {
-    var lines = new ArrayList<>(board);
-    for (String dispensable : DISPENSABLE) {
-      if (rows(board) - rows(lines) < excess) {
-        lines.removeIf(line -> line.matches(dispensable));
-      }
-    }
+    List<String> lines = without(DISPENSABLE, board, excess);
     if (rows(board) - rows(lines) < excess) {
       lines.replaceAll(line -> line.replaceFirst("(?s)^(  edit .*?\\)),.*\n.*", "$1, …"));
+    }
+    return lines;
+  }
+
+  /// Removes the lines that match one pattern after another, until `excess` rows are gone.
+  private static List<String> without(List<String> patterns, List<String> all, int excess) {
+    var lines = new ArrayList<>(all);
+    for (String pattern : patterns) {
+      if (rows(all) - rows(lines) < excess) {
+        lines.removeIf(line -> line.matches(pattern));
+      }
     }
     return lines;
   }

@@ -4,6 +4,7 @@ import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Layout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,14 +16,19 @@ final class ShortReport {
 
   private static final int LINES_MIN = 2;
   private static final int COLUMNS = 80;
+  private static final int TEXT_COLUMNS = COLUMNS - Layout.row("", "").length();
 
   private ShortReport() {}
 
   /// The result is taller than `room` if every row is already at its minimum.
-  static List<CheckFailed.Row> fit(List<CheckFailed.Row> rows, int room) {
+  static List<CheckFailed.Row> fit(List<CheckFailed.Row> whole, int room) {
+    if (height(whole) <= room) {
+      return whole;
+    }
+    List<CheckFailed.Row> rows = whole.stream().map(ShortReport::withShortLines).toList();
     var shown = new ArrayList<>(rows);
-    int[] kept = rows.stream().mapToInt(row -> isDrawing(row) ? 0 : lines(row).size()).toArray();
-    while (rows(shown.stream().map(Layout::row).toList()) > room) {
+    int[] kept = rows.stream().mapToInt(row -> lines(row).size()).toArray();
+    while (height(shown) > room) {
       int tallest = 0;
       for (int i = 0; i < kept.length; i++) {
         tallest = kept[i] > kept[tallest] ? i : tallest;
@@ -48,21 +54,45 @@ final class ShortReport {
     return lines.stream().mapToInt(ShortReport::rows).sum();
   }
 
-  /// Lincheck's interleaving or a sequence diagram, which is useless without its middle.
-  private static boolean isDrawing(CheckFailed.Row row) {
-    return lines(row).stream().filter(line -> line.matches(".*[|│].*")).count() > LINES_MIN;
+  private static int height(List<CheckFailed.Row> rows) {
+    return rows(rows.stream().map(Layout::row).toList());
   }
 
   private static List<String> lines(CheckFailed.Row row) {
     return row.text().lines().toList();
   }
 
+  private static CheckFailed.Row withShortLines(CheckFailed.Row row) {
+    List<String> lines = lines(row).stream().map(ShortReport::withoutMiddle).toList();
+    return new CheckFailed.Row(row.label(), String.join("\n", lines));
+  }
+
+  /// Keeps both ends of a line that takes more than three rows, except in a table.
+  private static String withoutMiddle(String line) {
+    if (line.length() <= 3 * TEXT_COLUMNS || line.startsWith("| ")) {
+      return line;
+    }
+    int end = line.length() - TEXT_COLUMNS / 2;
+    String note = note(end - TEXT_COLUMNS, "characters");
+    return line.substring(0, TEXT_COLUMNS) + " " + note + " … " + line.substring(end);
+  }
+
   private static CheckFailed.Row cut(CheckFailed.Row row, int kept) {
     var lines = new ArrayList<>(lines(row));
-    int omitted = lines.size() - kept;
-    int from = HISTORY.contains(row.label()) ? 0 : (kept + 1) / 2;
-    lines.subList(from, from + omitted).clear();
-    lines.add(from, "… replay shows more");
+    int total = lines.size();
+    Optional<Interleaving> interleaving = Interleaving.in(lines);
+    if (interleaving.isPresent()) {
+      lines = new ArrayList<>(interleaving.get().excerpt(kept, TEXT_COLUMNS));
+      lines.add(note(total - lines.size(), "lines"));
+    } else {
+      int from = HISTORY.contains(row.label()) ? 0 : (kept + 1) / 2;
+      lines.subList(from, from + total - kept).clear();
+      lines.add(from, note(total - kept, "lines"));
+    }
     return new CheckFailed.Row(row.label(), String.join("\n", lines));
+  }
+
+  private static String note(int omitted, String unit) {
+    return "… replay shows " + omitted + " more " + unit;
   }
 }

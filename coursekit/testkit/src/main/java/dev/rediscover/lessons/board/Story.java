@@ -80,7 +80,7 @@ public final class Story {
   }
 
   /// A replay names its test, and so shows the whole report. A stage sizes its own rows.
-  private boolean mustFitScreen() {
+  boolean mustFitScreen() {
     return run.learners()
         && run.isFocused()
         && !run.namesTests()

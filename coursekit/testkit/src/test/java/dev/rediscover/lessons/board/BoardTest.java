@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.rediscover.lessons.BoardListener;
-import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Outcome;
@@ -373,17 +372,25 @@ class BoardTest {
     String text = new Board(replay.selectedBy(TestSelection.parse("", "1.2")), LESSON).text();
     assertThat(ShortReport.rows(text.stripTrailing())).isLessThanOrEqualTo(28);
     assertThat(text)
-        .containsSubsequence("a long history", "replay shows more", "step 12 ", "first line")
+        .containsSubsequence("a long history", "replay shows", "step 12 ", "first line")
         .containsSubsequence("last line", "Tall#history", "✗ 1.2", "next: 1.2")
         .doesNotContain("step 1 ");
-    assertThat(new Board(replay, LESSON).text()).contains("step 1 ").doesNotContain("shows more");
+    assertThat(new Board(replay, LESSON).text()).contains("step 1 ").doesNotContain("replay shows");
   }
 
   @Test
-  void tallTable_staysWhole() {
-    var table = List.of(new CheckFailed.Row("says", "| switch |\n".repeat(40)));
+  void tallReport_staysInView_aboveTheOutputOfLaterTests() {
+    RunResult run = run(WEEK, true, Toys.Tall.class);
+    var focused =
+        new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.parse("", "1.2"));
+    ExerciseResult exercise = run.exercises().getFirst();
+    CheckResult check = exercise.checks().getFirst();
+    int report =
+        ShortReport.rows(new Story(focused, LESSON, Layers.REFERENCE).lines(exercise, check));
 
-    assertThat(ShortReport.fit(table, 10)).isEqualTo(table);
+    String board = new Board(focused, LESSON).text(check, 7);
+    assertThat(report + 7 + ShortReport.rows(board.stripTrailing())).isLessThan(30);
+    assertThat(board).contains("✗ 1.2");
   }
 
   @Test
