@@ -27,7 +27,7 @@ class ReplicationSimulationTest {
 
   private static void run(Supplier<Scenario> scenario) {
     int threads = SEEDS > 1_000 ? 2 : 1;
-    System.out.println(Simulation.of(scenario).seeds(1, SEEDS).threads(threads).run());
+    Simulation.of(scenario).seeds(1, SEEDS).threads(threads).run();
   }
 
   @Test
