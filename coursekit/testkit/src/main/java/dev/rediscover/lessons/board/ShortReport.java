@@ -21,7 +21,9 @@ final class ShortReport {
   private ShortReport() {}
 
   /// The result is taller than `room` if every row is already at its minimum.
-  static List<CheckFailed.Row> fit(List<CheckFailed.Row> whole, int room) {
+  ///
+  /// @param method the learner's method that was running, whose stack frame stays
+  static List<CheckFailed.Row> fit(List<CheckFailed.Row> whole, int room, String method) {
     if (height(whole) <= room) {
       return whole;
     }
@@ -39,7 +41,7 @@ final class ShortReport {
       CheckFailed.Row row = rows.get(tallest);
       // The note about the omission takes a line itself.
       if (--kept[tallest] < lines(row).size() - 1) {
-        shown.set(tallest, cut(row, kept[tallest]));
+        shown.set(tallest, cut(row, kept[tallest], method));
       }
     }
     return shown;
@@ -77,13 +79,18 @@ final class ShortReport {
     return line.substring(0, TEXT_COLUMNS) + " " + note + " … " + line.substring(end);
   }
 
-  private static CheckFailed.Row cut(CheckFailed.Row row, int kept) {
+  private static CheckFailed.Row cut(CheckFailed.Row row, int kept, String method) {
     var lines = new ArrayList<>(lines(row));
     int total = lines.size();
     Optional<Interleaving> interleaving = Interleaving.in(lines);
     if (interleaving.isPresent()) {
       lines = new ArrayList<>(interleaving.get().excerpt(kept, TEXT_COLUMNS));
       lines.add(note(total - lines.size(), "lines"));
+    } else if (row.label().equals("in")) {
+      int frame = lines.stream().map(line -> line.split(" ", 2)[0]).toList().indexOf(method);
+      int end = Math.max(kept, frame + 1);
+      lines = new ArrayList<>(lines.subList(end - kept, end));
+      lines.add(note(total - kept, "lines"));
     } else {
       int from = HISTORY.contains(row.label()) ? 0 : (kept + 1) / 2;
       lines.subList(from, from + total - kept).clear();

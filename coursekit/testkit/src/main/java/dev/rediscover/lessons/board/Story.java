@@ -46,7 +46,8 @@ public final class Story {
         check.outcome() == Outcome.TIMED_OUT
             ? List.of(new CheckFailed.Row("got", "timeout: " + timeout(thrown)))
             : Message.rows(thrown);
-    var headline = Headline.of(check, withStory(check.story(), rows), suspect(thrown));
+    String method = suspect(thrown);
+    var headline = Headline.of(check, withStory(check.story(), rows), method);
     lines.add(Layout.headline(head, headline.text(), tail));
     var details = new ArrayList<>(headline.rows());
     if (!check.invocation().isEmpty()) {
@@ -75,7 +76,7 @@ public final class Story {
     String replay = CourseCommand.replay(run.module(), signpost.own(), check.testName(), flags);
     lines.add(Layout.row("replay", replay));
     int room = mustFitScreen() ? ROWS_MAX - ShortReport.rows(lines) : Integer.MAX_VALUE;
-    lines.addAll(1, ShortReport.fit(details, room).stream().map(Layout::row).toList());
+    lines.addAll(1, ShortReport.fit(details, room, method).stream().map(Layout::row).toList());
     return lines;
   }
 

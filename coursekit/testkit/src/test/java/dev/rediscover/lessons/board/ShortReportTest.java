@@ -38,7 +38,7 @@ class ShortReportTest {
 
   private static String fit(String text, int room) {
     CheckFailed.Row row =
-        ShortReport.fit(List.of(new CheckFailed.Row("says", text)), room).getFirst();
+        ShortReport.fit(List.of(new CheckFailed.Row("says", text)), room, "").getFirst();
     assertThat(ShortReport.rows(Layout.row(row))).isLessThanOrEqualTo(room);
     return row.text();
   }
@@ -75,6 +75,15 @@ class ShortReportTest {
 
     assertThat(fit("| step |\n" + rows, 5).lines())
         .containsExactly("| step |", "| 1 |", "… replay shows 37 more lines", "| 39 |", "| 40 |");
+  }
+
+  @Test
+  void stackTrace_keepsTheFrameOfTheLearnersMethod() {
+    String frames = "Log.check\nLog.get\nLog.termAt\nRaft.has (Raft.java:7)\nRaft.on\nNode.step";
+
+    assertThat(ShortReport.fit(List.of(new CheckFailed.Row("in", frames)), 3, "Raft.has"))
+        .extracting(CheckFailed.Row::text)
+        .containsExactly("Log.termAt\nRaft.has (Raft.java:7)\n… replay shows 4 more lines");
   }
 
   @Test
