@@ -11,6 +11,7 @@ import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.connection.gate.FeatureGate;
 import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.connection.handler.Closing;
+import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.WriteLogs;
@@ -117,6 +118,11 @@ public final class ServerInternals {
   /// Drops the Raft messages of these members.
   public void cut(List<Member> members) {
     server.raft.ignore(members);
+  }
+
+  /// This member's Raft log, or null while it is closed.
+  public AgreedLog raftLog() {
+    return server.raft.member().log();
   }
 
   /// Whether Ratis considers this member the leader, which the engine learns only later.

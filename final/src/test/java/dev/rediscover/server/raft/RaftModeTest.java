@@ -2,6 +2,8 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.consensus.AgreedLog;
+import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.CapturedLog;
@@ -9,6 +11,8 @@ import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -146,5 +150,36 @@ class RaftModeTest {
           return !group.ask(group.leader(), "RAFT", "NODES").contains(group.address(more));
         });
     group.write("after");
+  }
+
+  /// The new server has no entry left to store, so only its heartbeat replies show its progress.
+  @Test
+  void serverThatHasTheLogFromAFailedChange_isAddedToAnIdleGroup() throws IOException {
+    int more = group.join();
+    // Finding the leader writes a key, so the test must not do that again.
+    int leader = group.leader();
+    AgreedLog log = group.server(leader).node().raftLog();
+    List<Member> withDeadServer = new ArrayList<>(log.members());
+    withDeadServer.addAll(Member.parse(group.address(more) + " 127.0.0.1:" + RaftGroup.freePort()));
+    Poll.until(
+        "the new server has the log from a change that times out",
+        () -> {
+          assertThat(log.change(withDeadServer).handle((_, failure) -> failure).join()).isNotNull();
+          return appliedIndex(more).equals(appliedIndex(leader));
+        });
+
+    Poll.until(
+        "it is a member",
+        () -> {
+          group.ask(leader, "RAFT", "ADD", group.address(more));
+          return group.ask(leader, "RAFT", "NODES").contains(group.address(more));
+        });
+
+    assertThat(group.ask(leader, "SET", "grape", "1")).isEqualTo(OK);
+    group.awaitOld(more, "$1\r\n1\r\n", "GET", "grape");
+  }
+
+  private String appliedIndex(int server) {
+    return RunningServer.value(group.ask(server, "INFO", "raft"), "raft_applied_index");
   }
 }
