@@ -40,6 +40,7 @@ final class ReportPlan {
         raft(),
         snapshots(),
         getAndSet(),
+        aofAndEviction(),
         largeValues(),
         scripts(),
         start(),
@@ -92,6 +93,24 @@ final class ReportPlan {
             GET_AND_SET, "SET throughput, pipelined", Row.PER_SECOND, "SET at -P 16, requests/s"),
         Row.of(GET_AND_SET, "CPU per GET, pipelined", "µs", "GET at -P 16, CPU µs"),
         Row.of(GET_AND_SET, "CPU per SET, pipelined", "µs", "SET at -P 16, CPU µs"));
+  }
+
+  private static Step aofAndEviction() {
+    Trial.Kind aof = WriteTrial.LOGGED;
+    Trial.Kind eviction = HitRateTrial.of("allkeys-lru");
+    return new Step(
+        new TrialSection("AOF and eviction", List.of(aof, eviction), List.of()),
+        MILLION,
+        Row.of(
+            GET_AND_SET,
+            "CPU per SET, pipelined, appendfsync everysec",
+            "µs",
+            aof.quantities().getFirst().what()),
+        Row.of(
+            GET_AND_SET,
+            "Hit rate at equal maxmemory",
+            Row.PERCENT_HITS,
+            eviction.quantities().getFirst().what()));
   }
 
   private static Step largeValues() {

@@ -80,7 +80,7 @@ record ReportText(String setup, String shortSetup, boolean isQuick, List<Row.Res
     String number = String.format(Locale.ROOT, "%,." + rounded.scale() + "f", rounded);
     return number
         + switch (unit) {
-          case "%" -> unit;
+          case "%", Row.PERCENT_HITS -> "%";
           case Row.PER_SECOND -> "/s";
           default -> " " + unit;
         };

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 record Row(
     Topic topic, String label, String unit, String source, boolean hasPeer, boolean isHeadline) {
   static final String PER_SECOND = "per second";
+  static final String PERCENT_HITS = "percent hits";
 
   /// A row with its measurements.
   record Result(Row row, Finding finding) {
@@ -44,7 +45,7 @@ record Row(
   }
 
   boolean isHigherBetter() {
-    return unit.equals(PER_SECOND);
+    return unit.equals(PER_SECOND) || unit.equals(PERCENT_HITS);
   }
 
   /// Takes this row's measurements from a section's report.

@@ -38,6 +38,16 @@ class ReportTextTest {
   }
 
   @Test
+  void hitRate_isAPercentage_forWhichHigherIsBetter() {
+    ReportText text = SampleReport.complete(false);
+
+    assertThat(text.pageRegions().get("get-and-set"))
+        .containsIgnoringWhitespaces("| Hit rate at equal maxmemory | 2.00% | 1.00% |");
+    assertThat(RatioChart.svg(text))
+        .contains(">Hit rate at equal maxmemory ↑<", ">Extra memory of BGSAVE under writes<");
+  }
+
+  @Test
   void learnerTools_haveNoPeerColumns() {
     assertThat(SampleReport.complete(false).pageRegions().get("learner-tools"))
         .containsIgnoringWhitespaces("| A save in watch mode | 2.00 s |")
