@@ -32,30 +32,42 @@ final class Build {
 
   /// A module with its dependencies built. Maven does not compile the learner's own module.
   Workspace workspace(Path module) {
-    BuildRecord record = record(module);
+    return workspace(module, !catalog.modules().contains(module));
+  }
+
+  /// The same for running one class, which needs no tests if it is among the main sources.
+  Workspace workspace(Path module, String className) {
+    Path source = module.resolve("src/main/java/" + className.replace('.', '/') + ".java");
+    return Files.exists(source) ? workspace(module, false) : workspace(module);
+  }
+
+  private Workspace workspace(Path module, boolean withTests) {
+    BuildRecord record = record(module, withTests);
     var properties = new TreeMap<>(record.testProperties());
     properties.putAll(options);
     // The worker that runs the tests is in the tools, on which a week does not depend.
     var libraries = new LinkedHashSet<>(record.testLibraries());
-    libraries.add(catalog.root().resolve("coursekit/lessons/target/classes"));
+    libraries.addAll(ToolsJar.classFolders(catalog.root()));
     return new Workspace(catalog.root(), module, List.copyOf(libraries), properties);
   }
 
   /// Builds the dependencies of a module unless they are current.
   ///
-  /// @param arguments further arguments for Maven
-  BuildRecord record(Path module, String... arguments) {
+  /// @param withTests whether Maven also has to compile the module's tests
+  BuildRecord record(Path module, boolean withTests) {
     String layers = LayerOptions.flags(options);
     return exclusively(() -> {
-      var earlier = new BuildRecord(module, layers);
+      var earlier = new BuildRecord(module, layers, withTests);
       if (earlier.isCurrent()) {
         return earlier;
       }
       System.out.println("Building what " + catalog.name(module) + " depends on ...");
       var command = new ArrayList<>(List.of("test-compile", "-Dcourse.prepare"));
-      command.addAll(List.of(arguments));
+      if (!withTests) {
+        command.add("-Dmaven.test.skip");
+      }
       require(maven(List.of(module), command));
-      return new BuildRecord(module, layers);
+      return new BuildRecord(module, layers, withTests);
     });
   }
 

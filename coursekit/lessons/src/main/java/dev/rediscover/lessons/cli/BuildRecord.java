@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// What Maven recorded when it built a module's dependencies for `./course`. `.mvn/desk.bsh` writes
-/// the file, and gives it the time at which that build began.
+/// What Maven recorded when it last built a module's dependencies. `.mvn/desk.bsh` writes the file,
+/// and gives it the time at which that build began.
 @NullMarked
 final class BuildRecord {
   private final Path module;
@@ -22,9 +22,11 @@ final class BuildRecord {
   private final Map<String, String> values;
 
   /// @param layers the result of [LayerOptions#flags], because each choice has its own class path
-  BuildRecord(Path module, String layers) {
+  /// @param withTests whether only a build that compiled the module's tests counts
+  BuildRecord(Path module, String layers, boolean withTests) {
     this.module = module;
-    file = module.resolve("target/course" + layers.replaceAll("\\W", "") + ".properties");
+    String name = (withTests ? "course-tests" : "course") + layers.replaceAll("\\W", "");
+    file = module.resolve("target/" + name + ".properties");
     values = Files.isRegularFile(file) ? PropertyFiles.read(file) : Map.of();
   }
 
@@ -38,7 +40,7 @@ final class BuildRecord {
     return !values.isEmpty()
         && isOfThisFolder()
         && outputs().allMatch(BuildRecord::isBuilt)
-        && sources().noneMatch(this::hasChanged);
+        && sources().noneMatch(source -> hasChanged(source, file.toFile().lastModified()));
   }
 
   /// The class path of the tests, without the module's own classes.
@@ -137,9 +139,8 @@ final class BuildRecord {
   }
 
   /// Folders count too, because deleting a source changes only its folder.
-  private boolean hasChanged(Path source) {
-    long built = file.toFile().lastModified();
-    return anyIn(source, path -> path.toFile().lastModified() > built);
+  static boolean hasChanged(Path tree, long since) {
+    return anyIn(tree, path -> path.toFile().lastModified() > since);
   }
 
   private static boolean anyIn(Path tree, Predicate<Path> test) {

@@ -188,8 +188,7 @@ final class InstructorCommands {
       throw new UsageError(
           command + " needs the reference solutions: remove the layers from .mvn/maven.config.");
     }
-    BuildRecord record =
-        new Build(context.catalog(), options).record(workshop, "-Dmaven.test.skip");
+    BuildRecord record = new Build(context.catalog(), options).record(workshop, false);
     var classPath = new ArrayList<>(List.of(workshop.resolve("target/classes")));
     classPath.addAll(record.runtimeLibraries());
     options.putIfAbsent("cohort", record.cohort());

@@ -122,7 +122,7 @@ final class LabCommand implements Callable<Integer> {
       Path folder,
       boolean usesFormerlyGiven) {
     var build = new Build(catalog, options);
-    Workspace workspace = build.workspace(module);
+    Workspace workspace = build.workspace(module, main.getFirst());
     if (!build.exclusively(() -> ModuleTests.compile(workspace))) {
       return 1;
     }

@@ -49,7 +49,9 @@ public final class MavenRequest {
     var request = new MavenRequest(root, PropertyFiles.read(file));
     try {
       Optional<List<String>> command = request.command();
-      Files.write(file, command.isPresent() ? List.of(".") : request.modules());
+      List<String> modules = command.isPresent() ? List.of(".") : request.modules();
+      // Maven would restart its build even for the modules that it has already.
+      Files.write(file, command.isEmpty() && modules.equals(request.named) ? List.of() : modules);
       var context = new Context(request.catalog, request.options);
       return command.map(words -> Course.execute(context, words.toArray(String[]::new))).orElse(0);
     } catch (UsageError | IOException e) {

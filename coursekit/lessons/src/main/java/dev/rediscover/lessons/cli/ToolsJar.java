@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
@@ -30,22 +31,45 @@ public final class ToolsJar {
   /// @param args the repository, and `built` if Maven has just done so
   public static void main(String[] args) throws IOException {
     Path module = Path.of(args[0], "coursekit", "lessons");
-    var record = new BuildRecord(module, "");
+    var record = new BuildRecord(module, "", false);
     if (args.length == 1 && !record.isCurrent()) {
       System.exit(NEEDS_BUILD);
     }
     Path jar = module.resolve("target/course/course.jar");
-    if (args.length > 1 || jar.toFile().lastModified() < record.file().toFile().lastModified()) {
+    List<Path> folders = classFolders(Path.of(args[0]));
+    if (args.length > 1 || isOld(jar, record, folders)) {
       // After an update, this is the first code of the new version that runs.
       Update.finish(Path.of(args[0])).forEach(System.out::println);
       try {
-        pack(List.of(module.resolveSibling("testkit"), module), manifest(record), jar);
+        pack(folders, manifest(record), jar);
       } catch (IOException e) {
         // Windows does not replace a jar that is in use.
         System.err.println("Cannot write " + jar + ": " + e);
         System.err.println("Stop any other course command, and try again.");
         System.exit(NEEDS_BUILD);
       }
+    }
+  }
+
+  /// The folders whose classes the jar holds.
+  static List<Path> classFolders(Path root) {
+    return Stream.of("testkit", "lessons")
+        .map(name -> root.resolve("coursekit/" + name + "/target/classes"))
+        .toList();
+  }
+
+  /// Most builds renew the record but compile nothing, and a new jar loses its class data archives.
+  private static boolean isOld(Path jar, BuildRecord record, List<Path> folders)
+      throws IOException {
+    long packed = jar.toFile().lastModified();
+    if (packed >= record.file().toFile().lastModified()) {
+      return false;
+    }
+    if (folders.stream().anyMatch(folder -> BuildRecord.hasChanged(folder, packed))) {
+      return true;
+    }
+    try (var old = new JarFile(jar.toFile())) {
+      return !manifest(record).equals(old.getManifest());
     }
   }
 
@@ -63,13 +87,13 @@ public final class ToolsJar {
     return manifest;
   }
 
-  private static void pack(List<Path> modules, Manifest manifest, Path jar) throws IOException {
+  private static void pack(List<Path> folders, Manifest manifest, Path jar) throws IOException {
     Path next = Files.createTempFile(Files.createDirectories(jar.getParent()), "course", ".tmp");
     try {
       try (var out = new JarOutputStream(Files.newOutputStream(next), manifest)) {
         var names = new HashSet<String>();
-        for (Path module : modules) {
-          add(module.resolve("target/classes"), names, out);
+        for (Path folder : folders) {
+          add(folder, names, out);
         }
       }
       // The JVM does not renew a class data archive whose jar has changed.

@@ -58,7 +58,7 @@ class BuildRecordTest {
 
   @Test
   void libraries_nameOtherModulesByTheirClasses() {
-    assertThat(new BuildRecord(module, "").testLibraries())
+    assertThat(new BuildRecord(module, "", false).testLibraries())
         .containsExactly(root.resolve("tools/target/classes"), root.resolve("lib.jar"));
   }
 
@@ -72,21 +72,26 @@ class BuildRecordTest {
   })
   void edit_needsMaven_unlessItIsTheLearners(String file, boolean isCurrent) throws IOException {
     Files.setLastModifiedTime(root.resolve(file), FileTime.fromMillis(20_000));
-    assertThat(new BuildRecord(module, "").isCurrent()).isEqualTo(isCurrent);
+    assertThat(new BuildRecord(module, "", false).isCurrent()).isEqualTo(isCurrent);
   }
 
   @ParameterizedTest
   @CsvSource({"lib.jar", "tools/target/classes/A.class", "tools/src/main/A.java"})
   void deletedFile_needsMaven(String file) throws IOException {
     Files.delete(root.resolve(file));
-    assertThat(new BuildRecord(module, "").isCurrent()).isFalse();
+    assertThat(new BuildRecord(module, "", false).isCurrent()).isFalse();
+  }
+
+  @Test
+  void buildWithoutTests_doesNotCountForTheTests() {
+    assertThat(new BuildRecord(module, "", true).isCurrent()).isFalse();
   }
 
   @Test
   void otherLayersOrACopiedFolder_needMaven() throws IOException {
-    assertThat(new BuildRecord(module, " -Dlayers=mine").isCurrent()).isFalse();
+    assertThat(new BuildRecord(module, " -Dlayers=mine", false).isCurrent()).isFalse();
     Path copy = Files.createDirectories(root.resolve("copy/target"));
     Files.copy(module.resolve("target/course.properties"), copy.resolve("course.properties"));
-    assertThat(new BuildRecord(copy.getParent(), "").isCurrent()).isFalse();
+    assertThat(new BuildRecord(copy.getParent(), "", false).isCurrent()).isFalse();
   }
 }

@@ -80,6 +80,16 @@ class MavenRequestTest {
         .hasMessageContaining(message);
   }
 
+  @ParameterizedTest
+  @CsvSource({"week01-cache, ''", "'week01-cache,week02-ttl-lru', week01-cache"})
+  void answer_restartsTheBuild_onlyForOtherModules(
+      String named, String modules, @TempDir Path folder) throws IOException {
+    Path file = folder.resolve("request");
+    Files.writeString(file, "course.goals=test\nexercise=1.0\ncourse.modules=" + named);
+    assertThat(MavenRequest.answer(CoursePages.REAL, file)).isZero();
+    assertThat(Files.readString(file).strip()).isEqualTo(modules);
+  }
+
   @Test
   void handout_testsTheStudentsModules_andRefusesLaterWeeks(@TempDir Path root) throws IOException {
     CoursePages.copyTo(root);
