@@ -224,6 +224,8 @@
               <arg>-Xlint:all,-path,-classfile</arg>
               <arg>${warnings}</arg>
               <arg>${doclint}</arg>
+              <!-- The same class files as from ./course, which then need not compile them again. -->
+              <arg>-Xpkginfo:always</arg>
             </compilerArgs>
           </configuration>
         </plugin>

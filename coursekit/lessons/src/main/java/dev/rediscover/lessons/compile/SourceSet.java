@@ -132,7 +132,13 @@ public final class SourceSet {
     }
     if (compiler == null) {
       // Like Maven, keep the names of local variables for debuggers and NullPointerExceptions.
-      compiler = new MemoryCompiler(List.of("-g"));
+      // With Maven's options, the state still describes the folder after Maven has compiled it.
+      var options = new ArrayList<>(List.of("-g", "-Xpkginfo:always"));
+      if (isTests) {
+        // This only renames parameters of anonymous classes, and would slow down every save.
+        options.addAll(List.of("--release", String.valueOf(Runtime.version().feature())));
+      }
+      compiler = new MemoryCompiler(options);
     }
     return compiler.compile(
         texts, Stream.concat(Stream.of(first), classPath.stream()).map(Path::toFile).toList());
