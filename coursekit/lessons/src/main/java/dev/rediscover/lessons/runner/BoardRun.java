@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class BoardRun implements AutoCloseable {
   private static final Set<BoardRun> OPEN = ConcurrentHashMap.newKeySet();
+  private static final Executor ARCHIVER =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("archive").factory());
 
   private final Workspace workspace;
   private final PomSettings settings;
@@ -147,6 +151,15 @@ public final class BoardRun implements AutoCloseable {
     if (!isClosed) {
       archive.create(scratch);
     }
+  }
+
+  /// Ends a finished run, and archives its classes in the background.
+  public void archiveAndClose() {
+    worker.close();
+    ARCHIVER.execute(() -> {
+      archiveClasses();
+      close();
+    });
   }
 
   /// Ends every run and every other child process, such as the build of a server.

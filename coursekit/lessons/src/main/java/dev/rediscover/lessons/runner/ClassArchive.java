@@ -58,7 +58,13 @@ final class ClassArchive {
         return;
       }
       Path fresh = scratch.resolve("classes.jsa");
-      if (!dump(scratch, fresh)) {
+      int status = dump(scratch, fresh);
+      if (status != 0 && status != 1) {
+        // A signal, such as Ctrl-C, has ended it.
+        return;
+      }
+      // The JVM creates the file read-only, which on Windows would make `mvn clean` fail.
+      if (status != 0 || !fresh.toFile().setWritable(true)) {
         // An empty archive records that this JVM cannot create one, so later runs do not try.
         Files.deleteIfExists(fresh);
         Files.createFile(fresh);
@@ -73,7 +79,7 @@ final class ClassArchive {
     }
   }
 
-  private boolean dump(Path scratch, Path file) throws IOException, InterruptedException {
+  private int dump(Path scratch, Path file) throws IOException, InterruptedException {
     var flags = new ArrayList<>(jvm);
     flags.add("-Xshare:dump");
     // Also resolves lambdas and constants ahead of time, which is much of JUnit's start-up.
@@ -86,8 +92,7 @@ final class ClassArchive {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
-    // The JVM creates the file read-only, which on Windows would make `mvn clean` fail.
-    return dump.waitFor() == 0 && file.toFile().setWritable(true);
+    return dump.waitFor();
   }
 
   private static Path list(Path scratch) {

@@ -250,7 +250,7 @@ public class Watch implements WatchedWeek.Hands {
 
   /// The report may start the next run. A spare JVM then waits beside it for the next save.
   private void ended(Runnable report) {
-    stop(running);
+    running.archiveAndClose();
     running = null;
     report.run();
     if (spare == null) {

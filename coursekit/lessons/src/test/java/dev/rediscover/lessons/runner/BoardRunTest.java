@@ -3,6 +3,7 @@ package dev.rediscover.lessons.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.workspace.ToyRepository;
@@ -110,6 +111,18 @@ class BoardRunTest {
     Files.writeString(archives.getFirst(), "damaged");
     assertThat(run("1.1", true)).isTrue();
     assertThat(lines).isEqualTo(first);
+  }
+
+  @Test
+  void archiveAndClose_leavesAnArchiveAndNoScratchFolder() {
+    var run = new BoardRun(workspace(), true);
+    assertThat(run.run(Map.of("exercise", "1.1"), lines::add)).isTrue();
+    run.archiveAndClose();
+
+    File course = toy.module.resolve("target/course").toFile();
+    Poll.until(
+        "the run is closed", () -> course.list((_, name) -> name.startsWith("run-")).length == 0);
+    assertThat(Fingerprint.files(course.toPath().resolve("cds"))).hasSize(1);
   }
 
   @Test
