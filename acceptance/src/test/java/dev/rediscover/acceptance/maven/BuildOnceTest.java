@@ -1,0 +1,119 @@
+package dev.rediscover.acceptance.maven;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.acceptance.support.Checkout;
+import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// `./course` and Maven reuse each other's results, but never outdated ones.
+final class BuildOnceTest {
+  /// The build of `./serve`, for other modules.
+  private static final String PACKAGE = "mvn -q package -Dmaven.test.skip=true -pl ";
+
+  private static final String TOOLS = "Building the course's tools";
+  private static final String DEPENDENCIES = "Building what";
+
+  private final Path clone = Checkout.freshClone();
+
+  @Test
+  void startHereRunsMavenOnlyForTheTools() throws IOException {
+    shell(PACKAGE + "coursekit/simulator").succeed();
+    Map<Path, Long> simulator = classTimes("coursekit/simulator");
+
+    assertThat(shell("./course lab connect").run().output())
+        .contains(TOOLS, "PORT")
+        .doesNotContain(DEPENDENCIES);
+    assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
+    assertThat(classTimes("coursekit/simulator")).isEqualTo(simulator);
+
+    assertThat(shell("mvn test -pl week01-cache").run().output()).contains("not started");
+    Map<Path, Long> week = classTimes("week01-cache");
+    assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
+    assertThat(classTimes("week01-cache")).isEqualTo(week);
+  }
+
+  @Test
+  void toolsFromAnOrdinaryBuildAreUsedUntilTheirSourcesChange() throws IOException {
+    String modules = "-pl coursekit/lessons,week01-cache -Dmaven.test.skip";
+    shell("mvn -q verify " + modules).succeed();
+    Map<Path, Long> tools = classTimes("coursekit");
+    assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
+    Path jar = clone.resolve("coursekit/lessons/target/course/course.jar");
+    long packed = jar.toFile().lastModified();
+
+    // Unlike the first build, this one does not package the test kit.
+    shell("mvn -q test-compile " + modules).succeed();
+    assertThat(shell("./course --help").succeed()).doesNotContain(TOOLS);
+    assertThat(classTimes("coursekit")).isEqualTo(tools);
+    assertThat(jar.toFile().lastModified()).isEqualTo(packed);
+
+    replaceHelp("Check your setup.", "First edit.");
+    shell("mvn -q test-compile " + modules).succeed();
+    assertThat(shell("./course --help").succeed()).contains("First edit.").doesNotContain(TOOLS);
+
+    replaceHelp("First edit.", "Second edit.");
+    shell("mvn -q test-compile -Dmaven.main.skip " + modules).succeed();
+    assertThat(shell("./course --help").succeed()).contains(TOOLS, "Second edit.");
+  }
+
+  @Test
+  void referenceThatWasBuiltWithoutItsTestsIsBuiltAgain() {
+    shell(PACKAGE + "solutions/week01-cache").succeed();
+    assertThat(shell("./course test 1.0 --reference").succeed()).contains(DEPENDENCIES);
+    shell(PACKAGE + "solutions/week01-cache").succeed();
+    assertThat(shell("./course test 1.0 --reference").succeed()).doesNotContain(DEPENDENCIES);
+  }
+
+  @Test
+  void toolsAreBuiltOnceIfMavensConfigurationSelectsLayers() throws IOException {
+    Files.writeString(clone.resolve(".mvn/maven.config"), "-Dlayers=mine\n", APPEND);
+    assertThat(firstBoard()).contains(TOOLS).doesNotContain(DEPENDENCIES);
+    assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
+  }
+
+  @Test
+  void gradingReusesTheBuildOfAHandout() {
+    Path scratch = Scratch.directory("class");
+    shell("./course handout --week 1 " + scratch.resolve("handout")).succeed();
+    String grade = "./course grade 1 --gradescope " + scratch.resolve("autograder.zip");
+    assertThat(shell(grade).succeed()).doesNotContain(TOOLS, DEPENDENCIES);
+  }
+
+  private String firstBoard() {
+    String output = shell("./course test 1.0").run().output();
+    assertThat(output).contains("not started");
+    return output;
+  }
+
+  private void replaceHelp(String before, String after) throws IOException {
+    Path source =
+        clone.resolve(
+            "coursekit/lessons/src/main/java/dev/rediscover/lessons/cli/SetupCommands.java");
+    Files.writeString(source, Files.readString(source).replace(before, after));
+  }
+
+  private Map<Path, Long> classTimes(String folder) throws IOException {
+    var times = new TreeMap<Path, Long>();
+    try (Stream<Path> files = Files.walk(clone.resolve(folder))) {
+      files
+          .filter(file -> file.toString().endsWith(".class"))
+          .forEach(file -> times.put(file, file.toFile().lastModified()));
+    }
+    assertThat(times).isNotEmpty();
+    return times;
+  }
+
+  private ExternalCommand shell(String line) {
+    return ExternalCommand.shell(line).in(clone).within(Duration.ofMinutes(10));
+  }
+}
