@@ -32,7 +32,7 @@ final class ListenersTest {
 
       loop.runAndWait(() -> {
         listeners.listen("127.0.0.1", 0);
-        peer.connect(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), listeners.port()));
+        peer.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), listeners.port()));
         loop.pollSockets();
       });
 

@@ -40,8 +40,8 @@ class ReleasedProgramsTest {
     Process cluster =
         learner.start(
             "REDISCOVER_BUILD=-Dlayers=mine REDISCOVER_AOT=off exec ./serve --cluster 3"
-                + " --port %d --admin-port %d --dir '%s'"
-                    .formatted(port, ReservedPorts.next(), data));
+                + (" --port " + port + " --admin-port " + ReservedPorts.next())
+                + (" --dir '" + data + "'"));
     var output = new StringBuilder();
     try (BufferedReader lines = cluster.inputReader()) {
       for (String line = ""; line != null && !output.toString().contains(" is ready."); ) {
