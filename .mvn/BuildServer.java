@@ -1,3 +1,5 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Builds the server and the benchmark for `./serve` and `serve.cmd`, unless they are current:
@@ -22,6 +25,7 @@ public final class BuildServer {
   private final String options = System.getenv().getOrDefault("REDISCOVER_BUILD", "").strip();
   private final Path root;
   private final Path jar;
+  private final Path config;
 
   /// Holds the options of the last build, and has the time at which that build began.
   private final Path stamp;
@@ -29,6 +33,7 @@ public final class BuildServer {
   private BuildServer(Path root) {
     this.root = root;
     jar = root.resolve("final/target/rediscover.jar");
+    config = root.resolve(".mvn/maven.config");
     stamp = jar.resolveSibling("rediscover.built");
   }
 
@@ -71,8 +76,8 @@ public final class BuildServer {
       return true;
     }
     FileTime built = Files.getLastModifiedTime(stamp);
-    List<Path> inputs = new ArrayList<>(List.of(root.resolve("pom.xml")));
-    for (Path module : modules(options.contains("mine") ? "" : "solutions")) {
+    List<Path> inputs = new ArrayList<>(List.of(root.resolve("pom.xml"), config));
+    for (Path module : modules(usesOwnWeeks() ? "" : "solutions")) {
       inputs.add(module.resolve("pom.xml"));
       for (String tree : List.of("src/main", "src/given")) {
         if (Files.isDirectory(module.resolve(tree))) {
@@ -84,6 +89,16 @@ public final class BuildServer {
       }
     }
     return inputs.stream().anyMatch(input -> isNewer(input, built));
+  }
+
+  /// Whether a week of the learner's is selected. The options override Maven's configuration.
+  private boolean usesOwnWeeks() throws IOException {
+    String defaults = Files.exists(config) ? new String(Files.readAllBytes(config), UTF_8) : "";
+    return options.contains("mine")
+        || Pattern.compile("(-D\\w+=)mine")
+            .matcher(defaults.replaceAll("#.*", ""))
+            .results()
+            .anyMatch(layer -> !options.contains(layer.group(1)));
   }
 
   private boolean build() throws IOException, InterruptedException {

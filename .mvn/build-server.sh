@@ -16,19 +16,28 @@ run_tool() (
   exec "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"
 )
 
+# Succeeds if a week of the learner's is selected. REDISCOVER_BUILD overrides Maven's configuration.
+uses_own_weeks() {
+  case ${REDISCOVER_BUILD:-} in *mine*) return 0 ;; esac
+  # shellcheck disable=SC2013 # words, not lines
+  for layer_option in $(sed 's/#.*//' "$here/.mvn/maven.config" 2>/dev/null); do
+    case $layer_option in
+      -D*=mine*) case ${REDISCOVER_BUILD:-} in *"${layer_option%%=*}="*) ;; *) return 0 ;; esac ;;
+    esac
+  done
+  return 1
+}
+
 # Succeeds if the server's jar is missing, older than a source, or was built with other options.
 # BuildServer.java makes the same check, but a JVM would slow down every start.
 build_is_old() {
   [ -f "$jar" ] && [ -f "$benchmark" ] && [ -f "$built" ] || return 0
   [ "$(cat "$built")" = "${REDISCOVER_BUILD:-}" ] || return 0
-  case ${REDISCOVER_BUILD:-} in
-    *mine*) layers='week*' ;;
-    *) layers='solutions/week*' ;;
-  esac
+  if uses_own_weeks; then layers='week*'; else layers='solutions/week*'; fi
   # Folders count too: a source that was deleted leaves its folder newer.
   # shellcheck disable=SC2086 # names, to be expanded
-  newer=$(cd "$here" && find pom.xml final/pom.xml final/src/main $layers/pom.xml $layers/src/main \
-    $layers/src/given plugin-api/pom.xml plugin-api/src/main benchmark/pom.xml benchmark/src/main \
+  newer=$(cd "$here" && find pom.xml .mvn/maven.config final/pom.xml final/src/main $layers/pom.xml \
+    $layers/src/main $layers/src/given plugin-api/pom.xml plugin-api/src/main benchmark/pom.xml benchmark/src/main \
     coursekit/raft/pom.xml coursekit/raft/src/main -newer "$built" 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `.mvn/BuildServer.java` calls Maven only when it must. A script stands in for Maven.
 @Timeout(120)
@@ -111,6 +114,41 @@ final class BuildServerTest {
     assertThat(build("-Dlayers=mine", 0)).isEmpty();
     Files.writeString(given.resolve("Slice.java"), "class Slice {}");
     assertThat(build("-Dlayers=mine", 0)).contains("package");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Dlayers=mine, '', true",
+    "-Dweek01=mine, -o, true",
+    "-Dlayers=mine, -Dlayers=solution, false",
+    "'# -Dlayers=mine', '', false"
+  })
+  void mavensConfigurationSelectsTheWeeksThatCauseABuild(String line, String options, boolean isOwn)
+      throws IOException {
+    installMaven(0);
+    Path sources = Files.createDirectories(root.resolve("week01-cache/src/main/java"));
+    Path config = Files.createDirectories(root.resolve(".mvn")).resolve("maven.config");
+    build(options, 0);
+    age();
+    Files.writeString(config, "-am\r\n" + line + "\r\n");
+    assertOld(options, true);
+    age();
+    Files.writeString(sources.resolve("Dict.java"), "class Dict {}");
+    assertOld(options, isOwn);
+  }
+
+  /// `./serve` has the same check as a shell function.
+  private void assertOld(String options, boolean isOld) throws IOException {
+    if (!OS.WINDOWS.isCurrentOs()) {
+      for (String name : List.of("build-server.sh", "collector.sh", "raft-cache.sh")) {
+        Files.copy(Path.of("../.mvn", name), root.resolve(".mvn/" + name), REPLACE_EXISTING);
+      }
+      String script = "here=$0; . \"$here/.mvn/build-server.sh\"; build_is_old";
+      var shell = new ProcessBuilder("sh", "-c", script, root.toString());
+      shell.environment().put("REDISCOVER_BUILD", options);
+      assertThat(shell.start().onExit().join().exitValue()).isEqualTo(isOld ? 0 : 1);
+    }
+    assertThat(build(options, 0).contains("package")).isEqualTo(isOld);
   }
 
   @Test
