@@ -455,7 +455,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- mvn verify -Pfull: every test, the slow ones included. -->
+      <!-- mvn verify -Pfull: the fast and the slow tier. -->
       <id>full</id>
       <properties>
         <tier>full</tier>

@@ -98,7 +98,7 @@ public final class TestSummary {
         (reason, count) -> text.append("skipped " + count + ": " + reason + "\n"));
     text.append("The tests' output is in each module's target/surefire-reports.\n");
     if (tier.equals("fast")) {
-      text.append("This was the fast tier. To run every test: mvn verify -Pfull\n");
+      text.append("This was the fast tier. To include the slow tests: mvn verify -Pfull\n");
     }
     int skipped = skippedByReason.values().stream().mapToInt(Integer::intValue).sum();
     return text + (passed + " passed, " + failed.size() + " failed, " + skipped + " skipped\n");
