@@ -36,10 +36,25 @@ final class BuildOnceTest {
     assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
     assertThat(classTimes("coursekit/simulator")).isEqualTo(simulator);
 
-    assertThat(shell("mvn test -pl week01-cache").run().output()).contains("not started");
     Map<Path, Long> week = classTimes("week01-cache");
+    assertThat(shell("mvn test -pl week01-cache").run().output()).contains("not started");
     assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
     assertThat(classTimes("week01-cache")).isEqualTo(week);
+  }
+
+  @Test
+  void mavenCompilesTheTestsOfTheFirstBoardAgainAfterAnEdit() throws IOException {
+    firstBoard();
+    Map<Path, Long> tests = classTimes("week01-cache/target/test-classes");
+    Path store = clone.resolve("week01-cache/src/main/java/dev/rediscover/store/FirstStore.java");
+    Files.writeString(store, "class Added {}\n", APPEND);
+
+    shell("mvn -q compile -pl week01-cache").succeed();
+    shell("mvn -q test-compile -pl week01-cache").succeed();
+
+    assertThat(clone.resolve("week01-cache/target/classes/dev/rediscover/store/Added.class"))
+        .exists();
+    assertThat(classTimes("week01-cache/target/test-classes")).isNotEqualTo(tests);
   }
 
   @Test

@@ -38,6 +38,7 @@ public final class SourceSet {
   private final ModuleSources sources;
   private final Path classes;
   private final Path stateFile;
+  private final MavenStatus maven;
   private CompileState state = CompileState.NONE;
   private @Nullable MemoryCompiler compiler;
 
@@ -53,6 +54,7 @@ public final class SourceSet {
     sources = isTests ? ModuleSources.testsOf(module) : ModuleSources.of(module);
     classes = target.resolve(isTests ? "test-classes" : "classes");
     stateFile = target.resolve(isTests ? "course/test.state" : "course/main.state");
+    maven = new MavenStatus(target, isTests);
   }
 
   Path classes() {
@@ -112,7 +114,15 @@ public final class SourceSet {
     if (!all.error().isEmpty()) {
       return screen(all, classPath);
     }
+    // Only Maven knows the exact class path of main sources, and only week 1 has no layer on it.
+    boolean mayMavenKeep = module.endsWith("week01-cache") && !maven.exists();
     store(new CompileState(context, checksums, outputs(CompileState.NONE, Set.of(), all)), all);
+    if (mayMavenKeep) {
+      if (isTests) {
+        maven.recordClassPath(classPath);
+      }
+      maven.recordSources(sources.files().values());
+    }
     return List.of();
   }
 
@@ -158,7 +168,7 @@ public final class SourceSet {
   }
 
   private void store(CompileState after, MemoryCompiler.Compiled compiled) throws IOException {
-    invalidateMaven(after);
+    maven.invalidate(after.classes().keySet());
     // Deleting comes first, because a renamed class may differ only in case.
     for (Path file : Fingerprint.files(classes)) {
       String path = SourcePaths.pathIn(classes, file);
@@ -169,16 +179,6 @@ public final class SourceSet {
     MemoryCompiler.write(compiled.classes(), classes);
     after.write(stateFile);
     state = after;
-  }
-
-  /// Maven would take our classes for its own, and so not recompile what depends on them. Without
-  /// its list of inputs it starts over, and first deletes the files in its list of outputs.
-  private void invalidateMaven(CompileState after) throws IOException {
-    String goal = isTests ? "testCompile/default-testCompile" : "compile/default-compile";
-    Path status = classes.resolveSibling("maven-status/maven-compiler-plugin").resolve(goal);
-    Files.createDirectories(status);
-    Files.write(status.resolve("inputFiles.lst"), List.of());
-    Files.write(status.resolve("createdFiles.lst"), after.classes().keySet());
   }
 
   private void copyResources() throws IOException {
