@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// Reads and records what each release offers. A file such as `api-v1.1.0.txt` holds the lines that
 /// its release added to the previous one, and after `- ` those that it dropped.
 final class ReleaseLists {
-  private static final List<String> RELEASES = List.of("v1", "v1.1.0", "v1.2.0", "v1.3.0");
+  private static final List<String> RELEASES =
+      List.of("v1", "v1.1.0", "v1.2.0", "v1.3.0", "v1.4.0");
   private static final String DROPPED = "- ";
 
   private ReleaseLists() {}
