@@ -142,6 +142,7 @@ class MembershipStageTest extends Stage {
 
   @Test
   void uncommittedChange_blocksTheNextAndIsUndone() {
+    startSecondGroup();
     StageServer leader = leaderWithoutFollowers();
     List<StageServer> followers = without(cluster.founders(), leader);
     rule("a change waits until the previous one is committed, so a leader cannot act alone");
@@ -160,6 +161,17 @@ class MembershipStageTest extends Stage {
   /// A restart may rebuild the configuration and so hide a wrong one, so this leader only pauses.
   @Test
   void overwrittenChange_isUndoneWithoutARestart() {
+    startSecondGroup();
+    // If the old leader is elected again, a wrong configuration looks like a completed request.
+    for (int round = 0; round < 3; round++) {
+      if (overwriteChange()) {
+        return;
+      }
+    }
+  }
+
+  /// Returns false if the change has taken effect, so that its undoing could not be checked.
+  private boolean overwriteChange() {
     StageServer leader = leaderWithoutFollowers();
     StageServer removed = without(cluster.founders(), leader).getFirst();
     StageServer other = without(cluster.founders(), leader).getLast();
@@ -176,11 +188,13 @@ class MembershipStageTest extends Stage {
     if (receivesWrites(removed, leader)) {
       rule("a running node whose log loses a configuration returns to the previous one");
       expectPreviousConfiguration(removed, other);
-    } else {
-      run.note("the request has taken effect after all, which is allowed");
-      rule("RAFT.ADD makes a node a member, and it receives all data");
-      cluster.add(leader, removed);
+      return true;
     }
+    run.note("the request has taken effect after all, which is allowed");
+    rule("RAFT.ADD makes a node a member, and it receives all data");
+    cluster.add(leader, removed);
+    write(cluster.founders());
+    return false;
   }
 
   /// Whether a node is still a member, after a pending request has had time to remove it.
@@ -194,7 +208,6 @@ class MembershipStageTest extends Stage {
 
   /// Kills the followers of the second group, and returns their leader.
   private StageServer leaderWithoutFollowers() {
-    startSecondGroup();
     StageServer leader =
         cluster.cutOffLeader(
             cluster.founders(),
