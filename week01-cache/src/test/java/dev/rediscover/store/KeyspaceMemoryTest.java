@@ -6,6 +6,8 @@ import static dev.rediscover.store.Tables.slice;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Step;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -135,13 +137,20 @@ class KeyspaceMemoryTest {
   }
 
   private static long heapInUse() {
-    Runtime runtime = Runtime.getRuntime();
     long least = Long.MAX_VALUE;
     // The serial collector leaves dead objects in place, except in every fourth full collection.
     for (int i = 0; i < 4; i++) {
       System.gc();
-      least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
+      least = Math.min(least, heapAfterCollection());
     }
     return least;
+  }
+
+  /// The current usage would include the allocation buffers that other threads have taken since.
+  private static long heapAfterCollection() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 }
