@@ -4,20 +4,24 @@ import static dev.rediscover.project.harness.RaftCluster.happens;
 import static dev.rediscover.project.harness.RaftCluster.isLeader;
 import static dev.rediscover.project.harness.RaftCluster.term;
 
-import java.time.Duration;
 import java.util.List;
 
 /// Checks from outside that a node keeps its term and vote. A node that runs alone reaches a term
 /// only by voting for itself, so a rival that needs its vote can never lead that term.
 ///
 /// Pauses hold each node in its term while the other gets there. An election timeout can still come
-/// first, which the terms reveal, and the round is then repeated.
+/// first, which the terms reveal, and the round is then repeated. Waits are counted in polls,
+/// because a busy machine slows the nodes as much as it slows the polls.
 public final class RestartedVoter {
   private static final int ROUNDS = 2;
   private static final int MAX_ATTEMPTS = 8;
+  private static final int POLL_MILLIS = 10;
 
-  /// A round counts if both nodes stay in the term for this long.
-  private static final Duration TIME_TO_VOTE = Duration.ofMillis(100);
+  /// Several of the usual election timeouts.
+  private static final int POLLS_TO_RAISE_TERM = 200;
+
+  /// A round counts if both nodes stay in the term for this many polls.
+  private static final int POLLS_TO_VOTE = 10;
 
   private final RaftCluster cluster;
   private final StageRun run;
@@ -35,7 +39,7 @@ public final class RestartedVoter {
   public void check() {
     RaftCluster.start(List.of(voter));
     StageClient client = voter.connect();
-    if (!StageServer.canPause() || !happens(() -> term(client) > 1)) {
+    if (!StageServer.canPause() || !raisesTerm(client)) {
       run.note("the vote cannot be observed without SIGSTOP and a raft_term that rises");
       return;
     }
@@ -45,6 +49,16 @@ public final class RestartedVoter {
       rounds += playRound() ? 1 : 0;
     }
     reset();
+  }
+
+  private static boolean raisesTerm(StageClient client) {
+    for (int poll = 0; poll < POLLS_TO_RAISE_TERM; poll++) {
+      if (term(client) > 1) {
+        return true;
+      }
+      StageRun.pause(POLL_MILLIS);
+    }
+    return false;
   }
 
   private void reset() {
@@ -58,7 +72,7 @@ public final class RestartedVoter {
     long term = awaitTerm(voter.start().connect(), 2);
     run.event(voter.name(), voter.name() + " is alone, so it has voted for itself in term " + term);
     // A library may report a term while it is still saving it.
-    StageRun.pause(TIME_TO_VOTE.toMillis());
+    StageRun.pause(POLLS_TO_VOTE * POLL_MILLIS);
     voter.kill();
     StageClient rivalClient = rival.start().connect();
     awaitTerm(rivalClient, term - 1);
@@ -72,15 +86,14 @@ public final class RestartedVoter {
     rival.resume();
     awaitTerm(rivalClient, term);
     voter.resume();
-    return watchElection(voterClient, rivalClient, term).compareTo(TIME_TO_VOTE) >= 0;
+    return watchElection(voterClient, rivalClient, term) >= POLLS_TO_VOTE;
   }
 
-  /// Returns how long both nodes stayed in the term.
-  private Duration watchElection(StageClient voterClient, StageClient rivalClient, long term) {
-    long start = System.nanoTime();
-    Duration stayed = Duration.ZERO;
-    while (stayed.compareTo(run.limit()) < 0) {
-      Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+  /// Returns the number of polls for which both nodes stayed in the term.
+  private int watchElection(StageClient voterClient, StageClient rivalClient, long term) {
+    long deadline = System.nanoTime() + run.limit().toNanos();
+    int polls = 0;
+    while (System.nanoTime() < deadline) {
       boolean hasWon = isLeader(rivalClient);
       if (term(rivalClient) != term || term(voterClient) != term) {
         break;
@@ -89,10 +102,10 @@ public final class RestartedVoter {
             "no leader in term " + term + ", in which each node has voted for itself",
             rival.name() + " leads that term, so " + voter.name() + " has voted twice");
       }
-      stayed = elapsed;
-      StageRun.pause(10);
+      polls++;
+      StageRun.pause(POLL_MILLIS);
     }
-    return stayed;
+    return polls;
   }
 
   private long awaitTerm(StageClient client, long least) {
