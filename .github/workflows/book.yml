@@ -12,8 +12,8 @@ jobs:
   build:
     # Forks and copies do not inherit this variable.
     if: vars.REDISCOVER_UPSTREAM == 'true'
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
     permissions:
       contents: read
       pages: read
@@ -43,7 +43,7 @@ jobs:
 
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       id-token: write

@@ -18,12 +18,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-latest, windows-latest]
         java: ["25"]
         include:
           # Homebrew's Maven runs on the newest JDK.
-          - os: ubuntu-latest
+          - os: ubuntu-24.04
             java: latest
+          # Maven runs on the last JDK of the list, and must find JDK 25 itself.
+          - os: ubuntu-24.04
+            java: |-
+              25
+              17
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -33,6 +38,9 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - if: endsWith(matrix.java, '17')
+        name: Put JDK 25 where a package would install it
+        run: sudo ln -s "$JAVA_HOME_25_X64" /usr/lib/jvm/setup-java-25
       - if: runner.os == 'Linux'
         uses: mamba-org/setup-micromamba@v3
       - if: runner.os == 'Linux'
@@ -41,7 +49,8 @@ jobs:
       - if: runner.os != 'Linux'
         run: mvn -B verify
         env:
-          # With CI=true, a test that compares with Redis fails if none is installed.
+          # With CI=true, a test that compares with Redis fails if none is installed. The
+          # properties still get fixed seeds, because GITHUB_ACTIONS is set.
           CI: "false"
       - if: ${{ !cancelled() && runner.os == 'Linux' && matrix.java == '25' }}
         run: .ci/run lint
@@ -55,7 +64,7 @@ jobs:
     if: >-
       vars.REDISCOVER_UPSTREAM == 'true' ||
       (github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name != github.repository)
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     defaults:
       run:

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import java.util.Map;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
@@ -13,10 +14,15 @@ public final class FixedSeeds implements AroundPropertyHook {
   @Override
   public PropertyExecutionResult aroundProperty(
       PropertyLifecycleContext context, PropertyExecutor property) {
-    if ("true".equals(System.getenv("CI")) && context.attributes().seed().isEmpty()) {
+    if (isCi(System.getenv()) && context.attributes().seed().isEmpty()) {
       context.attributes().setSeed("1");
     }
     return property.execute();
+  }
+
+  /// A GitHub job that has no Redis to compare with sets `CI=false`.
+  static boolean isCi(Map<String, String> environment) {
+    return "true".equals(environment.get("CI")) || "true".equals(environment.get("GITHUB_ACTIONS"));
   }
 
   @Override

@@ -32,6 +32,26 @@ class WorkflowsTest {
     assertThat(jobs("stages").get("stage")).extracting("strategy.matrix.stage").isEqualTo(stages);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"book", "release", "stages", "verify"})
+  void linuxRunnersArePinned(String workflow) {
+    assertThat(jobs(workflow).toString()).contains("ubuntu-24.04").doesNotContain("ubuntu-latest");
+  }
+
+  @Test
+  void bookHasAsLongForTheMutantsAsTheirStage() {
+    assertThat(jobs("book").get("build").get("timeout-minutes"))
+        .isEqualTo(jobs("stages").get("stage").get("timeout-minutes"));
+  }
+
+  @Test
+  void oneJobRunsMavenOnJdk17() {
+    assertThat(jobs("verify").get("verify"))
+        .extracting("strategy.matrix.include")
+        .asString()
+        .contains("java=25\n17");
+  }
+
   @Test
   void everyUploadWaitsForTheStages() {
     var jobs = jobs("release");
