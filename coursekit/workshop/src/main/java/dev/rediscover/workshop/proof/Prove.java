@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -18,8 +19,8 @@ import java.util.function.Supplier;
 
 /// Proves the course, or says what is untrue: the program behind `mvn verify -Pcourse`.
 ///
-/// System properties: `course.root` (the repository), `week` and `proof` to narrow it down,
-/// `skip` (a comma-separated list of proofs, such as `sync`, or rows, such as `mutants:week01`),
+/// System properties: `course.root` (the repository), `week` to narrow it down, `proof` and `skip`
+/// (comma-separated lists of proofs, such as `sync`, or rows, such as `mutants:week01`),
 /// `workers` (processes, default: one for each processor) and `limit` (seconds that a test may take).
 public final class Prove {
   /// @param name the word for `-Dproof=`, and the first column of the table
@@ -38,12 +39,15 @@ public final class Prove {
   private final PrintStream out;
   private final List<Problem> problems = new ArrayList<>();
   private final Set<String> built = new HashSet<>();
+  private final Set<String> judged = new LinkedHashSet<>();
+  private final List<String> wanted;
   private final Set<String> skip;
 
   private int passed;
   private int failed;
 
-  private Prove(Set<String> skip, PrintStream out) {
+  private Prove(List<String> wanted, Set<String> skip, PrintStream out) {
+    this.wanted = wanted;
     this.skip = skip;
     this.out = out;
   }
@@ -72,7 +76,7 @@ public final class Prove {
 
   /// Proves a course, and prints the table and what is untrue.
   ///
-  /// @param only the name of one proof, or nothing for all
+  /// @param only the proofs and rows to run, separated by commas, or nothing for all
   /// @param skip the proofs and rows to leave out
   /// @param workers how many processes may run tests at once
   /// @param limitSeconds how long a test may take
@@ -85,16 +89,22 @@ public final class Prove {
       int workers,
       double limitSeconds,
       PrintStream out) {
-    List<Named> proofs =
-        PROOFS.stream().filter(proof -> only.isEmpty() || proof.name().equals(only)).toList();
-    if (proofs.isEmpty()) {
-      List<String> names = PROOFS.stream().map(Named::name).toList();
-      throw new IllegalArgumentException("no proof \"" + only + "\"; there are " + names);
+    List<String> names = PROOFS.stream().map(Named::name).toList();
+    List<String> wanted = only.isEmpty() ? names : List.of(only.split(",", -1));
+    for (String row : wanted) {
+      String[] parts = row.split(":", 2);
+      if (!names.contains(parts[0])) {
+        throw new IllegalArgumentException("no proof \"" + parts[0] + "\"; there are " + names);
+      }
+      List<String> keys = course.modules().stream().map(CourseModule::key).toList();
+      if (parts.length == 2 && !keys.contains(parts[1])) {
+        throw new IllegalArgumentException("no module \"" + parts[1] + "\"; there are " + keys);
+      }
     }
-    var prove = new Prove(skip, out);
+    var prove = new Prove(wanted, skip, out);
     out.printf(Locale.ROOT, ROW, " ", "proof", "module", "what was proved", "seconds");
     try (var bench = new Workbench(course, workers, limitSeconds)) {
-      proofs.forEach(named -> prove.run(named.name(), named.proof(), bench));
+      PROOFS.forEach(named -> prove.run(named.name(), named.proof(), bench));
     }
     prove.end(course);
     return prove.failed == 0;
@@ -114,10 +124,14 @@ public final class Prove {
 
   private void row(String proof, String module, Supplier<Finding> work) {
     String name = proof + ":" + module;
+    if (!wanted.contains(proof) && !wanted.contains(name)) {
+      return;
+    }
     if (skip.contains(name)) {
       built.add(module);
       return;
     }
+    judged.add(module);
     long start = System.nanoTime();
     Finding finding;
     try {
@@ -147,11 +161,7 @@ public final class Prove {
   }
 
   private void end(Course course) {
-    List<String> notBuilt =
-        course.modules().stream()
-            .map(CourseModule::key)
-            .filter(key -> !built.contains(key))
-            .toList();
+    List<String> notBuilt = judged.stream().filter(key -> !built.contains(key)).toList();
     if (!notBuilt.isEmpty()) {
       out.printf(Locale.ROOT, "%nNot built yet: %s%n", String.join(", ", notBuilt));
     }

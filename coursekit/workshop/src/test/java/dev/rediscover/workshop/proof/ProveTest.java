@@ -45,6 +45,10 @@ class ProveTest {
     assertThat(toy.prove("sync")).contains("sync").doesNotContain("lessons");
     assertThatThrownBy(() -> toy.prove("snyc"))
         .hasMessage("no proof \"snyc\"; there are [sync, red, green, order, mutants, lessons]");
+    assertThat(toy.prove("sync,lessons:week01"))
+        .contains("sync", "lessons", "2 passed")
+        .doesNotContain("all pages");
+    assertThatThrownBy(() -> toy.prove("sync:week1")).hasMessageStartingWith("no module \"week1\"");
   }
 
   @Test
