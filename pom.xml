@@ -64,8 +64,8 @@
          gives a folder to only one module, so its profiles point this at a folder that does not exist. -->
     <shared.tests>../..</shared.tests>
 
-    <!-- Which tests a build of all modules runs: slow (coursekit/slow-tests.txt), fast (the others)
-         or full. -->
+    <!-- Which tests a build of all modules runs: fast, slow or full. coursekit/slow-tests.txt and
+         the tools' smoke-tests.txt divide them. -->
     <tier>fast</tier>
     <surefire.includes>**/*Test.java,**/*Properties.java</surefire.includes>
     <surefire.excludes>**/*$*</surefire.excludes>

@@ -6,28 +6,21 @@ record=${XDG_CACHE_HOME:-$HOME/.cache}/rediscover-ci/passed
 
 # Runs Git on a private index, which leaves the repository's own index alone.
 with_index() {
-  GIT_INDEX_FILE=$scratch/index git "$@"
+  GIT_INDEX_FILE=$scratch/index git -c core.quotePath=false "$@"
 }
 
-# Lists the inputs of step $1 in $scratch/files, untracked files included, and sets key to the hash
-# of everything that its result depends on. A step that runs in the checkout may clone the last commit.
+# Sets tree to the hash of the working tree, untracked files included. Lists the inputs of step $1 in
+# $scratch/inputs and its tests in $scratch/tests, and sets key to the hash of all that it depends on.
 compute_key() {
-  inputs_of "$1"
   cp -p "$(git rev-parse --git-path index)" "$scratch/index"
   with_index add --all
-  printf '%s\n' "$1" "$machine" >"$scratch/inputs"
-  if [ ${#ignores[@]} -gt 0 ]; then
-    with_index ls-files -z -- "${ignores[@]}" "${reads[@]/#/:!}" >"$scratch/ignored"
-    with_index update-index -z --force-remove --stdin <"$scratch/ignored"
-  else
-    git rev-parse 'HEAD^{tree}' >>"$scratch/inputs"
-  fi
+  tree=$(with_index write-tree)
   with_index ls-files >"$scratch/files"
-  with_index write-tree >>"$scratch/inputs"
-  key=$(git hash-object --no-filters "$scratch/inputs")
-}
-
-# Copies the files that compute_key has hashed into directory $1.
-copy_inputs() {
-  with_index checkout-index --all --prefix="$1/"
+  with_index ls-files --stage | select_inputs "$1" >"$scratch/inputs"
+  slow_tests "$scratch/files" | assign_tests | sed -n "s/^$1 //p" >"$scratch/tests"
+  key=$({
+    printf '%s\n' "$1" "$machine" "${proofs_of[$1]:-}" "${runs_of[$1]:-}"
+    if [ -n "${clones_of[$1]:-}" ]; then git rev-parse 'HEAD^{tree}'; fi
+    cat "$scratch/inputs" "$scratch/tests"
+  } | git hash-object --stdin)
 }

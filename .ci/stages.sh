@@ -1,9 +1,12 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# The stages of run, cheapest first. A stage calls `step` for each part that can be skipped.
+# The stages of run, and the commands behind the steps that steps.sh assigns to them.
 
 default_stages=(lint test server course journeys project proofs)
 release_stages=(acceptance grading mutants compatibility publishing)
 stages=("${default_stages[@]}" "${release_stages[@]}")
+
+# The workers share the cores, so a test gets more time before it counts as hung.
+proof_options=(-Pcourse -Dworkers=4 -Dlimit=90)
 
 # Maven on JDK 25 compiles in its own JVM, instead of starting javac for each module.
 maven() {
@@ -15,110 +18,75 @@ with_python() {
   PATH=$tools/python/bin:$tools/publishing/bin:$PATH "$@"
 }
 
-# Runs Maven with the given arguments on the test classes of the current step.
-run_tests() {
-  local tests
-  tests=$(tests_of "$current_step")
-  if [ -z "$tests" ]; then
-    echo "The step $current_step has no tests. Check tests_of in .ci/steps.sh." >&2
+# Runs the part of stage $1 that is never skipped.
+begin_stage() {
+  case $1 in
+    # The README's command, on the JDK that the user's shell selects.
+    test) always mvn -B verify ;;
+    # The publishing stage reads this proof's report from the checkout.
+    mutants) always maven -q verify -DskipTests "${proof_options[@]}" -Dproof=mutants ;;
+    # These tests use classes and jars of modules that they do not depend on.
+    grading | compatibility) maven -q test-compile package -DskipTests || result=failed ;;
+  esac
+}
+
+# Runs the functions, the tests and the proofs of step $1.
+check_step() {
+  local command
+  for command in ${runs_of[$1]:-}; do "$command" || return; done
+  if [ -s "$scratch/tests" ]; then
+    run_tests "${proofs_of[$1]:-}"
+  elif [ -n "${tests_of[$1]:-}${proofs_of[$1]:-}" ]; then
+    echo "The step $1 has no tests. Check its entry in .ci/steps.sh." >&2
     return 1
   fi
+}
+
+# Runs the tests in $scratch/tests, and then the proofs in $1.
+run_tests() {
+  local modules options=(-Dsurefire.includes=none "-Dsurefire.includesFile=$scratch/includes")
+  modules=$(cut -d' ' -f1 "$scratch/tests" | sort -u | paste -sd,)
   # Surefire accepts method names only in a file.
-  tr , '\n' <<<"$tests" >"$scratch/tests"
-  maven "$@" -Dtier=full -Dsurefire.includes=none "-Dsurefire.includesFile=$scratch/tests"
+  cut -d' ' -f2 "$scratch/tests" >"$scratch/includes"
+  if [ "$modules" = acceptance ]; then
+    # The steps of one run share one release build.
+    with_python maven test -Pacceptance -pl acceptance "-Dacceptance.build=$scratch/release" "${options[@]}"
+    return
+  elif [ -n "$1" ]; then
+    modules+=,coursekit/workshop
+    options+=("${proof_options[@]}" "-Dproof=${1// /,}")
+  fi
+  # Many of the server's tests wait for timeouts, so they get more JVMs than there are cores. The
+  # order starts the longest one, web.PageTest, first.
+  maven verify -pl "$modules" "${options[@]}" -DforkCount=2 -Dfinal.forks=4 \
+    -Dsurefire.runOrder=reversealphabetical -Dmaven.test.redirectTestOutputToFile
 }
 
-# Many of the server's tests wait for timeouts, so they get more JVMs than there are cores. The
-# order starts the longest one, web.PageTest, first.
-run_slow_tests() {
-  run_tests verify "$@" -DforkCount=2 -Dfinal.forks=4 -Dsurefire.runOrder=reversealphabetical \
-    -Dmaven.test.redirectTestOutputToFile
+lint_scripts() {
+  with_python .ci/lint
 }
 
-# The steps of one run share one release build.
-run_acceptance_tests() {
-  with_python run_tests test -Pacceptance -pl acceptance "-Dacceptance.build=$scratch/release"
+lint_java() {
+  maven -q test-compile -Plint
 }
 
-# The workers share the cores, so a test gets more time before it counts as hung.
-prove() {
-  maven -q verify -Pcourse -DskipTests -Dworkers=4 -Dlimit=90 "$@"
+install_page_tests() {
+  install_node_modules final/src/test/page
 }
 
-stage_lint() {
-  step lint check_style
+# The tests that depend most on the network path also run with I/O threads.
+test_io_threads() {
+  maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 \
+    -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
 }
 
-check_style() {
-  with_python .ci/lint &&
-    maven verify -Plint,course -Dproof=sync -Dsurefire.includes=CommandReferenceTest,SettingsPageTest
-}
-
-# The README's command, on the JDK that the user's shell selects. It is never skipped.
-stage_test() {
-  always mvn -B verify
-}
-
-stage_server() {
-  step server test_server
-}
-
-# The tests that depend most on the network path run again with I/O threads.
-test_server() {
-  install_node_modules final/src/test/page &&
-    run_slow_tests -pl final,embedded &&
-    maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 \
-      -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
-}
-
-stage_course() {
-  step course run_slow_tests
-}
-
-# One path through the product for each kind of user. The release stages run the rest.
-stage_journeys() {
-  step term-and-update run_slow_tests
-  step first-use run_acceptance_tests
-}
-
-stage_project() {
-  step project run_slow_tests -pl solutions/project
-}
-
-# The lint stage runs the sync proof, and the stages of tests prove what the green proof does.
-stage_proofs() {
-  step proofs prove -Dproof.skip=sync,green,mutants
-}
-
-stage_acceptance() {
-  step acceptance run_acceptance_tests
-}
-
-stage_grading() {
-  step instructor-tools run_slow_tests
-  step project-checks run_slow_tests
-}
-
-# The proof is never skipped, because the publishing stage reads its report from this checkout.
-stage_mutants() {
-  always prove -Dproof=mutants
-  step wrong-servers run_slow_tests -pl solutions/project
-}
-
-stage_compatibility() {
-  step upgrades run_slow_tests
-  step platforms run_acceptance_tests
-}
-
-# Dry runs of the workflows that publish. docs/releasing.md lists what stands in for each service.
-stage_publishing() {
-  step hosted-book dry_run_book
-  step packages run_acceptance_tests
-  step image distribution/release/dry-run-image "$tools/debian-13" "$jdk" "$REDISCOVER_MAVEN_3_9"
-}
-
-# In a clone, because the book in the working tree must stay at the root of its site.
+# docs/releasing.md lists what stands in for each service in the dry runs. This one runs in a clone,
+# because the book in the working tree must stay at the root of its site.
 dry_run_book() {
   git clone --quiet . "$scratch/book" &&
     PROOF_CHECKOUT=$PWD "$scratch/book/distribution/release/build-book" /rediscover
+}
+
+dry_run_image() {
+  distribution/release/dry-run-image "$tools/debian-13" "$jdk" "$REDISCOVER_MAVEN_3_9"
 }

@@ -1,61 +1,147 @@
-# shellcheck shell=bash disable=SC2034,SC2154
-# What each step consists of and depends on. A step is the part of a stage that is skipped as a whole.
+# shellcheck shell=bash
+# The table of CI steps. A step is the part of a stage that is skipped as a whole.
+#
+#   step    its name and its stage
+#   paths   its inputs: files or folders, in which * matches any text. A leading ! excludes, and the
+#           last match decides. Unless it has every file, the step runs in a copy of its inputs.
+#   clones  marks a step that clones the repository, and so depends on the last commit too
+#   tests   its slow tests, by folder or class. A test belongs to the step with the deepest match.
+#   proofs  its parts of the course proof
+#   runs    functions of stages.sh, which run before its tests
 
-# Every file is an input of step $1, unless it matches ignores and does not match reads. A step that
-# ignores any file runs in a copy of its inputs, so its result cannot depend on an ignored file.
-inputs_of() {
-  ignores=(
-    '*.md' docs book .ci/soak acceptance distribution deploy python Dockerfile
-    'week*' coursekit/retired exercises/src solutions/exercises '*/system-design/*'
-    coursekit/workshop coursekit/lint-exempt.txt 'coursekit/*/src/test/*' 'solutions/week*/src/test/*'
-  )
-  reads=('*pom.xml' '*.mvn/*')
-  case $1 in
-    server)
-      ignores+=(exercises/project solutions/project)
-      reads+=(docs/java-client.md 'final/src/*.md')
-      ;;
-    project)
-      ignores+=(final embedded plugin-api examples benchmark)
-      reads+=(exercises/project coursekit/retired/project)
-      ;;
-    *) ignores=() ;;
-  esac
-}
+fingerprints=coursekit/testkit/src/main/resources/dev/rediscover/lessons
+workshop=coursekit/workshop/src/main/java/dev/rediscover/workshop
 
-# Prints the tests of step $1, separated by commas. Each acceptance test and each entry of
-# coursekit/slow-tests.txt belongs to exactly one step.
-tests_of() {
-  awk -v wanted="$1" '
-    function acceptance_step(path) {
-      if (path ~ /\/(StartHere|FirstCheckpoint|Launcher)Test\./) return "first-use"
-      if (path ~ /\/publishing\//) return "packages"
-      if (path ~ /\/(containers|ide|maven)\//) return "platforms"
-      if (path ~ /\/(ReproducibleBuild|BundledRuntime|SystemdUnit)Test\./) return "platforms"
-      return "acceptance"
-    }
-    function step(path) {
-      if (path ~ /^acceptance\//) return acceptance_step(path)
-      if (path ~ /\/(Term|LastReleaseUpdate)Test\./) return "term-and-update"
-      if (path ~ /\/(CloneUpdate|RebuiltExercise|Released(Clone|Handout|Programs))Test\./) return "upgrades"
-      if (path ~ /\/WrongSolutionsTest\./) return "wrong-servers"
-      if (path ~ /\/project\/proof\//) return "project-checks"
-      if (path ~ /\/(Linearizability|Membership|Partition|RaftSnapshot)StageTest\./) return "project-checks"
-      if (path ~ /\/(Grade|ReleasedGrading)Test\./) return "course"
-      if (path ~ /\/workshop\/(grade|handout|judge|proof|similarity)\//) return "instructor-tools"
-      if (path ~ /^(final|embedded)\//) return "server"
-      if (path ~ /^(exercises|solutions)\/project\//) return "project"
-      return "course"
-    }
-    NR == FNR && /.#/ { sub(/\r$/, ""); split($0, part, "#"); methods[part[1]] = methods[part[1]] $0 "\n"; next }
-    NR == FNR { sub(/\r$/, ""); slow[$0]; next }
-    { entry = $0 }
-    sub(/.*\/src\/test\/java\//, "", entry) && (entry in slow || /^acceptance\/.*Test\.java$/) {
-      if (step($0) == wanted) print entry
-    }
-    # A single method always runs in a default stage.
-    entry in methods {
-      if ((/^(final|embedded)\// ? "server" : /^[a-z]*\/project\// ? "project" : "course") == wanted) printf "%s", methods[entry]
-    }
-  ' coursekit/slow-tests.txt "$scratch/files" | paste -sd,
-}
+# The build, the test kit and the weeks' reference solutions.
+base=(
+  '*pom.xml' .mvn .ci/run '.ci/*.sh' '!.ci/steps.sh' .gitattributes .gitignore LICENSE
+  coursekit/{testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
+  'solutions/week*'
+)
+server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
+# The course proof is the part of the workshop that does not grade.
+prover=(
+  "${server[@]}" coursekit/lessons/src/main
+  "$workshop/"{course,hunt,lesson,mutant,proof,starter}
+)
+# Everything that a learner works on, and its solutions.
+course=(
+  "${server[@]}" 'week*' exercises solutions coursekit/{lessons/src/main,retired,Doctor.java}
+  "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
+)
+
+# These architecture and API tests compare the code with the manual.
+step lint lint
+  paths '*'
+  runs lint_scripts
+  tests workshop/compatibility RoomsTest ReleasedNamesTest LintTest CiStepsTest
+  proofs sync
+
+step java lint
+  paths '*' '!docs' '!*.md'
+  runs lint_java
+  tests workshop/rooms SlowTestListTest
+
+step server server
+  paths "${server[@]}" final embedded plugin-api benchmark examples serve serve.cmd compare
+  runs install_page_tests test_io_threads
+  tests {final,embedded,plugin-api,benchmark}/src
+
+step learner-tools course
+  paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator}
+  paths '!week*/src/test' "!$fingerprints/tests/week*"
+  tests coursekit/{testkit,lessons,raft,simulator}
+
+# Also the authors' tools, and those tests of the learner's tools that read the weeks' tests.
+step grader course
+  paths "${course[@]}" coursekit '!coursekit/slow-tests.txt' .ci .github/workflows
+  tests coursekit/workshop CourseTestsTest GivenCodeFilterTest LabListTest
+
+step term-and-update journeys
+  paths '*'
+  clones
+  tests TermTest LastReleaseUpdateTest
+
+step first-use journeys
+  paths '*'
+  clones
+  tests StartHereTest FirstCheckpointTest acceptance/LauncherTest
+
+step project project
+  paths "${base[@]}" coursekit/lessons/src/main {exercises,solutions,coursekit/retired}/project
+  paths "$fingerprints/*/project.*"
+  tests {exercises,solutions}/project
+
+# A page can link to any file, and the book shows it.
+step pages proofs
+  paths '*'
+  tests BookTest CommandCheckTest DocumentedCommandsTest HandoutPagesTest RealClusterTest
+  tests SyllabusPageTest TrackHoursTest
+  proofs lessons
+
+for module in week01-cache week02-ttl-lru week03-replication week05-sharding week07-raft; do
+  week=${module%%-*}
+  step "$week" proofs
+    paths "${prover[@]}" {,coursekit/retired/}"$module" "$fingerprints/*/"{"$week*",retired.zip}
+    tests "$module"
+    proofs {red,order}:"$week"
+done
+
+step drills proofs
+  paths "${prover[@]}" {,solutions/}exercises '!exercises/'{project,system-design} '*pom.xml'
+  paths "$fingerprints/*/exercises.*"
+  tests exercises/src
+  proofs {red,order}:exercises
+
+step designs proofs
+  paths "${prover[@]}" {exercises,solutions}/system-design "$fingerprints/*/system-design.*"
+  tests exercises/system-design
+  proofs {red,order}:design
+
+# The remaining steps run before a release.
+
+step acceptance acceptance
+  paths '*'
+  clones
+  tests acceptance/src
+
+step instructor-tools grading
+  paths '*'
+  tests {Autograder,Cheating,DebuggingHabits,MachineFailure,Court,GermanGrader,Orphans}Test
+  tests {Class,ClassPoints,Project,Retired,Week}GradingTest
+  tests {DecompiledReference,Handout,ReferenceSimilarity,DesignLabs,Prove}Test
+
+step project-checks grading
+  paths '*'
+  tests {Linearizability,Membership,Partition,RaftSnapshot}StageTest
+  tests {OwnRaft,PythonHost,Rediscover}StagesTest {Misbehaving,Slow}ServerTest
+  tests {OptionalFeatures,ReadableFailure,RealServers,ReferenceLimits,Starters,WeekSnapshots}Test
+
+step wrong-servers mutants
+  paths '*'
+  tests WrongSolutionsTest
+
+step upgrades compatibility
+  paths '*'
+  clones
+  tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout,Programs}Test
+
+step platforms compatibility
+  paths '*'
+  clones
+  tests acceptance/{containers,ide,maven} {ReproducibleBuild,BundledRuntime,SystemdUnit}Test
+
+step hosted-book publishing
+  paths '*'
+  clones
+  runs dry_run_book
+
+step packages publishing
+  paths '*'
+  clones
+  tests acceptance/publishing
+
+step image publishing
+  paths '*'
+  clones
+  runs dry_run_image

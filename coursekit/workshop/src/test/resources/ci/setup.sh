@@ -2,7 +2,7 @@
 # Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
 #   MACHINE   the description of the machine
 #   FAIL_ON   Maven fails if its arguments contain this text
-#   DURING    a command that runs during each build, and fails it by failing
+#   DURING    a command that runs during each build but the shared one, and fails it by failing
 jdk=/none
 tools=/none
 REDISCOVER_MAVEN_3_9=/none
@@ -20,11 +20,17 @@ install_node_modules() {
 }
 
 mvn() {
-  eval "${DURING:-}" || return
   case $* in
-    *-Dproof=sync*) ;;
-    *-Dsurefire.includesFile=*) cat "$scratch/tests" >>"$TMPDIR/tests-run" ;;
+    '-B -q test-compile')
+      for module in final week01-cache; do
+        mkdir -p $module/target/{maven-status,classes}
+        touch $module/target/classes/{Built.class,resource.txt}
+      done
+      return
+      ;;
+    *-Dsurefire.includesFile=*) cat "$scratch/includes" >>"$TMPDIR/tests-run" ;;
   esac
+  eval "${DURING:-}" || return
   [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]]
 }
 

@@ -98,7 +98,8 @@ public final class TestSummary {
         (reason, count) -> text.append("skipped " + count + ": " + reason + "\n"));
     text.append("The tests' output is in each module's target/surefire-reports.\n");
     if (tier.equals("fast")) {
-      text.append("This was the fast tier. To include the slow tests: mvn verify -Pfull\n");
+      text.append("Left out: the slow tests, and all but a smoke test of each course tool.\n");
+      text.append("To include them: mvn verify -Pfull\n");
     }
     int skipped = skippedByReason.values().stream().mapToInt(Integer::intValue).sum();
     return text + (passed + " passed, " + failed.size() + " failed, " + skipped + " skipped\n");

@@ -67,7 +67,7 @@ class CiRunTest {
   @Test
   void publishingRunsAlone() throws Exception {
     assertThat(checkout.succeed(".ci/run publishing")).contains("book built", "image built");
-    assertThat(checkout.testsRun()).containsExactly("a/publishing/NotesTest.java");
+    assertThat(checkout.testsRun()).containsExactly("acceptance/publishing/NotesTest.java");
   }
 
   /// The record outlives the checkout that holds the proof's report.
@@ -101,34 +101,51 @@ class CiRunTest {
     "MACHINE=other .ci/run lint",
     "XDG_CACHE_HOME=$PWD/../empty .ci/run lint",
     "rm week02-ttl-lru/pom.xml; .ci/run lint",
-    "chmod +x week02-ttl-lru/pom.xml; .ci/run lint",
-    "FAIL_ON=lint .ci/run --all lint >/dev/null || .ci/run lint"
+    "chmod +x week02-ttl-lru/pom.xml; .ci/run lint"
   })
   void recordDoesNotApply(String command) throws Exception {
     checkout.succeed(".ci/run lint");
     assertThat(table(checkout.succeed(command))).contains("lint passed");
   }
 
-  /// Each row is a file, and the only steps that are still skipped after a change to it.
-  @ParameterizedTest
-  @CsvSource({
-    "week02-ttl-lru/week2/2.1-ttl.md, server project",
-    "week01-cache/src/main/java/FirstStore.java, server project",
-    "exercises/src/main/java/Glob.java, server project",
-    "exercises/system-design/src/main/java/Feed.java, server project",
-    "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, server project",
-    "exercises/project/src/main/java/Main.java, server",
-    "final/src/main/java/Set.java, project",
-    "docs/java-client.md, project",
-    "solutions/week01-cache/src/main/java/Dict.java, ''",
-    "coursekit/lessons/src/main/java/Wire.java, ''",
-    "final/pom.xml, ''",
-    "unknown/file, ''"
-  })
-  void changeInvalidatesTheStepsThatDependOnIt(String file, String steps) throws Exception {
-    checkout.succeed(".ci/run");
-    checkout.write(file, "changed");
-    assertThat(String.join(" ", skipped(checkout.succeed(".ci/run")))).isEqualTo(steps);
+  @Test
+  void failureErasesAnEarlierPass() throws Exception {
+    checkout.succeed(".ci/run project");
+    assertThat(checkout.run("FAIL_ON=verify .ci/run --all project").status()).isOne();
+    assertThat(table(checkout.succeed(".ci/run project"))).contains("project passed");
+  }
+
+  @Test
+  void changeRerunsOnlyTheStepsThatReadIt_onOneBuild() throws Exception {
+    checkout.succeed(".ci/run proofs");
+    checkout.write("week01-cache/src/test/java/a/FastTest.java", "");
+    checkout.succeed("echo a/FastTest.java >>coursekit/slow-tests.txt");
+    checkout.write("exercises/glob.md", "changed");
+
+    String output = checkout.succeed(".ci/run proofs");
+
+    assertThat(skipped(output)).containsExactly("week02", "week03", "week05", "week07", "designs");
+    assertThat(output)
+        .containsOnlyOnce("mvn -q test-compile")
+        .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01,order:week01");
+  }
+
+  @Test
+  void stepGetsOnlyTheClassesOfItsInputs() throws Exception {
+    checkout.write("final/src/main/java/Built.java", "");
+    checkout.write("week01-cache/src/main/java/Built.java", "");
+    assertThat(checkout.succeed("DURING='find . -type f' .ci/run server"))
+        .contains("final/target/classes/Built.class")
+        .doesNotContain("week01-cache/target/classes", "resource.txt");
+  }
+
+  @Test
+  void slowTestWithoutAStepFails() throws Exception {
+    checkout.write("new-module/src/test/java/a/NewTest.java", "");
+    checkout.succeed("echo a/NewTest.java >>coursekit/slow-tests.txt");
+    TestShell.Result result = checkout.run(".ci/run lint");
+    assertThat(result.status()).isOne();
+    assertThat(result.output()).contains("No step of .ci/steps.sh runs new-module/");
   }
 
   @Test
@@ -137,7 +154,7 @@ class CiRunTest {
       checkout.write(file, "text");
     }
     assertThat(checkout.run("DURING='cat docs/new.md' .ci/run server").status()).isOne();
-    assertThat(checkout.run("DURING='ls final/target' .ci/run server").status()).isOne();
+    assertThat(checkout.run("DURING='ls final/target/Old.class' .ci/run server").status()).isOne();
     checkout.succeed("DURING='cat final/New.java' .ci/run server");
   }
 
@@ -175,10 +192,10 @@ class CiRunTest {
 
   @Test
   void slowMethodRunsOnce_inADefaultStage() throws Exception {
-    String test = "a/workshop/grade/QuickTest.java";
-    checkout.write("coursekit/workshop/src/test/java/" + test, "");
+    String test = "a/project/proof/QuickTest.java";
+    checkout.write("solutions/project/src/test/java/" + test, "");
     checkout.succeed("printf '" + test + "#%s\\n' one two >>coursekit/slow-tests.txt");
-    checkout.succeed(".ci/run course");
+    checkout.succeed(".ci/run project");
     assertThat(checkout.testsRun()).contains(test + "#one", test + "#two").doesNotContain(test);
     checkout.succeed(".ci/run server project grading");
     assertThat(checkout.testsRun()).doesNotHaveDuplicates();
@@ -196,8 +213,8 @@ class CiRunTest {
   @Test
   void stepWhoseInputsChangedMeanwhile_isNotRecorded() throws Exception {
     checkout.succeed("DURING='touch New.java' .ci/run lint");
-    assertThat(table(checkout.succeed(".ci/run lint"))).contains("lint passed");
-    assertThat(table(checkout.succeed("rm New.java; .ci/run lint"))).contains("lint passed");
+    assertThat(skipped(checkout.succeed(".ci/run lint"))).doesNotContain("lint");
+    assertThat(skipped(checkout.succeed("rm New.java; .ci/run lint"))).doesNotContain("lint");
   }
 
   @Test

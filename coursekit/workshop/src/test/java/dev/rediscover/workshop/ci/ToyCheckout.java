@@ -17,14 +17,23 @@ import java.util.stream.Stream;
 final class ToyCheckout {
   /// The slow tests of a default run, with their modules.
   static final Map<String, String> DEFAULT_TESTS =
-      Map.of(
-          "a/ServerTest.java", "final",
-          "a/WeekTest.java", "week01-cache",
-          "a/workshop/grade/GradeTest.java", "coursekit/workshop",
-          "a/workshop/handout/TermTest.java", "coursekit/workshop",
-          "a/StartHereTest.java", "acceptance",
-          "a/StageTest.java", "exercises/project",
-          "a/NewTest.java", "new-module");
+      Map.ofEntries(
+          Map.entry("a/ServerTest.java", "final"),
+          Map.entry("a/Week1Test.java", "week01-cache"),
+          Map.entry("a/Week2Test.java", "week02-ttl-lru"),
+          Map.entry("a/Week3Test.java", "week03-replication"),
+          Map.entry("a/Week5Test.java", "week05-sharding"),
+          Map.entry("a/Week7Test.java", "coursekit/retired/week07-raft"),
+          Map.entry("a/DrillTest.java", "exercises"),
+          Map.entry("a/DesignTest.java", "exercises/system-design"),
+          Map.entry("a/StageTest.java", "exercises/project"),
+          Map.entry("a/HintTest.java", "coursekit/lessons"),
+          Map.entry("a/LintTest.java", "coursekit/workshop"),
+          Map.entry("a/SlowTestListTest.java", "coursekit/workshop"),
+          Map.entry("a/BookTest.java", "coursekit/workshop"),
+          Map.entry("a/GradeTest.java", "coursekit/workshop"),
+          Map.entry("a/TermTest.java", "coursekit/workshop"),
+          Map.entry("a/StartHereTest.java", "acceptance"));
 
   /// The tests that `--all` adds.
   static final Map<String, String> RELEASE_TESTS =
@@ -35,8 +44,8 @@ final class ToyCheckout {
           "a/PartitionStageTest.java", "exercises/project",
           "a/ReleasedCloneTest.java", "coursekit/workshop",
           "a/project/proof/WrongSolutionsTest.java", "solutions/project",
-          "a/ide/ImportTest.java", "acceptance",
-          "a/publishing/NotesTest.java", "acceptance");
+          "acceptance/ide/ImportTest.java", "acceptance",
+          "acceptance/publishing/NotesTest.java", "acceptance");
 
   private final Path folder;
   private final Path root;
@@ -65,7 +74,8 @@ final class ToyCheckout {
     var tests = new TreeMap<>(DEFAULT_TESTS);
     tests.putAll(RELEASE_TESTS);
     tests.forEach((test, module) -> write(module + "/src/test/java/" + test, ""));
-    tests.values().removeIf("acceptance"::equals);
+    write("coursekit/workshop/smoke-tests.txt", "");
+    tests.values().removeAll(List.of("acceptance", "coursekit/workshop"));
     write("coursekit/slow-tests.txt", String.join("\n", tests.keySet()) + "\n");
     succeed("chmod +x .ci/lint distribution/release/* && git init --quiet");
     commit();

@@ -8,20 +8,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// A slow test that is renamed or moved must not slip into the fast tier unnoticed.
+/// A test that is renamed or moved must not change its tier unnoticed.
 class SlowTestListTest {
-  @Test
-  void everyEntry_namesATestClassOrOneOfItsMethods() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"slow", "testkit/smoke", "lessons/smoke", "simulator/smoke", "workshop/smoke"})
+  void everyEntry_namesATestClassOrOneOfItsMethods(String list) throws IOException {
     List<Path> sources = Repository.javaFiles();
     List<String> entries =
-        Files.readAllLines(Repository.root().resolve("coursekit/slow-tests.txt")).stream()
+        Files.readAllLines(Repository.root().resolve("coursekit/" + list + "-tests.txt")).stream()
             .filter(line -> !line.isBlank() && !line.startsWith("#"))
             .toList();
     assertThat(entries).isNotEmpty();
     assertThat(entries.stream().filter(entry -> sources.stream().noneMatch(s -> has(s, entry))))
-        .as("entries of slow-tests.txt without a source file or method")
+        .as("entries without a source file or method")
         .isEmpty();
   }
 

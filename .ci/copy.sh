@@ -1,0 +1,31 @@
+# shellcheck shell=bash disable=SC2154
+# Copies a step's inputs, so that its result cannot depend on any other file. All copies start from
+# one build. They use the same folder in turn, because the compiler records absolute paths.
+
+# Copies the inputs that compute_key has listed into the new folder $1.
+copy_inputs() {
+  local build=$scratch/build-$tree
+  if [ ! -d "$build" ]; then
+    with_index checkout-index --all --prefix="$1/" &&
+      (cd "$1" && maven -q test-compile) && mv "$1" "$build" || return
+  fi
+  mkdir "$1" &&
+    (cd "$build" && { cut -f2 "$scratch/inputs" && compiled_inputs; } | xargs -d '\n' cp -a --parents -t "$1")
+}
+
+# Prints the compiler's output for each source root that has inputs. If some of its sources are
+# missing, Maven compiles it again. Resources are left out, because Maven would not delete them.
+compiled_inputs() {
+  local status module
+  find . -path '*/target/maven-status' -printf '%P\n' | while read -r status; do
+    module=${status%/target/*}
+    echo "$status"
+    if grep -q $'\t'"$module/src/main/java/" "$scratch/inputs"; then
+      find "$module/target" -path '*/target/classes/*.class'
+    fi
+    # A solution compiles the tests of the learner's module of the same name.
+    if grep -q "${module##*/}/src/test/java/" "$scratch/inputs"; then
+      find "$module/target" -path '*/target/test-classes/*.class'
+    fi
+  done
+}
