@@ -18,7 +18,7 @@ class LastReleaseUpdateTest {
 
   @Test
   void firstWeekKeepsItsPoints(@TempDir Path folder) throws Exception {
-    var clone = new SolvedClone(folder, "1.3.0", "f7e1e1f0f");
+    var clone = new SolvedClone(folder, "1.4.0", "029e74a6b");
     List<Solved> solved = clone.solved().stream().filter(e -> e.module().equals(MODULE)).toList();
 
     clone.update();
