@@ -16,6 +16,9 @@ record Release(String resources, String host, int firstPort) {
   /// Release 1.1.0, commit 43442734.
   static final Release FORMAT_2 = new Release("/released/1.1.0/", "127.83.202.2", 21911);
 
+  /// Release 1.4.0, commit 029e74a6b.
+  static final Release FORMAT_5 = new Release("/released/1.4.0/", "127.83.202.5", 21411);
+
   int port(int node) {
     return firstPort + node;
   }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// Thread: one.
 final class ReleasedDataMaker {
   /// The newest release. The fixtures of earlier ones are never made again.
-  private static final Release RELEASE = Release.FORMAT_2;
+  private static final Release RELEASE = Release.FORMAT_5;
 
   private static final String HOST = RELEASE.host();
 

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `./course` continues from the files that releases 1.2.0 (commit 5f4f6251) and 1.3.0 (commit
-/// f7e1e1f0f) wrote in a clone.
+/// `./course` continues from the files that releases 1.2.0 (commit 5f4f6251), 1.3.0 (f7e1e1f0f)
+/// and 1.4.0 (029e74a6b) wrote in a clone.
 ///
 /// Each `released/VERSION/progress.zip` has those files, without caches. Never regenerate it. The
 /// clone had solved `lru-cache`, week 2 except for step 2.8.2, and p1.1 in Python only. It ran:
@@ -41,10 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// ./course mock design news-feed; ./course mock next
 /// ```
 ///
-/// The clone of 1.3.0 had also solved and tested the retired 7.0. Its zip includes the learner's
-/// code, because a result of that release counts only while its fingerprint matches.
+/// Since 1.3.0, the clone had also solved and tested the retired 7.0. Its zip includes the
+/// learner's code, because a result counts only while its fingerprint matches.
 @ParameterizedClass
-@ValueSource(strings = {"1.2.0", "1.3.0"})
+@ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0"})
 class ReleasedProgressTest {
   @Parameter private String release;
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The grader resumes from the `records` folders that releases 1.1.0 (commit 43442734), 1.2.0
-/// (5f4f6251) and 1.3.0 (f7e1e1f0f) wrote. The first graded a module, and the others a week.
+/// (5f4f6251), 1.3.0 (f7e1e1f0f) and 1.4.0 (029e74a6b) wrote. The first graded a module, and the
+/// others a week.
 ///
 /// [ReleasedGradingMaker] made each `released/VERSION/grading.zip` with that commit's grader. A
 /// record is valid only for the same tests, limits and sources, so the zip also has the toy course,
@@ -30,7 +31,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// regenerate them with a newer build.
 @Timeout(600)
 @ParameterizedClass
-@CsvSource({"1.1.0, week01, week01", "1.2.0, 1, week01-week1", "1.3.0, 1, week01-week1"})
+@CsvSource({
+  "1.1.0, week01, week01",
+  "1.2.0, 1, week01-week1",
+  "1.3.0, 1, week01-week1",
+  "1.4.0, 1, week01-week1"
+})
 class ReleasedGradingTest {
   /// The modification time of the unpacked files, which shows whether the grader wrote one again.
   private static final FileTime UNPACKED = FileTime.fromMillis(1_000_000_000_000L);
@@ -86,11 +92,12 @@ class ReleasedGradingTest {
   }
 
   @Test
-  void aRecordOfTheOutputLimitIsDiscarded() {
+  void aRecordOfTheOutputLimitIsDiscarded_unlessItsGraderHadNoLimit() {
     Path week = records.resolve(recordsFolder);
     var json = JsonParser.parseString(Texts.read(week.resolve("flooding.json"))).getAsJsonObject();
 
-    assertThat(new Records(week).judged("flooding", json.get("print").getAsString())).isEmpty();
+    assertThat(new Records(week).judged("flooding", json.get("print").getAsString()).isPresent())
+        .isEqualTo(release.equals("1.4.0"));
   }
 
   /// These two affect how later submissions run, but no grade shows them.

@@ -30,15 +30,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Each `released/VERSION/handout.bundle` is a git bundle of the repository that [HandoutCommand]
 /// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`: in release 1.1.0 at commit
 /// 43442734, and in release 1.2.0 at commit 5f4f6251 with `-Dhandout.references=needed`. Release
-/// 1.3.0, at commit f7e1e1f0f, had the same options as 1.2.0, but `-Dweek=3`. To keep each bundle
-/// small, files were removed from its only commit with `git rm` and `git commit --amend --no-edit`.
+/// 1.3.0, at commit f7e1e1f0f, had the same options as 1.2.0, but `-Dweek=3`, and so had 1.4.0, at
+/// commit 029e74a6b. To keep each bundle small, files were removed from its only commit with
+/// `git rm` and `git commit --amend --no-edit`.
 /// The commit message and these files remain as they were written:
 ///
 /// - the files at the root, `.mvn`, `.github` and `coursekit/handout.properties`;
 /// - week 1's POM and starters, and in 1.1.0 its outlines and compiled reference;
 /// - the sources of the learner tools, because a clone updates itself with its own version of them.
 ///   In 1.2.0, these are only `desk`, `build`, `source` and `ExerciseId`, and 1.3.0 adds `update`;
-/// - in 1.3.0, the retired starters and their page.
+/// - in 1.3.0, the retired starters and their page;
+/// - in 1.4.0, the package `history`, and the lists of points and retired exercises.
 ///
 /// Never regenerate them with a newer build.
 @Timeout(900)
@@ -72,7 +74,12 @@ class ReleasedHandoutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.1.0, 1, true, main", "1.2.0, 1, false, main", "1.3.0, 3, false, given"})
+  @CsvSource({
+    "1.1.0, 1, true, main",
+    "1.2.0, 1, false, main",
+    "1.3.0, 3, false, given",
+    "1.4.0, 3, false, given"
+  })
   void nextReleaseReachesAStudentWhoKeepsAllWork(
       String release, int week, boolean hasAllReferences, String givenRoot) throws Exception {
     TestShell handout = handoutOf(release);
@@ -80,6 +87,11 @@ class ReleasedHandoutTest {
     var repository = new HandoutRepository(handout.folder());
     assertThat(repository.settings())
         .contains(new HandoutSettings(week, "autumn-27", "../handout", hasAllReferences));
+
+    ClassPoints points =
+        Files.exists(handout.folder().resolve(ClassPoints.FILE))
+            ? pointsIn(handout.folder())
+            : PointLists.released(course.root());
 
     TestShell student = cloneOf("handout", "student");
     Path store = student.folder().resolve(STORE);
@@ -114,8 +126,7 @@ class ReleasedHandoutTest {
     assertThat(student.folder().resolve(RECORDS)).content().contains("int mine;");
     assertThat(student.git("ls-files", "retired", "coursekit/retired")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
-    assertThat(List.of(pointsIn(student.folder()), pointsIn(course.root())))
-        .containsOnly(PointLists.released(course.root()));
+    assertThat(List.of(pointsIn(student.folder()), pointsIn(course.root()))).containsOnly(points);
   }
 
   private static ClassPoints pointsIn(Path repository) {
