@@ -122,7 +122,9 @@ final class Resemblance {
   }
 
   private static List<String> run(List<String> command, String failure) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Process process = builder.start();
     process.getOutputStream().close();
     List<String> lines = process.inputReader().readAllLines();
     if (process.onExit().join().exitValue() != 0) {

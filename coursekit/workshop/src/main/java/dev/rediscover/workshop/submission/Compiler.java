@@ -8,12 +8,16 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Compiles submissions in a process of its own, which is started again when one of them ends it.
@@ -23,12 +27,15 @@ public final class Compiler implements AutoCloseable {
   /// The exit status of `-XX:+ExitOnOutOfMemoryError`.
   private static final int HEAP_FULL = 3;
 
+  private static final int MESSAGE_BYTES = 1000;
+
   private final List<Path> classpath;
   private final Duration cpuLimit;
   private final Duration wallLimit;
   private Process process;
   private DataInputStream in;
   private DataOutputStream out;
+  private CompletableFuture<String> errors;
 
   /// A compiler whose process starts with the first submission.
   ///
@@ -74,12 +81,16 @@ public final class Compiler implements AutoCloseable {
       }
       return new Compiled(classes, error, errorsByFile);
     } catch (IOException ended) {
-      close();
+      // Unlike the process, its handle leaves standard error open.
+      running.toHandle().destroyForcibly();
       int status = running.onExit().join().exitValue();
+      String message = errors.join();
+      close();
       if (isOverLimit.get() || status == HEAP_FULL) {
         return new Compiled(Map.of(), "compiling it takes too much CPU time or memory", Map.of());
       }
-      throw new GraderFailure("the compiler was killed or stalled (exit status " + status + ")");
+      throw new GraderFailure(
+          "the compiler exited with status " + status + (message.isEmpty() ? "" : ": " + message));
     } finally {
       alarm.interrupt();
     }
@@ -113,10 +124,23 @@ public final class Compiler implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(Compiling.class.getName());
     classpath.forEach(path -> command.add(path.toString()));
-    var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-    process = Unchecked.get(builder::start);
+    process = Unchecked.get(new ProcessBuilder(command)::start);
+    InputStream stream = process.getErrorStream();
+    errors =
+        CompletableFuture.supplyAsync(() -> beginning(stream), Thread.ofPlatform().daemon()::start);
     in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
     out = new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
+  }
+
+  /// Reads a stream to its end, so that the writer never blocks, and returns its first bytes.
+  private static String beginning(InputStream stream) {
+    try {
+      byte[] first = stream.readNBytes(MESSAGE_BYTES);
+      stream.transferTo(OutputStream.nullOutputStream());
+      return new String(first, StandardCharsets.UTF_8).strip();
+    } catch (IOException closed) {
+      return "";
+    }
   }
 
   /// Ends the process.

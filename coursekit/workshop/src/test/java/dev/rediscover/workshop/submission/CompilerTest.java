@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("changes the class path property")
 @Timeout(600)
 class CompilerTest {
   private static final Duration LONG = Duration.ofHours(1);
@@ -33,6 +35,18 @@ class CompilerTest {
   void sourcesThatUseUpTheCpuTime_doNotCompile() {
     try (var compiler = new Compiler(List.of(), Duration.ZERO, LONG)) {
       assertThat(compiler.compile(ENDLESS).error()).contains("too much CPU time");
+    }
+  }
+
+  @Test
+  void compilerThatCannotStart_isQuoted() {
+    String classPath = System.setProperty("java.class.path", "missing");
+    try (var compiler = new Compiler(List.of())) {
+      assertThatThrownBy(() -> compiler.compile(Map.of()))
+          .isInstanceOf(GraderFailure.class)
+          .hasMessageContaining("ClassNotFoundException");
+    } finally {
+      System.setProperty("java.class.path", classPath);
     }
   }
 
