@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.history.CourseHistory;
+import dev.rediscover.lessons.history.GitProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,15 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// What git knows of the learner's repository. Where there is no git, or no repository, it knows nothing.
 public final class Git {
   /// What came of a call.
   ///
-  /// @param code git's exit code; -1 where there is no git, or it took too long
-  /// @param text what it printed, errors included
+  /// @param code git's exit code; -1 if it could not be run
+  /// @param text its standard output, followed by its standard error only if it failed
   public record Answer(int code, String text) {
     /// Whether git did what it was asked for.
     public boolean isGood() {
@@ -42,52 +43,65 @@ public final class Git {
 
   /// Calls git and waits as long as a fetch may take.
   public Answer run(String... arguments) {
-    return run(ProcessBuilder.Redirect.PIPE, ProcessBuilder.Redirect.PIPE, arguments);
+    return call("", arguments);
   }
 
   /// Calls git with standard input, and returns its output without any warnings.
   ///
   /// @throws UncheckedIOException with git's message if it fails
   public String pipe(String input, String... arguments) {
+    Answer answer = call(input, arguments);
+    if (!answer.isGood()) {
+      String message = answer.text().strip();
+      throw new UncheckedIOException(
+          "git " + String.join(" ", arguments) + " failed:\n" + message, new IOException(message));
+    }
+    return answer.text();
+  }
+
+  /// Prefixes a command with this repository's author. A missing name or email address is derived
+  /// from `role`.
+  public String[] identified(String role, String... command) {
+    var all = new ArrayList<>(setting("user.name", role));
+    all.addAll(setting("user.email", role.toLowerCase(Locale.ROOT) + "@localhost"));
+    all.addAll(List.of(command));
+    return all.toArray(String[]::new);
+  }
+
+  /// The command that merges into the user's branch, whatever its `mergeOptions` are. It does not
+  /// fast-forward over an ignored file.
+  public static String[] merge(String... arguments) {
+    var all = new ArrayList<>(List.of("merge", "--quiet", "--commit", "--no-squash", "--no-edit"));
+    all.addAll(List.of("--no-gpg-sign", "--no-verify-signatures", "--no-overwrite-ignore"));
+    all.addAll(List.of(arguments));
+    return all.toArray(String[]::new);
+  }
+
+  private List<String> setting(String key, String fallback) {
+    String value = pipe("", "config", "--default=", "--get", key).strip();
+    return List.of("-c", key + "=" + (value.isEmpty() ? fallback : value));
+  }
+
+  private Answer call(String input, String... arguments) {
     try {
       File in = Files.createTempFile("git", ".in").toFile();
       File errors = Files.createTempFile("git", ".err").toFile();
       try {
         Files.writeString(in.toPath(), input);
-        Answer answer =
-            run(ProcessBuilder.Redirect.from(in), ProcessBuilder.Redirect.to(errors), arguments);
-        if (!answer.isGood()) {
-          throw new IOException(
-              new String(Files.readAllBytes(errors.toPath()), StandardCharsets.UTF_8).strip());
+        Process git =
+            GitProcess.in(root, arguments).redirectInput(in).redirectError(errors).start();
+        String text = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int code = git.waitFor();
+        if (code != 0) {
+          text += new String(Files.readAllBytes(errors.toPath()), StandardCharsets.UTF_8);
         }
-        return answer.text();
+        return new Answer(code, text);
       } finally {
         // This may fail on Windows, where a background process of git keeps them open.
         in.delete();
         errors.delete();
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "git " + String.join(" ", arguments) + " failed:\n" + e.getMessage(), e);
-    }
-  }
-
-  private Answer run(
-      ProcessBuilder.Redirect input, ProcessBuilder.Redirect errors, String... arguments) {
-    var command = new ArrayList<>(List.of("git", "-C", root.toString()));
-    command.addAll(List.of(arguments));
-    try {
-      Process git =
-          new ProcessBuilder(command)
-              .redirectInput(input)
-              .redirectError(errors)
-              .redirectErrorStream(errors == ProcessBuilder.Redirect.PIPE)
-              .start();
-      git.getOutputStream().close();
-      String text = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      boolean ended = git.waitFor(600, TimeUnit.SECONDS);
-      return new Answer(ended ? git.exitValue() : -1, text);
-    } catch (IOException | UncheckedIOException e) {
       return new Answer(-1, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

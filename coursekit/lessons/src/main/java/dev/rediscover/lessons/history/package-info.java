@@ -1,4 +1,4 @@
-/// Compares the files of Git commits. Like the rest of the updater, it uses only the JDK.
+/// Starts Git and compares the files of commits. Like the updater, it uses only the JDK.
 @NullMarked
 package dev.rediscover.lessons.history;
 

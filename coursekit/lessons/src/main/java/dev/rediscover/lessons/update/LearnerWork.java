@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /// Commits the learner's sources and edited course files before an update. Any other file may be
 /// private, so it stays as it is, even if it is tracked or staged.
@@ -42,6 +43,8 @@ public final class LearnerWork {
       boolean isKnown = isInSourceFolder(path) || course.stream().anyMatch(tree -> tree.has(path));
       (path.matches(SOURCES) || (isTracked && isKnown) ? work : others).add(path);
     }
+    work.addAll(untrackedCourseFiles(clone, course));
+    others.removeAll(work);
     clone.pipe(String.join("\0", work), "update-index", "--add", "--remove", "-z", "--stdin");
     // git status also names files in which only the line endings differ.
     work.retainAll(clone.list("diff-index", "--cached", "--name-only", "-z", "HEAD"));
@@ -53,6 +56,21 @@ public final class LearnerWork {
     }
     lines.addAll(summary("These files were left as they are, and not committed:", others));
     return lines;
+  }
+
+  /// The course files that an ignore rule, such as `build/`, has kept out of a copy's first commit.
+  /// Apart from sources, a file counts only if Git already has its contents, so none is private.
+  private static List<String> untrackedCourseFiles(WorkingCopy clone, List<Tree> course) {
+    List<String> paths =
+        clone.list("ls-files", "-z", "--others").stream()
+            .filter(path -> course.stream().anyMatch(tree -> tree.has(path)))
+            .toList();
+    String hashes = clone.pipe(String.join("\n", paths), "hash-object", "--stdin-paths");
+    List<String> objects = clone.pipe(hashes, "cat-file", "--batch-check").lines().toList();
+    return IntStream.range(0, paths.size())
+        .filter(i -> paths.get(i).matches(SOURCES) || !objects.get(i).endsWith(" missing"))
+        .mapToObj(paths::get)
+        .toList();
   }
 
   /// Only counts the unedited course files, which an old clone checks out to get this updater.

@@ -157,7 +157,7 @@ public final class RetiredWork {
 
   /// Adds the retired and shared classes to the learner's sources, which are keyed by path.
   public static void addClasses(Git git, UnaryOperator<String> read, Map<String, String> sources) {
-    for (String path : git.run("ls-files", "--", "*retired/*", SHARED).text().lines().toList()) {
+    for (String path : git.pipe("", "ls-files", "--", "*retired/*", SHARED).lines().toList()) {
       String own = ownPath(path);
       if (isMoved(path) && !sources.containsKey(MovedSource.given(own))) {
         sources.computeIfAbsent(own, _ -> read.apply(path));
@@ -189,7 +189,7 @@ public final class RetiredWork {
 
   private void write(String path, String text) {
     clone.write(path, text);
-    clone.must("add", "--", path);
+    clone.stage(path);
     staged.add(path);
     report.add("  " + path + " keeps your code.");
   }

@@ -176,7 +176,7 @@ public final class Update {
       return false;
     }
     clone.write(path, text);
-    clone.must("add", "--", path);
+    clone.stage(path);
     lines.add("  " + path + " keeps the imports that your code uses.");
     return true;
   }
@@ -221,7 +221,7 @@ public final class Update {
       lines.add("  ! " + path + " had a syntax error and was replaced. Yours is in kept/.");
     }
     clone.write(path, text);
-    clone.must("add", "--", path);
+    clone.stage(path);
     return !text.equals(theirs);
   }
 
@@ -313,8 +313,7 @@ public final class Update {
     String stay = "merge.directoryRenames=false";
     Git.Answer merged =
         git.run(clone.identified("-c", stay, "merge", "--quiet", "--no-commit", "--no-ff", newest));
-    String open =
-        clone.must("-c", "core.quotePath=false", "diff", "--name-only", "--diff-filter=U");
+    String open = clone.must("diff", "--name-only", "--diff-filter=U");
     if (!merged.isGood() && open.isEmpty()) {
       throw new UpdateError("git could not merge the latest version:\n" + merged.text().strip());
     }
@@ -390,7 +389,7 @@ public final class Update {
       lines.add("  " + path + " lacked given lines after an earlier update.");
       report(repair, path, course);
       clone.write(path, repair.text());
-      clone.must("add", "--", path);
+      clone.stage(path);
     });
     if (!repairs.isEmpty()) {
       clone.commit(REPAIR_SUBJECT);
@@ -438,14 +437,7 @@ public final class Update {
   /// A test that the learner changed or deleted is the course's again, also where git saw no conflict.
   private void restoreTests(String newest) {
     String[] changed = {
-      "-c",
-      "core.quotePath=false",
-      "diff",
-      "--cached",
-      "--name-only",
-      "--no-renames",
-      "--diff-filter=MD",
-      newest
+      "diff", "--cached", "--name-only", "--no-renames", "--diff-filter=MD", newest
     };
     for (String path : clone.must(changed).lines().filter(path -> path.matches(TESTS)).toList()) {
       Git.Answer mine = git.run("show", "HEAD:" + path);
@@ -470,8 +462,10 @@ public final class Update {
       if (theirs != null) {
         // Where both renamed a file, git has left its marks of a conflict in it.
         clone.must("checkout", "--theirs", "--", path);
+        clone.stage(path);
+      } else {
+        clone.must("rm", "--", path);
       }
-      clone.must(theirs == null ? "rm" : "add", "--", path);
       return;
     }
     if (path.matches(NOTES)) {
@@ -492,7 +486,7 @@ public final class Update {
       // Git writes the file, because it may be binary.
       clone.must("checkout", "--theirs", "--", path);
     }
-    clone.must("add", "--", path);
+    clone.stage(path);
   }
 
   private void keep(String path, String text) {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 
 /// Finds the repository that publishes the course, and fetches its latest version.
@@ -16,6 +17,13 @@ public final class Upstream {
 
   /// `HandoutLayout.PROPERTIES`. That class needs JSpecify, so this file cannot refer to it.
   private static final String HANDOUT = "coursekit/handout.properties";
+
+  private static final String REMOTE_BRANCHES = "refs/remotes/";
+
+  /// The status of `git ls-remote --exit-code` if it has read the repository but found no match.
+  private static final int NO_SUCH_REF = 2;
+
+  private static final int SHA1_DIGITS = 40;
 
   private final Path root;
   private final Git git;
@@ -33,10 +41,27 @@ public final class Upstream {
     Git.Answer reachable = git.run("ls-remote", "--exit-code", "--", url, "HEAD");
     if (!reachable.isGood()) {
       throw new UpdateError(
-          "There is no git repository at " + url + ":\n" + reachable.text().strip());
+          reachable.code() == NO_SUCH_REF
+              ? "The repository at " + url + " has no default branch."
+              : "git could not read " + url + ":\n" + reachable.text().strip());
     }
+    requireSameHash(reachable.text().indexOf('\t') == SHA1_DIGITS ? "sha1" : "sha256");
     String resolved = clone.must("ls-remote", "--get-url", "--", url);
     clone.must("remote", isSet() ? "set-url" : "add", "--", UPSTREAM, resolved);
+  }
+
+  /// Git cannot fetch between repositories with different hash algorithms.
+  private void requireSameHash(String course) {
+    String own = clone.must("rev-parse", "--show-object-format");
+    if (!own.equals(course)) {
+      throw new UpdateError(
+          String.join(
+              "\n",
+              "This repository uses " + own + " hashes, but the course uses " + course + ".",
+              "Start a new one. Your files stay, and your commits move to ../old-history.git:",
+              "  mv .git ../old-history.git",
+              WorkingCopy.setupSteps(course)));
+    }
   }
 
   public boolean isSet() {
@@ -46,9 +71,7 @@ public final class Upstream {
   /// Fetches the course, and returns the ref of its latest version.
   public String fetch() {
     followHandout();
-    Git.Answer upstream =
-        git.run("rev-parse", "--abbrev-ref", "--symbolic-full-name", "@{upstream}");
-    String tracked = upstream.isGood() ? upstream.text().strip() : "origin/HEAD";
+    String tracked = trackedBranch();
     String branch = isSet() && !tracked.startsWith(UPSTREAM + "/") ? UPSTREAM + "/HEAD" : tracked;
     String remote = branch.substring(0, Math.max(0, branch.indexOf('/')));
     // A shallow clone does not know what both versions have in common.
@@ -67,6 +90,16 @@ public final class Upstream {
     boolean isOwn =
         clone.isKnown(branch) && git.run("rev-parse", "--verify", "--quiet", head).isGood();
     return isOwn ? head : branch;
+  }
+
+  /// A branch may track nothing or a local branch, and a clone's only remote may have any name.
+  private String trackedBranch() {
+    Git.Answer tracked = git.run("rev-parse", "--symbolic-full-name", "@{upstream}");
+    if (tracked.isGood() && tracked.text().startsWith(REMOTE_BRANCHES)) {
+      return tracked.text().strip().substring(REMOTE_BRANCHES.length());
+    }
+    List<String> remotes = clone.must("remote").lines().toList();
+    return (remotes.size() == 1 ? remotes.getFirst() : "origin") + "/HEAD";
   }
 
   /// A handout may name the repository in which the instructor releases the later weeks.

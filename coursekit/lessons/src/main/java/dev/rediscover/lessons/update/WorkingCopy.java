@@ -26,22 +26,31 @@ public final class WorkingCopy implements GitPipe {
   }
 
   public void requireClone() {
+    Git.Answer usable = git.run(Files.exists(root.resolve(".git")) ? "rev-parse" : "version");
+    if (!usable.isGood()) {
+      throw new UpdateError("An update needs Git, which failed:\n" + usable.text().strip());
+    }
     if (!isClone()) {
       throw new UpdateError(
-          """
-          This folder is not the root of a git repository, so it cannot be updated.
-          Make it one, which keeps your weeks, project, drills and design labs:
-            git init
-            git add --all
-            git commit -m "My copy of the course"
-            ./course update URL
-          URL is the course's repository. Move any private files out of the folder first.\
-          """);
+          "This folder is not the root of a git repository, so it cannot be updated.\n"
+              + "Make it one, which keeps your weeks, project, drills and design labs:\n"
+              + setupSteps("sha1"));
     }
     if (!git.run("rev-parse", "--verify", "--quiet", "HEAD").isGood()) {
       throw new UpdateError(
           "This repository has no commit. Commit the course's files, then update.");
     }
+  }
+
+  /// The commands that turn the folder into a repository with the course's hash algorithm.
+  static String setupSteps(String objectFormat) {
+    return String.join(
+        "\n",
+        "  git init --object-format=" + objectFormat,
+        "  git add --all",
+        "  git commit -m \"My copy of the course\"",
+        "  ./course update URL",
+        "URL is the course's repository. Move any private files out of the folder first.");
   }
 
   /// Records the version that a template copy was made from as an ancestor, and changes no file.
@@ -88,22 +97,22 @@ public final class WorkingCopy implements GitPipe {
     }
   }
 
+  /// Stages a file, even if one of the learner's ignore rules matches it.
+  void stage(String path) {
+    must("update-index", "--add", "--", path);
+  }
+
   /// Commits these files, or everything that is staged if there are none.
   public void commit(String subject, String... paths) {
     var command = new ArrayList<>(List.of("--literal-pathspecs", "commit", "--quiet"));
-    command.addAll(List.of("--no-verify", "--allow-empty", "--message", subject));
+    command.addAll(List.of("--allow-empty", "--message", subject));
     command.addAll(List.of("--pathspec-from-file=-", "--pathspec-file-nul"));
     pipe(String.join("\0", paths), identified(command.toArray(String[]::new)));
   }
 
   /// Adds an author to a command if Git has none configured.
   public String[] identified(String... command) {
-    var all = new ArrayList<String>();
-    if (!git.run("config", "user.email").isGood()) {
-      all.addAll(List.of("-c", "user.name=Learner", "-c", "user.email=learner@localhost"));
-    }
-    all.addAll(List.of(command));
-    return all.toArray(String[]::new);
+    return git.identified("Learner", command);
   }
 
   /// Runs Git and returns its output, or throws an [UpdateError] if it fails.

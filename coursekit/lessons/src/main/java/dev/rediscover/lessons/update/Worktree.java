@@ -29,8 +29,7 @@ public final class Worktree implements AutoCloseable {
   /// Fast-forwards the learner's branch. Git refuses if that would overwrite an uncommitted file.
   public void apply() {
     String result = new WorkingCopy(folder).must("rev-parse", "HEAD");
-    new WorkingCopy(repository)
-        .must("-c", "merge.autoStash=false", "merge", "--quiet", "--ff-only", result);
+    new WorkingCopy(repository).must(Git.merge("--ff-only", result));
   }
 
   @Override

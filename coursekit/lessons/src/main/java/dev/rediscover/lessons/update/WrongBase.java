@@ -84,7 +84,6 @@ public record WrongBase(String connection, String origin, String merged) {
             "-z",
             "--topo-order",
             "--no-merges",
-            "--no-show-signature",
             "--format=%H %s",
             "HEAD",
             "--not",

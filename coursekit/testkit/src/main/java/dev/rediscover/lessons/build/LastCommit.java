@@ -12,24 +12,25 @@ import org.jspecify.annotations.NullMarked;
 record LastCommit(Path root) {
   /// The files below `folder` that differ from the commit.
   List<String> changed(String folder) {
-    return lines("diff", "--name-only", "--relative", "HEAD", "--", folder);
+    return paths("diff", "-z", "--name-only", "--no-renames", "--relative", "HEAD", "--", folder);
   }
 
   /// The commit's files below `folder` that are called `name`.
   List<String> committed(String folder, String name) {
-    return lines("ls-tree", "-r", "--name-only", "HEAD", "--", folder).stream()
+    return paths("ls-tree", "-r", "-z", "--name-only", "HEAD", "--", folder).stream()
         .filter(path -> path.endsWith("/" + name))
         .toList();
   }
 
-  private List<String> lines(String... arguments) {
+  private List<String> paths(String... arguments) {
     var command = new ArrayList<>(List.of("git", "-C", root.toString()));
     command.addAll(List.of(arguments));
     try {
       Process git =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
       String text = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return git.onExit().join().exitValue() == 0 ? text.lines().toList() : List.of();
+      boolean hasPaths = git.onExit().join().exitValue() == 0 && !text.isEmpty();
+      return hasPaths ? List.of(text.split("\0")) : List.of();
     } catch (IOException noGit) {
       return List.of();
     }

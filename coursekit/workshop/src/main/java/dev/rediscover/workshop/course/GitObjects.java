@@ -3,11 +3,11 @@ package dev.rediscover.workshop.course;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.rediscover.lessons.history.GitProcess;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 public final class GitObjects implements AutoCloseable {
   private static final long LIMIT_SECONDS = 120;
   private static final int BYTES_MAX = 128 << 20;
+  private static final int MESSAGE_BYTES = 500;
 
   /// The clone does not tell its history. Unlike a [GraderFailure], it never will.
   public static final class Unreadable extends Exception {
@@ -62,12 +63,11 @@ public final class GitObjects implements AutoCloseable {
 
   /// Returns the output of a command that reads these lines.
   public byte[] run(Collection<String> input, String arguments) throws IOException, Unreadable {
-    var command = new ArrayList<>(List.of("git", "--git-dir=" + own));
-    command.addAll(List.of(arguments.split(" ")));
+    Path errors = own.resolve("errors");
     Process process =
-        new ProcessBuilder(command)
+        GitProcess.isolated(own, arguments.split(" "))
             .redirectInput(write("input", input).toFile())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(errors.toFile())
             .start();
     var alarm =
         CompletableFuture.runAsync(
@@ -81,14 +81,23 @@ public final class GitObjects implements AutoCloseable {
       int status = process.onExit().join().exitValue();
       // Git exits with 128 when it rejects its input.
       if (status == 128) {
-        throw new Unreadable("its history is damaged or incomplete");
+        throw new Unreadable("git cannot read its history" + quote(errors));
       } else if (status != 0) {
-        throw new GraderFailure("git was killed or stalled while it read the submission time");
+        throw new GraderFailure(
+            "git exited with status " + status + " while it read the history" + quote(errors));
       }
       return output;
     } finally {
       alarm.cancel(false);
       process.destroyForcibly();
+    }
+  }
+
+  /// The beginning of Git's message in parentheses, or nothing if it printed none.
+  private static String quote(Path errors) throws IOException {
+    try (var in = Files.newInputStream(errors)) {
+      String message = new String(in.readNBytes(MESSAGE_BYTES), UTF_8).strip();
+      return message.isEmpty() ? "" : " (" + message.replaceAll("\\p{Cntrl}+", " ") + ")";
     }
   }
 

@@ -11,7 +11,6 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -84,35 +83,34 @@ record HandoutRepository(Path folder) {
   }
 
   private boolean commit(Path staging, Map<String, byte[]> files, String subject) {
-    git(staging, "init", "--quiet");
+    init(staging);
     Optional<String> previous = lastRelease();
     if (previous.isPresent()) {
-      git(staging, "fetch", "--quiet", "--update-shallow", folder.toString(), "HEAD");
+      fetch(staging, folder);
       git(staging, "update-ref", "HEAD", previous.get());
     }
     files.forEach((path, bytes) -> FileBytes.write(staging.resolve(path), bytes));
     // The user's own git settings must neither ignore jars nor commit CRLF line endings.
-    git(staging, "-c", "core.autocrlf=input", "-c", "core.safecrlf=false", "add", "--force", ".");
+    git(staging, "-c", "core.autocrlf=input", "add", "--force", ".");
     git(staging, "update-index", "--chmod=+x", "course", "serve", "compare");
     if (new Git(staging).run("diff", "--cached", "--quiet").isGood()) {
       return false;
     }
-    git(staging, "commit", "--quiet", "--no-verify", "--message", subject + "\n\n" + TRAILER);
+    git(staging, identified("commit", "--quiet", "--message", subject + "\n\n" + TRAILER));
     return true;
   }
 
   private void merge(Path staging, String subject) {
     if (!isRepository()) {
-      git(
-          Unchecked.get(() -> Files.createDirectories(folder)),
-          "init",
-          "--quiet",
-          "--initial-branch=main");
+      init(Unchecked.get(() -> Files.createDirectories(folder)));
     }
-    git(folder, "fetch", "--quiet", staging.toString(), "HEAD");
+    fetch(folder, staging);
     try {
-      git(folder, "merge", "--quiet", "--ff", "--message", "Merge: " + subject, "FETCH_HEAD");
+      git(folder, identified(Git.merge("--ff", "--message", "Merge: " + subject, "FETCH_HEAD")));
     } catch (IllegalArgumentException e) {
+      if (git(folder, "ls-files", "--unmerged").isEmpty()) {
+        throw e;
+      }
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
@@ -122,6 +120,17 @@ record HandoutRepository(Path folder) {
               e.getMessage()),
           e);
     }
+  }
+
+  /// A new handout uses SHA-1, which every Git host accepts, and none of the user's templates.
+  private void init(Path where) {
+    String hash = isRepository() ? git(folder, "rev-parse", "--show-object-format") : "sha1";
+    git(where, "init", "--template=", "--initial-branch=main", "--object-format=" + hash);
+  }
+
+  private static void fetch(Path into, Path from) {
+    String local = "protocol.file.allow=always";
+    git(into, "-c", local, "fetch", "--quiet", "--update-shallow", from.toString(), "HEAD");
   }
 
   private boolean isRepository() {
@@ -149,15 +158,8 @@ record HandoutRepository(Path folder) {
         && !hasCommits();
   }
 
-  /// Runs git under the identity that the handout is configured with, or a default one.
-  private String git(Path where, String... arguments) {
-    var command = new ArrayList<String>();
-    if (List.of("commit", "merge").contains(arguments[0])) {
-      command.addAll(identity("user.name", "Instructor"));
-      command.addAll(identity("user.email", "instructor@localhost"));
-    }
-    command.addAll(List.of(arguments));
-    Git.Answer answer = new Git(where).run(command.toArray(String[]::new));
+  private static String git(Path where, String... arguments) {
+    Git.Answer answer = new Git(where).run(arguments);
     if (!answer.isGood()) {
       throw new IllegalArgumentException(
           "git " + String.join(" ", arguments) + " failed: " + answer.text().strip());
@@ -165,8 +167,7 @@ record HandoutRepository(Path folder) {
     return answer.text().strip();
   }
 
-  private List<String> identity(String key, String fallback) {
-    Git.Answer value = new Git(isRepository() ? folder : Path.of(".")).run("config", key);
-    return List.of("-c", key + "=" + (value.isGood() ? value.text().strip() : fallback));
+  private String[] identified(String... command) {
+    return new Git(isRepository() ? folder : Path.of(".")).identified("Instructor", command);
   }
 }

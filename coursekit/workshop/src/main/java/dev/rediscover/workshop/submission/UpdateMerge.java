@@ -68,7 +68,7 @@ record UpdateMerge(GitObjects git, String commit, String root) {
   }
 
   private Set<String> paths(String command) throws IOException, Unreadable {
-    return ask(git, "-c core.quotePath=false " + command + " --name-only --no-renames -- " + root)
+    return ask(git, command + " --name-only --no-renames -- " + root)
         .lines()
         .filter(path -> path.startsWith(root) && path.matches("\\S+\\.java"))
         .map(path -> path.substring(root.length()))

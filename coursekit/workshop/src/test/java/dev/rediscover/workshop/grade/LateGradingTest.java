@@ -176,7 +176,7 @@ class LateGradingTest {
     edit("Ring", "solved", "corrected", 3);
     assertUnknown("in", "not committed");
     Texts.write(work.resolve(".git/HEAD"), "1".repeat(40));
-    assertUnknown("in", "damaged");
+    assertUnknown("in", "git cannot read its history (");
     Texts.write(work.resolve(".git/HEAD"), "ref: refs/heads/missing");
     assertUnknown("in", "HEAD names no commit");
     Files.move(work.resolve(".git"), folder.resolve("elsewhere"));

@@ -120,6 +120,16 @@ class HandoutRepositoryTest {
   }
 
   @Test
+  void mergeThatFailsForAnotherReason_isNotCalledAConflict() {
+    release(1);
+    Texts.write(folder.resolve(".git/index.lock"), "");
+
+    assertThatThrownBy(() -> release(2))
+        .hasMessageContaining("index.lock")
+        .hasMessageNotContaining("conflicts");
+  }
+
+  @Test
   void uncommittedChangesAreRefused() {
     release(1);
     Texts.write(folder.resolve("README.md"), "Draft");
