@@ -77,7 +77,7 @@ public final class Update {
       Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
       var update = new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
       if (arguments.length > 1 && arguments[1].equals(NewUpdater.FINISH)) {
-        update.finish().forEach(System.out::println);
+        update.finishAndExplain().forEach(System.out::println);
         return;
       }
       // Maven passes "true" for -Dupdate without a value.
@@ -95,10 +95,16 @@ public final class Update {
   /// itself with its old tools, and those of 1.2 and earlier do not know `src/given`.
   public static List<String> finish(Path root) {
     try {
-      return new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC))).finish();
+      return new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC))).finishAndExplain();
     } catch (UpdateError | UncheckedIOException e) {
       return List.of("The last update could not be finished: " + e.getMessage());
     }
+  }
+
+  private List<String> finishAndExplain() {
+    var all = new ArrayList<>(NewlyGiven.note(git));
+    all.addAll(finish());
+    return all;
   }
 
   private List<String> finish() {

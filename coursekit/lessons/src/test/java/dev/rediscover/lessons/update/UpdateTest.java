@@ -343,6 +343,24 @@ class UpdateTest {
     assertThat(Update.finish(mine)).isEmpty();
   }
 
+  @Test
+  void finish_explainsSolvedMethodsThatAreNowGiven_untilTheNextCommit() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
+    ToyRepository.write(
+        course.resolve(COUNTER), "package toy;\n\nclass Counter extends CounterBase {\n}\n");
+    ToyRepository.write(
+        course.resolve(GIVEN.replace(".java", "Base.java")),
+        ToyRepository.SOLVED.replace("Counter", "CounterBase"));
+    goOn(course);
+    update(mine);
+
+    assertThat(String.join("\n", Update.finish(mine))).contains("are now given", "  Counter.");
+    git(mine, "commit", "--allow-empty", "--message", "Later work");
+    assertThat(Update.finish(mine)).isEmpty();
+  }
+
   private static void addGivenLine(Path course) {
     String newer =
         ToyRepository.SOLUTION.replaceFirst(

@@ -18,6 +18,11 @@ final class SolvedClone {
     }
   }
 
+  /// What every released updater says about the starters whose given code has moved to a base class.
+  private static final String SPLIT_STARTER =
+      " *! (new )?(Dict|Keyspace|ReadWriteStore|Deadlines|ExactLru|MemoryLimit|Resp(Reader|Writer))"
+          + "(\\.\\S+)? (has a new signature|was changed by both).*";
+
   private final String release;
   private final String head;
   private final TestShell learner;
@@ -49,11 +54,13 @@ final class SolvedClone {
     return Files.readAllLines(fixture("solved-clone.txt")).stream().map(Solved::parse).toList();
   }
 
-  /// Runs the release's own updater, which must reach HEAD without a warning.
+  /// Runs the release's own updater, which must reach HEAD and warn only of [#SPLIT_STARTER].
   void update() throws Exception {
     String output = learner.succeed("./course update");
 
-    assertThat(output).contains("Updated to the version").doesNotContain(" ! ");
+    assertThat(output).contains("Updated to the version");
+    assertThat(output.lines().filter(line -> line.contains(" ! ")))
+        .allMatch(line -> line.matches(SPLIT_STARTER));
     assertThat(learner.git("merge-base", "HEAD", head)).isEqualTo(head);
   }
 

@@ -50,16 +50,17 @@ class UnfinishedUpdateTest {
 
   @Test
   void conflictingFileAndDroppedImport_areRead() throws Exception {
-    String writer = "dev/rediscover/resp/RespWriter.java";
+    String link = "dev/rediscover/replication/ReplicaLink.java";
     cloneAt("43442734");
     Path node = file(WEEK_7 + "RaftNode.java");
     Texts.write(node, Texts.read(node).replace("It never decreases.", "My note."));
-    Path edited = file("week02-ttl-lru/src/main/java/" + writer);
-    Texts.write(edited, Texts.read(edited).replaceFirst("throw new Unsupp", "Objects.hash(); $0"));
+    Path edited = file("week03-replication/src/main/java/" + link);
+    Texts.write(
+        edited, Texts.read(edited).replaceFirst("throw new Unsupp", "OptionalLong.empty(); $0"));
     updateAndSubmit();
 
-    assertThat(edited).content().doesNotContain("import java.util.Objects;");
-    assertThat(sources("clone", "week02").get(writer)).contains("import java.util.Objects;");
+    assertThat(edited).content().doesNotContain("import java.util.OptionalLong;");
+    assertThat(sources("clone", "week03").get(link)).contains("import java.util.OptionalLong;");
     for (String submission : List.of("clone", "folder.zip")) {
       assertThat(sources(submission, "week07").get(RAFT + "RaftNode.java")).contains("My note.");
     }
