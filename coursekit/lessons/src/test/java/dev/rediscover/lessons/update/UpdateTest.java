@@ -227,7 +227,7 @@ class UpdateTest {
 
     assertThat(update.run()).last().asString().contains("fork", "./course update URL");
     assertThatThrownBy(() -> new Upstream(mine).set(folder.resolve("typo").toString()))
-        .hasMessageContaining("no git repository");
+        .hasMessageContainingAll("git could not read", "typo'");
     new Upstream(mine).set(course.toString());
     update(mine);
 
