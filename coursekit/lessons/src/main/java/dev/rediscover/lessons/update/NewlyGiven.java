@@ -2,7 +2,10 @@ package dev.rediscover.lessons.update;
 
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.desk.SourceMerge;
+import dev.rediscover.lessons.source.SourceMembers;
+import dev.rediscover.lessons.source.SourceMembers.Member;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Explains the methods that the learner wrote in a starter `X` and that the course has since moved
 /// to a given class `XBase`. The merge mistakes them for methods whose signature has changed.
@@ -22,23 +25,35 @@ final class NewlyGiven {
     List<String> updated = MovedSource.changed(git, "M", base, "HEAD^2").toList();
     List<String> methods =
         MovedSource.changed(git, "A", base, "HEAD^2")
-            .filter(path -> path.endsWith(BASE))
+            .filter(path -> path.contains("/src/given/") && path.endsWith(BASE))
             .map(path -> MovedSource.replacement(path).replace(BASE, ".java"))
             .filter(path -> edited.contains(path) && updated.contains(path))
-            .flatMap(path -> leftBehind(git, base, path).stream())
+            .flatMap(path -> leftBehind(git, base, path))
             .distinct()
             .toList();
-    return LearnerWork.summary(
+    if (methods.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
         "These methods are now given, so ignore any note about their new signatures.\n"
-            + "You can keep your versions, but delete those that you have not finished:",
-        methods);
+            + "You can keep your versions, but delete those that you have not finished:\n  "
+            + String.join("\n  ", methods));
   }
 
-  private static List<String> leftBehind(Git git, String base, String path) {
-    return SourceMerge.of(
-            git.pipe("", "show", base + ":" + path),
-            git.pipe("", "show", "HEAD^1:" + path),
-            git.pipe("", "show", "HEAD^2:" + path))
-        .left();
+  private static Stream<String> leftBehind(Git git, String base, String path) {
+    String mine = git.pipe("", "show", "HEAD^1:" + path);
+    String starter = git.pipe("", "show", "HEAD^2:" + path);
+    List<String> left =
+        SourceMerge.of(git.pipe("", "show", base + ":" + path), mine, starter).left();
+    String given = git.pipe("", "show", "HEAD^2:" + MovedSource.given(path).replace(".java", BASE));
+    List<String> inherited = SourceMembers.of(given).stream().map(NewlyGiven::signature).toList();
+    return SourceMembers.of(mine).stream()
+        .filter(member -> inherited.contains(signature(member)))
+        .map(Member::title)
+        .filter(left::contains);
+  }
+
+  private static String signature(Member member) {
+    return member.name() + "(" + member.parameters() + ")";
   }
 }

@@ -30,6 +30,13 @@ class CloneUpdateTest {
   private static final String PROGRAM =
       "coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java";
 
+  /// What an update says about the methods that have moved to a starter's base class, and about the
+  /// one whose given lines changed with them.
+  private static final String SPLIT_STARTERS =
+      "(! )?((Keyspace\\.(find|peek|putKeepingDeadline|remove|setRange)|RespReader\\.release"
+          + "|ReadWriteStore\\.(append|delete|getSet|incrBy|set)) (has a new sig|is called other)"
+          + "|Keyspace\\.write was changed by both).*";
+
   @TempDir private Path folder;
 
   /// @param hasCommand whether that version has `-Dupdate`, and so runs its own code for it
@@ -52,7 +59,7 @@ class CloneUpdateTest {
       GivenFileEdits.make(clone);
     }
 
-    String output = update(clone);
+    String output = update(clone).replaceAll(SPLIT_STARTERS, "");
     String learner = git(clone, "rev-list", "-1", "--merges", "HEAD").strip() + "^1";
     List<String> finished = Update.finish(clone);
 
@@ -62,7 +69,7 @@ class CloneUpdateTest {
           .anyMatch(line -> line.contains("! Records.allocate was changed by both"))
           .noneMatch(line -> line.contains("does not compile"));
     }
-    assertThat(Update.finish(clone)).isEmpty();
+    assertNothingToRestore(clone);
     assertThat(git(clone, "status", "--porcelain")).isEmpty();
 
     assertThat(git(clone, "diff", "origin/HEAD", "--", "coursekit/retired")).isEmpty();
@@ -170,10 +177,12 @@ class CloneUpdateTest {
 
     git(folder.resolve("origin"), "update-ref", "HEAD", latest);
     git(clone, "checkout", latest, "--", "coursekit/lessons");
-    assertThat(update(clone)).contains("Repaired").doesNotContain(" ! ");
+    assertThat(update(clone).replaceAll(SPLIT_STARTERS, ""))
+        .contains("Repaired")
+        .doesNotContain(" ! ");
 
     assertThat(git(clone, "diff", "--name-only", latest).lines()).hasSameElementsAs(solved);
-    assertThat(Update.finish(clone)).isEmpty();
+    assertNothingToRestore(clone);
     assertWeeksCompile(clone);
   }
 
@@ -211,6 +220,11 @@ class CloneUpdateTest {
     assertThat(git(clone, "diff", "--name-only", "origin/HEAD").lines())
         .hasSizeGreaterThan(10)
         .hasSameElementsAs(solved);
+  }
+
+  private static void assertNothingToRestore(Path clone) {
+    assertThat(Update.finish(clone))
+        .allMatch(note -> note.startsWith("These methods are now given"));
   }
 
   private Path cloneAt(String version) {

@@ -20,8 +20,8 @@ final class SolvedClone {
 
   /// What every released updater says about the starters whose given code has moved to a base class.
   private static final String SPLIT_STARTER =
-      " *! (new )?(Dict|Keyspace|ReadWriteStore|Deadlines|ExactLru|MemoryLimit|Resp(Reader|Writer))"
-          + "(\\.\\S+)? (has a new signature|was changed by both).*";
+      " *! ((Keyspace\\.\\w+|ReadWriteStore\\.\\w+|RespReader\\.release) has a new signature"
+          + "|Keyspace\\.write was changed by both).*";
 
   private final String release;
   private final String head;
