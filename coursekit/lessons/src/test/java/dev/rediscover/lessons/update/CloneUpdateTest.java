@@ -94,7 +94,9 @@ class CloneUpdateTest {
               "origin/HEAD:" + (Files.exists(clone.resolve(retired)) ? retired : path));
       assertThat(SourceMembers.isWhole(mine)).as(path).isTrue();
       if (!named.contains(path.replaceAll(".*/|java$", ""))) {
-        assertThat(givenLines(starter)).as(path).isSubsetOf(lines(mine));
+        // The learner's own Keyspace.write stays, although that method is now given.
+        String expected = starter.replace("return writeStringRecord(handle, key, value);", "");
+        assertThat(givenLines(expected)).as(path).isSubsetOf(lines(mine));
       }
       String before = git(clone, "show", learner + ":" + path);
       String old = git(clone, "show", version + ":" + path);

@@ -75,13 +75,14 @@ class ReleasedHandoutTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.1.0, 1, true, main",
-    "1.2.0, 1, false, main",
-    "1.3.0, 3, false, given",
-    "1.4.0, 3, false, given"
+    "1.1.0, 1, true, main, true",
+    "1.2.0, 1, false, main, true",
+    "1.3.0, 3, false, given, true",
+    "1.4.0, 3, false, given, false"
   })
   void nextReleaseReachesAStudentWhoKeepsAllWork(
-      String release, int week, boolean hasAllReferences, String givenRoot) throws Exception {
+      String release, int week, boolean hasAllReferences, String givenRoot, boolean commitsNotes)
+      throws Exception {
     TestShell handout = handoutOf(release);
     String released = handout.git("rev-parse", "HEAD");
     var repository = new HandoutRepository(handout.folder());
@@ -122,7 +123,8 @@ class ReleasedHandoutTest {
         .isEqualTo(hasAllReferences);
     assertThat(student.git("rev-list", "HEAD").lines()).contains(committed);
     assertThat(student.git("diff", "--name-only", handout.git("rev-parse", "HEAD")).lines())
-        .containsExactly("notes.md", RECORDS, OWN, STORE);
+        .containsExactlyElementsOf(
+            commitsNotes ? List.of("notes.md", RECORDS, OWN, STORE) : List.of(RECORDS, OWN, STORE));
     assertThat(student.folder().resolve(RECORDS)).content().contains("int mine;");
     assertThat(student.git("ls-files", "retired", "coursekit/retired")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
