@@ -23,7 +23,7 @@ public final class Layout {
   /// A row with its label; what is long goes on below.
   public static String row(String label, String text) {
     var lines = new ArrayList<String>();
-    text.lines().forEach(line -> lines.addAll(isAligned(line) ? List.of(line) : wrap(line, ROOM)));
+    Show.withoutControls(text).lines().forEach(line -> lines.addAll(isAligned(line) ? List.of(line) : wrap(line, ROOM)));
     String blank = "\n" + " ".repeat(2 + LABEL);
     return "  " + padded(label, LABEL) + String.join(blank, lines);
   }
@@ -37,7 +37,8 @@ public final class Layout {
   public static String headline(String prefix, String text, String right) {
     String indent = " ".repeat(prefix.length());
     var lines = new ArrayList<String>();
-    for (String piece : wrap(text.strip().replaceAll("\\s*\n\\s*", " "), WIDTH - indent.length())) {
+    String oneLine = Show.withoutControls(text).strip().replaceAll("\\s*\n\\s*", " ");
+    for (String piece : wrap(oneLine, WIDTH - indent.length())) {
       lines.add((lines.isEmpty() ? prefix : indent) + piece);
     }
     boolean fits = lines.getLast().length() + 2 + right.length() <= WIDTH;

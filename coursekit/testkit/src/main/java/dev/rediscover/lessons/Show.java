@@ -54,6 +54,19 @@ public final class Show {
     return cut(out.append('"').toString());
   }
 
+  /// `text` with its control characters escaped, except for tabs and line breaks.
+  public static String withoutControls(String text) {
+    var out = new StringBuilder();
+    for (char letter : text.replace("\r\n", "\n").toCharArray()) {
+      if (Character.isISOControl(letter) && letter != '\n' && letter != '\t') {
+        append(out, letter);
+      } else {
+        out.append(letter);
+      }
+    }
+    return out.toString();
+  }
+
   private static void append(StringBuilder out, char letter) {
     switch (letter) {
       case '"' -> out.append("\\\"");

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.Show;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ final class ShortReport {
   }
 
   private static List<String> lines(CheckFailed.Row row) {
-    return row.text().lines().toList();
+    return Show.withoutControls(row.text()).lines().toList();
   }
 
   private static CheckFailed.Row withShortLines(CheckFailed.Row row) {

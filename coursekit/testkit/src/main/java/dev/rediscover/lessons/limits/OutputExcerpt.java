@@ -2,6 +2,7 @@ package dev.rediscover.lessons.limits;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.lessons.Show;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -86,10 +87,10 @@ final class OutputExcerpt extends OutputStream {
   }
 
   private void endLine() {
-    String text = new String(line, 0, (int) Math.min(lineLength, lineMax), UTF_8);
-    if (lineLength > lineMax) {
+    String text = Show.withoutControls(new String(line, 0, (int) Math.min(lineLength, lineMax), UTF_8));
+    if (lineLength > lineMax || text.length() > lineMax) {
       // The last character may be incomplete.
-      text = text.substring(0, text.offsetByCodePoints(text.length(), -1)) + "...";
+      text = text.substring(0, text.offsetByCodePoints(Math.min(text.length(), lineMax), -1)) + "...";
       hasShortened = true;
     }
     lineLength = 0;
