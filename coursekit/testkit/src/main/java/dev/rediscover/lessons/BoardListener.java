@@ -213,11 +213,13 @@ public final class BoardListener implements TestExecutionListener {
           .distinct()
           .forEach(Patience::lost);
     }
-    if (!screen.hasReport() && showsProgress()) {
-      affected.stream()
-          .filter(check -> check.outcome().isFailure() && isShown(check))
+    if (!screen.hasReport() && showsProgress()
+        && checks.values().stream().anyMatch(check -> check.outcome().isFailure())) {
+      RunResult run = selectedResult();
+      run.exercises().stream()
+          .flatMap(exercise -> exercise.settledFailure().stream())
           .findFirst()
-          .ifPresent(this::printAtOnce);
+          .ifPresent(check -> printAtOnce(run, check));
     }
   }
 
@@ -225,8 +227,7 @@ public final class BoardListener implements TestExecutionListener {
     return !isSilent() && isLearners(folder);
   }
 
-  private void printAtOnce(CheckResult check) {
-    RunResult run = selectedResult();
+  private void printAtOnce(RunResult run, CheckResult check) {
     ExerciseResult exercise =
         run.exercises().stream()
             .filter(each -> each.checks().contains(check))

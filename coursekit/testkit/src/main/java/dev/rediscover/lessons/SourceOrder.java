@@ -9,9 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.MethodDescriptor;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.MethodOrdererContext;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /// Runs the tests of a class from top to bottom, as one reads them, so that the first failure is
-/// the simplest. Reflection promises no order; the class file has the source's. Simulations run last.
+/// the simplest. Reflection promises no order; the class file has the source's. Simulations run last,
+/// and among tests of one kind those of an earlier step run first.
 public final class SourceOrder implements MethodOrderer {
   private static final Map<Class<?>, List<String>> METHODS = new ConcurrentHashMap<>();
 
@@ -21,6 +23,7 @@ public final class SourceOrder implements MethodOrderer {
         .getMethodDescriptors()
         .sort(
             Comparator.comparing((MethodDescriptor test) -> TestKind.of(test.getMethod()))
+                .thenComparingInt(test -> TestMarks.step(MethodSource.from(context.getTestClass(), test.getMethod())))
                 .thenComparingInt(test -> place(test.getMethod())));
   }
 

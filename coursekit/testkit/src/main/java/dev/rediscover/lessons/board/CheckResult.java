@@ -105,6 +105,10 @@ public final class CheckResult {
     sample = text;
   }
 
+  boolean isPending() {
+    return !ran;
+  }
+
   public Outcome outcome() {
     return outcome;
   }

@@ -3,10 +3,12 @@ package dev.rediscover.lessons.board;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Outcome;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One exercise after a run: its checks, the simplest first, and what they say together.
 ///
@@ -73,9 +75,19 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
     return state() == State.DONE && !ExerciseId.isStep(id) ? points() : 0;
   }
 
-  /// The first check that failed, in the order in which they ran.
+  /// Small examples before properties and simulations, and each kind by step.
+  Stream<CheckResult> simplestFirst() {
+    return checks.stream().sorted(Comparator.comparing(check -> check.kind));
+  }
+
+  /// The simplest check that failed, once every simpler one has run.
+  public Optional<CheckResult> settledFailure() {
+    return simplestFirst().takeWhile(check -> !check.isPending()).filter(check -> check.outcome().isFailure()).findFirst();
+  }
+
+  /// The simplest check that failed.
   Optional<CheckResult> firstFailure() {
-    return checks.stream().filter(check -> check.outcome().isFailure()).findFirst();
+    return simplestFirst().filter(check -> check.outcome().isFailure()).findFirst();
   }
 
   public State state() {

@@ -152,7 +152,7 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
   private Collection<List<Failure>> byFault() {
     var failures = new ArrayList<Failure>();
     for (ExerciseResult exercise : run.exercises()) {
-      for (CheckResult check : exercise.checks()) {
+      for (CheckResult check : exercise.simplestFirst().toList()) {
         if (check.outcome().isFailure()) {
           failures.add(check.equals(printed) ? 0 : failures.size(), new Failure(exercise, check));
         }
