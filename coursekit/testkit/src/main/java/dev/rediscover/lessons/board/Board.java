@@ -59,17 +59,30 @@ public final class Board {
     if (!run.learners()) {
       return String.join("\n", reference()) + "\n";
     }
-    boolean isProject = ProjectTrack.isModule(run.folder());
-    var lines = new ArrayList<String>();
-    lines.add("");
-    if (!isProject && !around.warnings().isEmpty()) {
+    List<String> lines =
+        ProjectTrack.isModule(run.folder())
+            ? new FailureScreens(run, story, printed, true, rowsBelow + RETEST_ROWS).between(List.of(""), project())
+            : guided(printed, rowsBelow);
+    return String.join("\n", lines) + "\n";
+  }
+
+  private List<String> guided(CheckResult printed, int rowsBelow) {
+    var lines = new ArrayList<>(List.of(""));
+    if (!around.warnings().isEmpty()) {
       lines.addAll(around.warnings());
       lines.add("");
     }
-    List<String> board = isProject ? project() : learners();
-    int otherRows = rowsBelow + (isProject ? RETEST_ROWS : 0);
-    var screens = new FailureScreens(run, story, printed, otherRows);
-    return String.join("\n", screens.between(lines, board)) + "\n";
+    var next = new NextStep(run, lesson, syllabus, around);
+    var board = new ArrayList<>(learners());
+    if (run.isFocused()) {
+      board.addAll(next.lines());
+      return new FailureScreens(run, story, printed, true, rowsBelow).between(lines, board);
+    }
+    // The board of a week or module fills the screen by itself, so the reports follow it.
+    lines.addAll(board);
+    var screens = new FailureScreens(run, story, next.failure().orElse(null), false, 0);
+    lines.addAll(screens.between(List.of(), next.lines()));
+    return lines;
   }
 
   private List<String> learners() {
@@ -112,7 +125,6 @@ public final class Board {
     lines.addAll(ProgressNotes.stale(around.progress()));
     List<String> ids = run.numbered().stream().map(ExerciseResult::id).toList();
     lines.addAll(ProgressNotes.retired(run.folder(), ids::contains));
-    lines.addAll(new NextStep(run, lesson, syllabus, around).lines());
     return lines;
   }
 

@@ -19,17 +19,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses the failed checks that the board shows in full: at most one for each fault.
 ///
-/// @param printed the check whose screen is already in view, or null
+/// @param lead the check to report first, or null for the simplest of the earliest exercise
+/// @param isInView whether the report of `lead` is already on the screen
 /// @param otherRows the rows that the tests' output and watch mode take
 @NullMarked
-record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed, int otherRows) {
+record FailureScreens(RunResult run, Story story, @Nullable CheckResult lead, boolean isInView, int otherRows) {
   private static final int TERMINAL_ROWS = 30;
 
-  /// The rows for the reports and the board of a focused run, which leave room for watch mode's
+  /// The rows for the reports and the lines below them, which leave room for watch mode's
   /// keys and the cursor.
   private static final int SCREEN_ROWS = TERMINAL_ROWS - 2;
 
-  /// The rows for the reports alone, above the long board of a week or module.
+  /// The rows for the reports alone, above the long board of the project track.
   private static final int REPORT_ROWS = 40;
 
   /// The rows of the board that give way to a long report, in order: blank lines, the project's
@@ -69,13 +70,14 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
       lines.addAll(board);
       return lines;
     }
+    boolean isOneScreen = run.isFocused() || story.mustFitScreen();
     int room =
-        run.isFocused() ? SCREEN_ROWS - otherRows - rows(warnings) - rows(board) : REPORT_ROWS;
+        isOneScreen ? SCREEN_ROWS - otherRows - rows(warnings) - rows(board) : REPORT_ROWS;
     List<String> reports = reports(faults, room);
     Failure first = faults.getFirst().getFirst();
-    int inView = first.check().equals(printed) ? report(first).size() : 0;
+    int inView = isInView && first.check().equals(lead) ? report(first).size() : 0;
     lines.addAll(reports.subList(inView, reports.size()));
-    lines.addAll(shortened(board, run.isFocused() ? rows(reports) - room : 0));
+    lines.addAll(shortened(board, isOneScreen ? rows(reports) - room : 0));
     int height = rows(reports.subList(0, inView)) + otherRows + rows(lines);
     return story.mustFitScreen() ? without(LAST_RESORT, lines, height - TERMINAL_ROWS) : lines;
   }
@@ -154,7 +156,7 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult printed,
     for (ExerciseResult exercise : run.exercises()) {
       for (CheckResult check : exercise.simplestFirst().toList()) {
         if (check.outcome().isFailure()) {
-          failures.add(check.equals(printed) ? 0 : failures.size(), new Failure(exercise, check));
+          failures.add(check.equals(lead) ? 0 : failures.size(), new Failure(exercise, check));
         }
       }
     }

@@ -25,10 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings around) {
   List<String> lines() {
-    Optional<String> unfinished =
-        run.isFocused()
-            ? run.next().map(ExerciseResult::id)
-            : syllabus.next(position(), ids(exercise -> exercise.state().isFailure()));
+    Optional<String> unfinished = unfinished();
     if (unfinished.isPresent()) {
       return suggest(unfinished.get(), "");
     }
@@ -40,6 +37,24 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
           .orElse(List.of("next: fix the failures above, then run the tests again"));
     }
     return forward();
+  }
+
+  private Optional<String> unfinished() {
+    return run.isFocused()
+            ? run.next().map(ExerciseResult::id)
+            : syllabus.next(position(), ids(exercise -> exercise.state().isFailure()));
+  }
+
+  /// The failure that the next step is to fix, if there is one.
+  Optional<CheckResult> failure() {
+    return unfinished().flatMap(this::failureOf);
+  }
+
+  private Optional<CheckResult> failureOf(String exercise) {
+    return run.numbered().stream()
+        .filter(each -> each.id().equals(exercise))
+        .flatMap(each -> each.firstFailure().stream())
+        .findFirst();
   }
 
   private String position() {
@@ -178,11 +193,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
       return suggest(start, ", whose new version " + exercise + " needs");
     }
     Optional<Signpost> failure =
-        run.numbered().stream()
-            .filter(each -> each.id().equals(exercise))
-            .flatMap(each -> each.firstFailure().stream())
-            .map(check -> new Signpost(run, lesson, exercise, check))
-            .findFirst();
+failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
     String id =
         failure
             .map(Signpost::own)

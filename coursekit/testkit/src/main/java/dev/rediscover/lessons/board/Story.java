@@ -83,7 +83,6 @@ public final class Story {
   /// A replay names its test, and so shows the whole report. A stage sizes its own rows.
   boolean mustFitScreen() {
     return run.learners()
-        && run.isFocused()
         && !run.namesTests()
         && !ProjectTrack.isModule(run.folder());
   }
