@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// One failed check as the reader sees it: what was done, what was expected, what came, the rule,
@@ -56,10 +57,12 @@ public final class Story {
     if (!check.sample().isEmpty()) {
       details.add(new CheckFailed.Row("with", check.sample()));
     }
-    List<String> frames = learnersFrames(thrown, check);
+    Optional<LearnerLine> line = learnerLine(thrown);
+    List<String> frames = check.outcome() == Outcome.WRONG ? line.stream().map(own -> frame(own.frame())).toList() : learnersFrames(thrown);
     if (!frames.isEmpty()) {
       details.add(new CheckFailed.Row("in", String.join("\n", frames)));
     }
+    line.ifPresent(own -> details.addAll(own.rows(thrown)));
     lines.add(Layout.row("check", place(thrown, check)));
     if (check.isRetired) {
       lines.add(Layout.row("read", RetiredExercises.GUIDE));
@@ -105,9 +108,17 @@ public final class Story {
     return row.label().equals("rule");
   }
 
-  /// The innermost running method of a class that the lesson asks the learner to edit, or else of
-  /// any class under test. Empty if there is none.
+  private Optional<LearnerLine> learnerLine(Throwable thrown) {
+    return LearnerLine.in(run, frames(thrown, Story::isUnderTest));
+  }
+
+  /// The innermost running method that the learner has written, or else of a class that the lesson
+  /// asks to edit, or else of any class under test. Empty if there is none.
   private String suspect(Throwable thrown) {
+    Optional<LearnerLine> line = learnerLine(thrown);
+    if (line.isPresent()) {
+      return sourceName(line.get().frame());
+    }
     List<String> edited =
         lesson.sections().values().stream()
             .flatMap(section -> Arrays.stream(section.edit().split(", ")))
@@ -167,10 +178,7 @@ public final class Story {
   }
 
   /// The frames of the code under test, for a crash and for an endless loop.
-  private static List<String> learnersFrames(Throwable thrown, CheckResult check) {
-    if (check.outcome() == Outcome.WRONG) {
-      return List.of();
-    }
+  private static List<String> learnersFrames(Throwable thrown) {
     List<String> frames = folded(framesUnderTest(thrown));
     List<String> shown = new ArrayList<>(frames.stream().limit(FRAMES_MAX).toList());
     if (frames.size() > FRAMES_MAX) {
@@ -213,7 +221,7 @@ public final class Story {
         .orElse(String.valueOf(check.thrown()));
   }
 
-  private static String frame(StackTraceElement frame) {
+  static String frame(StackTraceElement frame) {
     String name = frame.getClassName();
     return String.format(
         Locale.ROOT,
@@ -231,7 +239,7 @@ public final class Story {
   }
 
   /// The frames of the innermost cause that has any of these.
-  private static List<StackTraceElement> frames(
+  static List<StackTraceElement> frames(
       Throwable thrown, Predicate<StackTraceElement> wanted) {
     List<StackTraceElement> found = List.of();
     for (Throwable at = thrown; at != null; at = at.getCause()) {

@@ -43,6 +43,14 @@ record ExerciseFile(String text, Map<MemberKey, String> mine, Map<MemberKey, Str
     return mine.containsKey(key) && !code(key).equals(starter.get(key));
   }
 
+  /// Whether the method of a stack frame, or one of its overloads, differs from the starter's.
+  boolean hasChanged(StackTraceElement frame) {
+    String type = frame.getClassName().replaceFirst(".*[.$]", "");
+    String name = frame.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", "").replace("<init>", type);
+    return mine.keySet().stream()
+        .anyMatch(key -> key.type().equals(type) && key.name().equals(name) && isChanged(key));
+  }
+
   boolean isExercise(MemberKey key) {
     return starter.getOrDefault(key, "").contains(PLACEHOLDER);
   }

@@ -5,6 +5,7 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.progress.MemberTokens.MemberKey;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.ReferenceSources;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -133,6 +135,19 @@ public final class ExerciseSources implements LearnerCode {
         : !isCurrent(id, fingerprint) && !fingerprint.equals(summary(id).direct());
   }
 
+  /// The source line of a stack frame, if the learner has added or changed the frame's method.
+  public synchronized Optional<String> writtenLine(StackTraceElement frame) {
+    String topLevel = frame.getClassName().replaceFirst("\\$.*", "");
+    Path path = module.resolve(SourcePaths.MAIN).resolve(topLevel.replace('.', '/') + ".java");
+    if (!references.containsKey(path) && !added.contains(StateFile.text(path))) {
+      return Optional.empty();
+    }
+    ExerciseFile file = parsed.computeIfAbsent(path, this::parse);
+    return file.hasChanged(frame) && frame.getLineNumber() > 0
+        ? file.text().lines().skip(frame.getLineNumber() - 1L).findFirst().map(String::strip)
+        : Optional.empty();
+  }
+
   private synchronized Summary summary(String id) {
     return summaries.computeIfAbsent(id, this::summarize);
   }
@@ -195,7 +210,7 @@ public final class ExerciseSources implements LearnerCode {
   private String starter(Path file) {
     String reference = references.get(file);
     if (reference == null) {
-      return StateFile.text(DesignTrack.original(root, file));
+      return DesignTrack.isModule(module) ? StateFile.text(DesignTrack.original(root, file)) : "";
     }
     Marked marked = Marked.read(file.toString(), reference);
     return marked.problems().isEmpty() ? Starter.of(marked) : "";
