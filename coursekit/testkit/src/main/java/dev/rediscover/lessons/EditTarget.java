@@ -32,6 +32,8 @@ public record EditTarget(String name, String file, int line) {
           "(?m)^[ \\t]*+(?!(?:return|throw|new|else|assert|yield|case|do)\\b)"
               + "[\\w@<][\\w@<>\\[\\]?,.& \\t]*(?<=[\\w>\\]])(?<!\\bnew)[ \\t]+(\\w+) ?\\(");
 
+  private static final Pattern COMMENT = Pattern.compile("(?s)//[^\n]*|/\\*.*?\\*/");
+
   private record Method(String name, int offset, boolean isUnwritten, boolean isDocumented) {}
 
   /// The targets of an exercise or step, in the lesson's order. A class stands for its unwritten
@@ -91,7 +93,7 @@ public record EditTarget(String name, String file, int line) {
           new Method(
               matches.get(i).group(1),
               offset,
-              source.substring(offset, next).contains("\"exercise " + exercise + ":"),
+              COMMENT.matcher(source.substring(offset, next)).replaceAll("").contains("\"exercise " + exercise + ":"),
               source.substring(previous, offset).contains("Exercise " + exercise)));
     }
     return methods;
@@ -107,6 +109,13 @@ public record EditTarget(String name, String file, int line) {
     } catch (IOException missing) {
       return "";
     }
+  }
+
+  /// Whether this is a method that no longer has the placeholder of an exercise.
+  public boolean isWritten(Path module, String exercise) {
+    String source = read(module.resolve(file));
+    return methods(source, exercise).stream()
+        .anyMatch(method -> !method.isUnwritten() && lineAt(source, method.offset()) == line);
   }
 
   /// `path/Dict.java:116`, which terminals and IDEs turn into a link.

@@ -8,8 +8,10 @@ import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Explanations;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -211,12 +213,39 @@ failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
     lines.add(Layout.row("read", module + "/" + section.place()));
     Path folder = module.equals(run.module()) ? run.folder() : run.folder().resolveSibling(module);
     List<EditTarget> targets = EditTarget.of(folder, pages, toEdit);
+    String exercise = ExerciseId.exercise(id);
+    List<StackTraceElement> placeholders = placeholdersReached(id);
+    if (!placeholders.isEmpty() && failureOf(exercise).isEmpty() && !ExerciseSources.of(folder).isUntouched(id)) {
+      lines.add(1, Layout.row("threw", explain(placeholders)));
+      targets = targets.stream().filter(target -> !target.isWritten(folder, exercise)).toList();
+    }
     if (!targets.isEmpty()) {
       lines.add(Layout.row("edit", describe(targets, module)));
     }
     String command = CourseCommand.of("test", id) + CourseCommand.options(around.layers().flags());
     lines.add(Layout.row("test", command));
     return lines;
+  }
+
+  /// The starter's `throw` statements that stopped the checks of an exercise or step, or the checks
+  /// that wait for that exercise.
+  private List<StackTraceElement> placeholdersReached(String id) {
+    String exercise = ExerciseId.exercise(id);
+    boolean hasRun = run.checks().anyMatch(check -> check.id().equals(id));
+    return run.checks()
+        .filter(check -> !hasRun || check.id().equals(id))
+        .map(CheckResult::thrown)
+        .filter(thrown -> NotDone.in(thrown).filter(gap -> gap.exercise().equals(exercise)).isPresent())
+        .flatMap(thrown -> Story.frames(thrown, Story::isUnderTest).stream().limit(1))
+        .distinct()
+        .toList();
+  }
+
+  /// A placeholder that remains beside the learner's code comes first, because it is unexpected.
+  private String explain(List<StackTraceElement> placeholders) {
+    return LearnerLine.in(run, placeholders)
+        .map(line -> Story.frame(line.frame()) + "\nThis is the starter's throw. Delete it once the method is complete.")
+        .orElse(Story.frame(placeholders.getFirst()) + ", which is not written yet");
   }
 
   /// Below a failure report, there is no room for one path per method.
