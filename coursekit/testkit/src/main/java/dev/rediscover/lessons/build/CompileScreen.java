@@ -141,9 +141,11 @@ public final class CompileScreen {
   private List<String> help(CompileError error, String classPath) {
     var places = new ArrayList<>(ModuleSources.of(module).roots());
     Arrays.stream(classPath.split(File.pathSeparator)).map(Path::of).forEach(places::add);
+    List<String> elsewhere = changedElsewhere(error);
     return Hint.of(error, new ClassIndex(places))
+        .or(() -> Hint.onUsage(what(error)).filter(_ -> elsewhere.isEmpty()))
         .map(hint -> List.of(Layout.row("hint", hint)))
-        .orElseGet(() -> changedElsewhere(error));
+        .orElse(elsewhere);
   }
 
   /// The file with the error is as it was, so something that it needs is not.

@@ -15,7 +15,7 @@ final class Hint {
           "class, interface, enum, or record expected",
           "there is an extra } above this line",
           "unreachable statement",
-          "the previous statement always exits: did you remove the starter's throw?",
+          "the previous statement always exits: delete the starter's throw if it is still there",
           "missing return statement",
           "every path through the method must end with return or throw",
           "incompatible types: possible lossy conversion",
@@ -23,7 +23,30 @@ final class Hint {
           "invalid method declaration",
           "a constructor must have the name of its class; a method needs a return type");
 
+  /// By a pattern for javac's message and symbol. No two patterns match the same error.
+  private static final Map<String, String> ON_USAGE =
+      Map.of(
+          "cannot find symbol: variable [A-Z_\\d]{2,}",
+          "a constant of another class or enum needs that name first: Type.CONSTANT",
+          "cannot find symbol: variable [a-z].*",
+          "check the spelling and the scope; a method call needs parentheses",
+          "cannot find symbol: method .*",
+          "check the spelling, and which object has this method",
+          "\\w+ has private access in .*",
+          "this field is private; to call a method of the same name, add ()",
+          "(int|long) cannot be dereferenced",
+          "a number, such as a handle, has no members: pass it to a method",
+          "bad operand types for binary operator '[!=]='|incompatible types: <null.*",
+          "the types must match: a primitive, such as an int handle, is never null",
+          "variable .* might not have been initialized",
+          "assign it a value on every path that leads here");
+
   private Hint() {}
+
+  /// Advice that holds only if the mistake is on the line of the error, not in a declaration.
+  static Optional<String> onUsage(String error) {
+    return ON_USAGE.entrySet().stream().filter(each -> error.matches(each.getKey())).map(Map.Entry::getValue).findFirst();
+  }
 
   static Optional<String> of(CompileError error, ClassIndex classes) {
     Optional<String> missing = error.symbol().flatMap(Hint::className);
