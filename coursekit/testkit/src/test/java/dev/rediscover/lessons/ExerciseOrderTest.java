@@ -31,6 +31,13 @@ class ExerciseOrderTest {
     void applies() {}
   }
 
+  static class Shared {
+    @Test
+    @Exercise("1.1")
+    @Step(4)
+    void recovers() {}
+  }
+
   @Test
   void classesOfAnEarlierStep_runFirst() {
     TestPlan plan =
@@ -38,7 +45,7 @@ class ExerciseOrderTest {
             .discover(
                 LauncherDiscoveryRequestBuilder.request()
                     .selectors(
-                        selectClass(Client.class),
+                        selectClass(Shared.class), selectClass(Client.class),
                         selectClass(Server.class),
                         selectClass(Store.class))
                     .build());
@@ -46,6 +53,6 @@ class ExerciseOrderTest {
     assertThat(plan.getRoots().stream().flatMap(engine -> plan.getChildren(engine).stream()))
         .extracting(TestIdentifier::getDisplayName)
         .containsExactly(
-            "ExerciseOrderTest$Store", "ExerciseOrderTest$Server", "ExerciseOrderTest$Client");
+            "ExerciseOrderTest$Store", "ExerciseOrderTest$Server", "ExerciseOrderTest$Client", "ExerciseOrderTest$Shared");
   }
 }

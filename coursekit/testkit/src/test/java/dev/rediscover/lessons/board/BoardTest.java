@@ -248,7 +248,9 @@ class BoardTest {
 
   @Test
   void board_foundByLincheck_showsTheOrderWhole() {
-    assertThat(board(Toys.Interleaved.class))
+    RunResult run = run(WEEK, true, Toys.Interleaved.class);
+    var replay = new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.ALL);
+    assertThat(new Board(replay, LESSON).text())
         .contains("|   switch |   |\n", "that nobody may cut in two |   |\n")
         .doesNotContain("---", "what the line means", "more lines", "much more");
   }

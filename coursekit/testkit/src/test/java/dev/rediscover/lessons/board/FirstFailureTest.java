@@ -34,6 +34,7 @@ class FirstFailureTest {
     PrintStream out = System.out;
     var properties = (Properties) System.getProperties().clone();
     System.setProperty("rediscover.module", artifact);
+    System.setProperty("test", "Toys*Talking");
     System.setOut(capture);
     try {
       LauncherFactory.create(

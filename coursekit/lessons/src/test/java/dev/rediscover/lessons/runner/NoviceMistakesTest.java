@@ -1,0 +1,151 @@
+package dev.rediscover.lessons.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.compile.ModuleCompiler;
+import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.lessons.workspace.ToyRepository;
+import dev.rediscover.lessons.workspace.Workspace;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Compiles and tests common mistakes in a toy week, and reads the screens.
+@Timeout(300)
+class NoviceMistakesTest {
+  private static final String FILE = "src/main/java/dev/rediscover/novice/Box.java";
+  private static final String THROW = "throw new UnsupportedOperationException(\"exercise 1.1: write it\");";
+
+  private static final String SOURCE =
+      """
+      package dev.rediscover.novice;
+      class Box {
+        final int[] slots = new int[1];
+        public void set(int value) {
+          SET
+        }
+        public int get() {
+          GET
+        }
+        int at(int index) {
+          return slots[index];
+        }
+      }
+      """;
+
+  /// The class with the points runs first, but its test is the harder one.
+  private static final String TESTS =
+      """
+      package dev.rediscover.novice;
+      import dev.rediscover.lessons.*;
+      import org.junit.jupiter.api.Test;
+      @Exercise(value = "1.1", points = 2)
+      class BigTest {
+        @Test @LargeTest void large() { new BoxTest().small(); }
+      }
+      @Exercise("1.1")
+      class BoxTest {
+        @Test void small() {
+          var box = new Box();
+          box.set(7);
+          Check.rule("get returns the value").expect(7).got(box.get());
+        }
+      }
+      """;
+
+  @TempDir Path root;
+
+  private Workspace week(String set, String get) {
+    Path module = root.resolve("week01-toy");
+    ToyRepository.write(
+        root.resolve("solutions/week01-toy").resolve(FILE),
+        SOURCE.replaceAll("[SG]ET", "// exercise 1.1 begin: write it\nsolve();\n// exercise 1.1 end"));
+    ToyRepository.write(module.resolve(FILE), SOURCE.replace("SET", set).replace("GET", get));
+    ToyRepository.write(
+        module.resolve("week1/1.1-box.md"),
+        "# 1.1 A box\n\nEdit: [Box.set](../" + FILE + "), [Box.get](../" + FILE + ")\n");
+    String later =
+        IntStream.range(2, 40)
+            .mapToObj(n -> "@Test @Exercise(\"1." + n + "\") void t" + n + "() { new Box().set(1); }")
+            .collect(Collectors.joining("\n", "class LaterTest {", "}"));
+    ToyRepository.write(module.resolve("src/test/java/dev/rediscover/novice/BoxTest.java"), TESTS + later);
+    ToyRepository.write(root.resolve("pom.xml"), "<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>");
+    List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
+    return new Workspace(root, module, libraries, Map.of("rediscover.module", "mine-week01-toy"));
+  }
+
+  private String screen(String exercise, String set, String get) {
+    Workspace week = week(set, get);
+    assertThat(new ModuleCompiler(week).compile()).isEmpty();
+    var lines = new ArrayList<String>();
+    try (var run = new BoardRun(week, false)) {
+      assertThat(run.run(Map.of("exercise", exercise), lines::add)).isFalse();
+    }
+    return String.join("\n", lines);
+  }
+
+  @Test
+  void codeAboveTheThrow_showsThatLine_andOnlyTheUnfinishedMethod() {
+    assertThat(screen("1.1", "slots[0] = value;\n" + THROW, "return at(0); // " + THROW))
+        .contains("threw     Box.set (Box.java:6)\n", "Delete it", "edit      Box.set\n")
+        .doesNotContain("Box.get");
+  }
+
+  @Test
+  void unwrittenMethod_isNamed_onceTheExerciseIsBegun() {
+    assertThat(screen("1.1", THROW, THROW)).contains("Box.set, Box.get").doesNotContain("threw");
+    assertThat(screen("1.1", "slots[0] = value;", THROW))
+        .contains("Box.get (Box.java:8), which is not written yet", "edit      Box.get\n");
+  }
+
+  @Test
+  void wholeModule_endsWithTheFailureAndTheNextStep_despiteDebugOutput() {
+    String screen = screen("", "System.out.println(\"debug\\n\".repeat(9));", "return at(0);");
+    List<String> rows = screen.replaceAll("(.{80})(?=.)", "$1\n").lines().toList();
+    assertThat(screen).contains(" 1.39 ");
+    assertThat(String.join("\n", rows.subList(rows.size() - 29, rows.size())))
+        .containsSubsequence("get returns the value", "expected  7", "next: 1.1");
+  }
+
+  @Test
+  void simplestFailure_isReported_althoughItRunsLater() {
+    assertThat(screen("1.1", "", "return at(0);")).contains("BoxTest#small").doesNotContain("BigTest#large (");
+  }
+
+  @Test
+  void crashInGivenCode_quotesTheLearnersCall() {
+    assertThat(screen("1.1", "", "return at(-1);"))
+        .containsSubsequence("Exception in Box.get", "line 8    return at(-1);", "a bad argument");
+  }
+
+  @Test
+  void controlCharacters_areEscaped() {
+    assertThat(screen("1.1", "System.out.println(\"\\033[2J\");", "throw new Error(\"a\\0\");"))
+        .contains("\\x1b[2J", "a\\x00")
+        .doesNotContainPattern("[\\p{Cntrl}&&[^\n]]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "return MAX_VALUE;, Type.CONSTANT",
+    "return slot[0];, the scope",
+    "return size();, which object",
+    "return new java.util.ArrayList<String>().size;, add ()",
+    "return at(0).next;, has no members",
+    "return null;, a primitive",
+    "return at(0) == null ? 0 : 1;, a primitive",
+    "int found; return found;, every path"
+  })
+  void compileError_saysWhatToDo(String code, String advice) {
+    assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile())).contains("Box.java:8", advice);
+  }
+}
