@@ -184,12 +184,14 @@ public final class RealRedis implements BeforeAllCallback, AfterAllCallback, Aut
   }
 
   private void start() {
+    var output = new StringBuilder();
     try {
       look();
       folder = Files.createTempDirectory("real-redis");
       // Somebody else may take the free port before the server does.
       for (int tried = 0; tried < TRIES; tried++) {
-        if (launch()) {
+        output.setLength(0);
+        if (launch(output)) {
           return;
         }
       }
@@ -197,10 +199,10 @@ public final class RealRedis implements BeforeAllCallback, AfterAllCallback, Aut
       throw new UncheckedIOException(e);
     }
     close();
-    throw new AssertionError("redis-server did not start with " + options);
+    throw new AssertionError("redis-server did not start with " + options + output);
   }
 
-  private boolean launch() throws IOException {
+  private boolean launch(StringBuilder output) throws IOException {
     port = wantedPort == 0 ? freePort() : wantedPort;
     var command = new ArrayList<String>();
     command.addAll(List.of(release.program(), "--port", "" + port, "--bind", "127.0.0.1"));
@@ -214,6 +216,7 @@ public final class RealRedis implements BeforeAllCallback, AfterAllCallback, Aut
     var log =
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     for (String line = log.readLine(); line != null; line = log.readLine()) {
+      output.append('\n').append(line);
       if (line.contains("Ready to accept connections")) {
         Thread.ofVirtual().start(() -> drain(log));
         return true;

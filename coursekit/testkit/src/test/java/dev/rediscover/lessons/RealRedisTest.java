@@ -1,6 +1,7 @@
 package dev.rediscover.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,6 +17,11 @@ class RealRedisTest {
       assertThat(wire.ask("CONFIG", "GET", "maxmemory")).contains("12582912");
       assertThat(wire.ask("HELLO", "3")).startsWith("%");
     }
+  }
+
+  @Test
+  void failedStart_showsTheServersMessage() {
+    assertThatThrownBy(() -> RealRedis.started("--no-such-setting", "1")).hasMessageContaining("did not start with [--no-such-setting, 1]\n").message().containsIgnoringCase("config");
   }
 
   @Test

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the program of a command line, so that one `course.conf` works on every platform.
 ///
@@ -72,11 +74,13 @@ public record Executables(List<String> path, boolean isWindows) {
                   name + " is not a program in " + directory + ". Check its " + CONFIG_FILE));
     }
     boolean isPython = name.matches("python3?|py");
-    Optional<String> found = isPython ? python() : onPath(name).findFirst();
+    var errors = new StringBuilder();
+    Optional<String> found = isPython ? python(errors) : onPath(name).findFirst();
     String toolchain = TOOLCHAINS.getOrDefault(isPython ? "python3" : name, name);
+    String problem = errors.isEmpty() ? name + " is not on the PATH." : "it does not start:" + errors;
     return found.orElseThrow(() ->
         new ServerError.MissingProgram(
-            "Your server needs " + toolchain + ", but " + name + " is not on the PATH."));
+            "Your server needs " + toolchain + ", but " + problem));
   }
 
   private Stream<String> onPath(String name) {
@@ -96,26 +100,33 @@ public record Executables(List<String> path, boolean isWindows) {
 
   /// The names differ by platform, and the `python.exe` that comes with Windows only points to an
   /// installer, so each candidate has to prove that it runs.
-  private Optional<String> python() {
+  private Optional<String> python(StringBuilder errors) {
     return (isWindows ? Stream.of("python", "py", "python3") : Stream.of("python3", "python"))
         .flatMap(this::onPath)
-        .map(launcher -> INTERPRETERS.computeIfAbsent(launcher, Executables::interpreter))
-        .filter(interpreter -> !interpreter.isEmpty())
+        .map(launcher -> INTERPRETERS.computeIfAbsent(launcher, _ -> interpreter(launcher, errors)))
+        .filter(Objects::nonNull)
         .findFirst();
   }
 
-  /// The interpreter behind a launcher such as `py` or a pyenv shim, or an empty string.
-  private static String interpreter(String launcher) {
+  /// The interpreter behind a launcher such as `py` or a pyenv shim, or null. A launcher that fails
+  /// adds its message to `errors`.
+  private static @Nullable String interpreter(String launcher, StringBuilder errors) {
     try {
       Process process =
           new ProcessBuilder(launcher, "-c", PRINT_INTERPRETER)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       process.getOutputStream().close();
+      // The path fits the pipe's buffer, so it can wait.
+      String error = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
       String path = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return process.onExit().join().exitValue() == 0 ? path.strip() : "";
+      int status = process.onExit().join().exitValue();
+      if (status == 0 && !path.isBlank()) {
+        return path.strip();
+      }
+      errors.append("\n" + launcher + ": " + (error.isBlank() ? "exit code " + status : error.strip()));
     } catch (IOException e) {
-      return "";
+      errors.append('\n').append(e.getMessage());
     }
+    return null;
   }
 }

@@ -70,6 +70,15 @@ class ServerConfigTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is a shell script")
+  void brokenPythonLauncher_showsItsOwnMessage() throws IOException {
+    write("bin/python3", "#!/bin/sh\necho 'version 3.9 is not installed' >&2\nexit 1\n");
+    assertThatThrownBy(() -> machine(false).resolve("python3 main.py", folder))
+        .isInstanceOf(ServerError.MissingProgram.class)
+        .hasMessageContainingAll("needs Python 3", "version 3.9 is not installed");
+  }
+
+  @Test
   void missingToolchain_isToldFromAMissingBuildResult() {
     assertThatThrownBy(() -> machine(false).resolve("cargo build", folder))
         .isInstanceOf(ServerError.MissingProgram.class)
