@@ -95,7 +95,9 @@ public record Layers(String flags, List<String> mine) {
   private static boolean isOlder(Path board, ModuleSources sources) throws IOException {
     FileTime tested = Files.getLastModifiedTime(board);
     for (Path file : sources.files().values()) {
-      if (Files.getLastModifiedTime(file).compareTo(tested) > 0) {
+      FileTime changed = Files.getLastModifiedTime(file);
+      // A date in the future, as after a copy from another time zone, is not an edit.
+      if (changed.compareTo(tested) > 0 && changed.toMillis() <= System.currentTimeMillis()) {
         return true;
       }
     }

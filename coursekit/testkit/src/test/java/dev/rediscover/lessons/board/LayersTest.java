@@ -43,6 +43,13 @@ class LayersTest {
   }
 
   @Test
+  void warnings_fileDatedInTheFuture_none() throws IOException {
+    tested("{\"green\": true}");
+    Files.setLastModifiedTime(source, FileTime.fromMillis(System.currentTimeMillis() + 3_600_000));
+    assertThat(MINE.warnings(repository)).isEmpty();
+  }
+
+  @Test
   void warnings_aRedWeek_namesTheFirstExerciseThatIsOpen() throws IOException {
     tested(
         """
