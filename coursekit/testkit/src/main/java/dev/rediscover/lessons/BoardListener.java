@@ -213,7 +213,8 @@ public final class BoardListener implements TestExecutionListener {
           .distinct()
           .forEach(Patience::lost);
     }
-    if (!screen.hasReport() && showsProgress()
+    if (!screen.hasReport()
+        && showsProgress()
         && checks.values().stream().anyMatch(check -> check.outcome().isFailure())) {
       RunResult run = selectedResult();
       run.exercises().stream()

@@ -93,7 +93,10 @@ public record EditTarget(String name, String file, int line) {
           new Method(
               matches.get(i).group(1),
               offset,
-              COMMENT.matcher(source.substring(offset, next)).replaceAll("").contains("\"exercise " + exercise + ":"),
+              COMMENT
+                  .matcher(source.substring(offset, next))
+                  .replaceAll("")
+                  .contains("\"exercise " + exercise + ":"),
               source.substring(previous, offset).contains("Exercise " + exercise)));
     }
     return methods;

@@ -25,10 +25,13 @@ public final class ExerciseOrder implements ClassOrderer {
 
   /// A class that names no exercise runs with the earliest exercise of its methods.
   private static String exercise(ClassDescriptor type) {
-    return type.findAnnotation(Exercise.class).map(Exercise::value)
-        .or(() -> Stream.of(type.getTestClass().getDeclaredMethods())
-            .flatMap(method -> Stream.ofNullable(method.getAnnotation(Exercise.class)))
-            .map(Exercise::value).min(ExerciseId.IN_ORDER))
+    return type.findAnnotation(Exercise.class)
+        .map(Exercise::value)
+        .or(() ->
+            Stream.of(type.getTestClass().getDeclaredMethods())
+                .flatMap(method -> Stream.ofNullable(method.getAnnotation(Exercise.class)))
+                .map(Exercise::value)
+                .min(ExerciseId.IN_ORDER))
         .orElse("");
   }
 

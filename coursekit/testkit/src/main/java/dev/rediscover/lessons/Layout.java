@@ -23,7 +23,9 @@ public final class Layout {
   /// A row with its label; what is long goes on below.
   public static String row(String label, String text) {
     var lines = new ArrayList<String>();
-    Show.withoutControls(text).lines().forEach(line -> lines.addAll(isAligned(line) ? List.of(line) : wrap(line, ROOM)));
+    Show.withoutControls(text)
+        .lines()
+        .forEach(line -> lines.addAll(isAligned(line) ? List.of(line) : wrap(line, ROOM)));
     String blank = "\n" + " ".repeat(2 + LABEL);
     return "  " + padded(label, LABEL) + String.join(blank, lines);
   }

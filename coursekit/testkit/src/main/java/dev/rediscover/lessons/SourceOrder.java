@@ -23,7 +23,8 @@ public final class SourceOrder implements MethodOrderer {
         .getMethodDescriptors()
         .sort(
             Comparator.comparing((MethodDescriptor test) -> TestKind.of(test.getMethod()))
-                .thenComparingInt(test -> TestMarks.step(MethodSource.from(context.getTestClass(), test.getMethod())))
+                .thenComparingInt(test ->
+                    TestMarks.step(MethodSource.from(context.getTestClass(), test.getMethod())))
                 .thenComparingInt(test -> place(test.getMethod())));
   }
 

@@ -45,7 +45,8 @@ class ExerciseOrderTest {
             .discover(
                 LauncherDiscoveryRequestBuilder.request()
                     .selectors(
-                        selectClass(Shared.class), selectClass(Client.class),
+                        selectClass(Shared.class),
+                        selectClass(Client.class),
                         selectClass(Server.class),
                         selectClass(Store.class))
                     .build());
@@ -53,6 +54,9 @@ class ExerciseOrderTest {
     assertThat(plan.getRoots().stream().flatMap(engine -> plan.getChildren(engine).stream()))
         .extracting(TestIdentifier::getDisplayName)
         .containsExactly(
-            "ExerciseOrderTest$Store", "ExerciseOrderTest$Server", "ExerciseOrderTest$Client", "ExerciseOrderTest$Shared");
+            "ExerciseOrderTest$Store",
+            "ExerciseOrderTest$Server",
+            "ExerciseOrderTest$Client",
+            "ExerciseOrderTest$Shared");
   }
 }

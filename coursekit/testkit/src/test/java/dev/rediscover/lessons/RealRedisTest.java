@@ -21,7 +21,10 @@ class RealRedisTest {
 
   @Test
   void failedStart_showsTheServersMessage() {
-    assertThatThrownBy(() -> RealRedis.started("--no-such-setting", "1")).hasMessageContaining("did not start with [--no-such-setting, 1]\n").message().containsIgnoringCase("config");
+    assertThatThrownBy(() -> RealRedis.started("--no-such-setting", "1"))
+        .hasMessageContaining("did not start with [--no-such-setting, 1]\n")
+        .message()
+        .containsIgnoringCase("config");
   }
 
   @Test

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(300)
 class NoviceMistakesTest {
   private static final String FILE = "src/main/java/dev/rediscover/novice/Box.java";
-  private static final String THROW = "throw new UnsupportedOperationException(\"exercise 1.1: write it\");";
+  private static final String THROW =
+      "throw new UnsupportedOperationException(\"exercise 1.1: write it\");";
 
   private static final String SOURCE =
       """
@@ -68,16 +69,19 @@ class NoviceMistakesTest {
     Path module = root.resolve("week01-toy");
     ToyRepository.write(
         root.resolve("solutions/week01-toy").resolve(FILE),
-        SOURCE.replaceAll("[SG]ET", "// exercise 1.1 begin: write it\nsolve();\n// exercise 1.1 end"));
+        SOURCE.replaceAll(
+            "[SG]ET", "// exercise 1.1 begin: write it\nsolve();\n// exercise 1.1 end"));
     ToyRepository.write(module.resolve(FILE), SOURCE.replace("SET", set).replace("GET", get));
     ToyRepository.write(
         module.resolve("week1/1.1-box.md"),
         "# 1.1 A box\n\nEdit: [Box.set](../" + FILE + "), [Box.get](../" + FILE + ")\n");
     String later =
         IntStream.range(2, 40)
-            .mapToObj(n -> "@Test @Exercise(\"1." + n + "\") void t" + n + "() { new Box().set(1); }")
+            .mapToObj(
+                n -> "@Test @Exercise(\"1." + n + "\") void t" + n + "() { new Box().set(1); }")
             .collect(Collectors.joining("\n", "class LaterTest {", "}"));
-    ToyRepository.write(module.resolve("src/test/java/dev/rediscover/novice/BoxTest.java"), TESTS + later);
+    ToyRepository.write(
+        module.resolve("src/test/java/dev/rediscover/novice/BoxTest.java"), TESTS + later);
     ToyRepository.write(root.resolve("pom.xml"), "<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>");
     List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
     return new Workspace(root, module, libraries, Map.of("rediscover.module", "mine-week01-toy"));
@@ -118,7 +122,9 @@ class NoviceMistakesTest {
 
   @Test
   void simplestFailure_isReported_althoughItRunsLater() {
-    assertThat(screen("1.1", "", "return at(0);")).contains("BoxTest#small").doesNotContain("BigTest#large (");
+    assertThat(screen("1.1", "", "return at(0);"))
+        .contains("BoxTest#small")
+        .doesNotContain("BigTest#large (");
   }
 
   @Test
@@ -146,6 +152,7 @@ class NoviceMistakesTest {
     "int found; return found;, every path"
   })
   void compileError_saysWhatToDo(String code, String advice) {
-    assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile())).contains("Box.java:8", advice);
+    assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile()))
+        .contains("Box.java:8", advice);
   }
 }

@@ -61,7 +61,8 @@ public final class Board {
     }
     List<String> lines =
         ProjectTrack.isModule(run.folder())
-            ? new FailureScreens(run, story, printed, true, rowsBelow + RETEST_ROWS).between(List.of(""), project())
+            ? new FailureScreens(run, story, printed, true, rowsBelow + RETEST_ROWS)
+                .between(List.of(""), project())
             : guided(printed, rowsBelow);
     return String.join("\n", lines) + "\n";
   }

@@ -82,7 +82,10 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
 
   /// The simplest check that failed, once every simpler one has run.
   public Optional<CheckResult> settledFailure() {
-    return simplestFirst().takeWhile(check -> !check.isPending()).filter(check -> check.outcome().isFailure()).findFirst();
+    return simplestFirst()
+        .takeWhile(check -> !check.isPending())
+        .filter(check -> check.outcome().isFailure())
+        .findFirst();
   }
 
   /// The simplest check that failed.

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param isInView whether the report of `lead` is already on the screen
 /// @param otherRows the rows that the tests' output and watch mode take
 @NullMarked
-record FailureScreens(RunResult run, Story story, @Nullable CheckResult lead, boolean isInView, int otherRows) {
+record FailureScreens(
+    RunResult run, Story story, @Nullable CheckResult lead, boolean isInView, int otherRows) {
   private static final int TERMINAL_ROWS = 30;
 
   /// The rows for the reports and the lines below them, which leave room for watch mode's
@@ -71,8 +72,7 @@ record FailureScreens(RunResult run, Story story, @Nullable CheckResult lead, bo
       return lines;
     }
     boolean isOneScreen = run.isFocused() || story.mustFitScreen();
-    int room =
-        isOneScreen ? SCREEN_ROWS - otherRows - rows(warnings) - rows(board) : REPORT_ROWS;
+    int room = isOneScreen ? SCREEN_ROWS - otherRows - rows(warnings) - rows(board) : REPORT_ROWS;
     List<String> reports = reports(faults, room);
     Failure first = faults.getFirst().getFirst();
     int inView = isInView && first.check().equals(lead) ? report(first).size() : 0;

@@ -43,8 +43,8 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
 
   private Optional<String> unfinished() {
     return run.isFocused()
-            ? run.next().map(ExerciseResult::id)
-            : syllabus.next(position(), ids(exercise -> exercise.state().isFailure()));
+        ? run.next().map(ExerciseResult::id)
+        : syllabus.next(position(), ids(exercise -> exercise.state().isFailure()));
   }
 
   /// The failure that the next step is to fix, if there is one.
@@ -195,7 +195,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
       return suggest(start, ", whose new version " + exercise + " needs");
     }
     Optional<Signpost> failure =
-failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
+        failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
     String id =
         failure
             .map(Signpost::own)
@@ -215,7 +215,9 @@ failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
     List<EditTarget> targets = EditTarget.of(folder, pages, toEdit);
     String exercise = ExerciseId.exercise(id);
     List<StackTraceElement> placeholders = placeholdersReached(id);
-    if (!placeholders.isEmpty() && failureOf(exercise).isEmpty() && !ExerciseSources.of(folder).isUntouched(id)) {
+    if (!placeholders.isEmpty()
+        && failureOf(exercise).isEmpty()
+        && !ExerciseSources.of(folder).isUntouched(id)) {
       lines.add(1, Layout.row("threw", explain(placeholders)));
       targets = targets.stream().filter(target -> !target.isWritten(folder, exercise)).toList();
     }
@@ -235,7 +237,8 @@ failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
     return run.checks()
         .filter(check -> !hasRun || check.id().equals(id))
         .map(CheckResult::thrown)
-        .filter(thrown -> NotDone.in(thrown).filter(gap -> gap.exercise().equals(exercise)).isPresent())
+        .filter(
+            thrown -> NotDone.in(thrown).filter(gap -> gap.exercise().equals(exercise)).isPresent())
         .flatMap(thrown -> Story.frames(thrown, Story::isUnderTest).stream().limit(1))
         .distinct()
         .toList();
@@ -244,7 +247,9 @@ failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
   /// A placeholder that remains beside the learner's code comes first, because it is unexpected.
   private String explain(List<StackTraceElement> placeholders) {
     return LearnerLine.in(run, placeholders)
-        .map(line -> Story.frame(line.frame()) + "\nThis is the starter's throw. Delete it once the method is complete.")
+        .map(line ->
+            Story.frame(line.frame())
+                + "\nThis is the starter's throw. Delete it once the method is complete.")
         .orElse(Story.frame(placeholders.getFirst()) + ", which is not written yet");
   }
 

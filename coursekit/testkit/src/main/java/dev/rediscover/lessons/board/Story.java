@@ -58,7 +58,10 @@ public final class Story {
       details.add(new CheckFailed.Row("with", check.sample()));
     }
     Optional<LearnerLine> line = learnerLine(thrown);
-    List<String> frames = check.outcome() == Outcome.WRONG ? line.stream().map(own -> frame(own.frame())).toList() : learnersFrames(thrown);
+    List<String> frames =
+        check.outcome() == Outcome.WRONG
+            ? line.stream().map(own -> frame(own.frame())).toList()
+            : learnersFrames(thrown);
     if (!frames.isEmpty()) {
       details.add(new CheckFailed.Row("in", String.join("\n", frames)));
     }
@@ -85,9 +88,7 @@ public final class Story {
 
   /// A replay names its test, and so shows the whole report. A stage sizes its own rows.
   boolean mustFitScreen() {
-    return run.learners()
-        && !run.namesTests()
-        && !ProjectTrack.isModule(run.folder());
+    return run.learners() && !run.namesTests() && !ProjectTrack.isModule(run.folder());
   }
 
   /// What was done, then `rows`, then the rule, unless `rows` has its own steps or rule.
@@ -239,8 +240,7 @@ public final class Story {
   }
 
   /// The frames of the innermost cause that has any of these.
-  static List<StackTraceElement> frames(
-      Throwable thrown, Predicate<StackTraceElement> wanted) {
+  static List<StackTraceElement> frames(Throwable thrown, Predicate<StackTraceElement> wanted) {
     List<StackTraceElement> found = List.of();
     for (Throwable at = thrown; at != null; at = at.getCause()) {
       List<StackTraceElement> here = Arrays.stream(at.getStackTrace()).filter(wanted).toList();

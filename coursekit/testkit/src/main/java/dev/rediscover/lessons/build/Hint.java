@@ -45,7 +45,10 @@ final class Hint {
 
   /// Advice that holds only if the mistake is on the line of the error, not in a declaration.
   static Optional<String> onUsage(String error) {
-    return ON_USAGE.entrySet().stream().filter(each -> error.matches(each.getKey())).map(Map.Entry::getValue).findFirst();
+    return ON_USAGE.entrySet().stream()
+        .filter(each -> error.matches(each.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 
   static Optional<String> of(CompileError error, ClassIndex classes) {

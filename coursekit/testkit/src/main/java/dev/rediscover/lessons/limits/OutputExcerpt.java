@@ -87,10 +87,12 @@ final class OutputExcerpt extends OutputStream {
   }
 
   private void endLine() {
-    String text = Show.withoutControls(new String(line, 0, (int) Math.min(lineLength, lineMax), UTF_8));
+    String text =
+        Show.withoutControls(new String(line, 0, (int) Math.min(lineLength, lineMax), UTF_8));
     if (lineLength > lineMax || text.length() > lineMax) {
       // The last character may be incomplete.
-      text = text.substring(0, text.offsetByCodePoints(Math.min(text.length(), lineMax), -1)) + "...";
+      text =
+          text.substring(0, text.offsetByCodePoints(Math.min(text.length(), lineMax), -1)) + "...";
       hasShortened = true;
     }
     lineLength = 0;

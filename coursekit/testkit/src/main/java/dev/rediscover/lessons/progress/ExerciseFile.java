@@ -46,7 +46,8 @@ record ExerciseFile(String text, Map<MemberKey, String> mine, Map<MemberKey, Str
   /// Whether the method of a stack frame, or one of its overloads, differs from the starter's.
   boolean hasChanged(StackTraceElement frame) {
     String type = frame.getClassName().replaceFirst(".*[.$]", "");
-    String name = frame.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", "").replace("<init>", type);
+    String name =
+        frame.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", "").replace("<init>", type);
     return mine.keySet().stream()
         .anyMatch(key -> key.type().equals(type) && key.name().equals(name) && isChanged(key));
   }

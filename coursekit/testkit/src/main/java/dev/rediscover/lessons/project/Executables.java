@@ -77,10 +77,10 @@ public record Executables(List<String> path, boolean isWindows) {
     var errors = new StringBuilder();
     Optional<String> found = isPython ? python(errors) : onPath(name).findFirst();
     String toolchain = TOOLCHAINS.getOrDefault(isPython ? "python3" : name, name);
-    String problem = errors.isEmpty() ? name + " is not on the PATH." : "it does not start:" + errors;
+    String problem =
+        errors.isEmpty() ? name + " is not on the PATH." : "it does not start:" + errors;
     return found.orElseThrow(() ->
-        new ServerError.MissingProgram(
-            "Your server needs " + toolchain + ", but " + problem));
+        new ServerError.MissingProgram("Your server needs " + toolchain + ", but " + problem));
   }
 
   private Stream<String> onPath(String name) {
@@ -112,9 +112,7 @@ public record Executables(List<String> path, boolean isWindows) {
   /// adds its message to `errors`.
   private static @Nullable String interpreter(String launcher, StringBuilder errors) {
     try {
-      Process process =
-          new ProcessBuilder(launcher, "-c", PRINT_INTERPRETER)
-              .start();
+      Process process = new ProcessBuilder(launcher, "-c", PRINT_INTERPRETER).start();
       process.getOutputStream().close();
       // The path fits the pipe's buffer, so it can wait.
       String error = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -123,7 +121,8 @@ public record Executables(List<String> path, boolean isWindows) {
       if (status == 0 && !path.isBlank()) {
         return path.strip();
       }
-      errors.append("\n" + launcher + ": " + (error.isBlank() ? "exit code " + status : error.strip()));
+      errors.append(
+          "\n" + launcher + ": " + (error.isBlank() ? "exit code " + status : error.strip()));
     } catch (IOException e) {
       errors.append('\n').append(e.getMessage());
     }
