@@ -59,7 +59,8 @@ class CloneUpdateTest {
       GivenFileEdits.make(clone);
     }
 
-    String output = update(clone).replaceAll(SPLIT_STARTERS, "");
+    String report = update(clone);
+    String output = report.replaceAll(SPLIT_STARTERS, "");
     String learner = git(clone, "rev-list", "-1", "--merges", "HEAD").strip() + "^1";
     List<String> finished = Update.finish(clone);
 
@@ -105,9 +106,14 @@ class CloneUpdateTest {
       written.removeIf(line -> line.startsWith("import "));
       assertThat(lines(mine)).as(path).containsAll(written);
     }
-    assertThat(clone.resolve("week01-cache/src/main/java/dev/rediscover/store/Keyspace.java"))
-        .content()
-        .containsIgnoringWhitespaces("Removal why) { changing(handle); index.removed(handle);");
+    if (hasCommand) {
+      assertThat(clone.resolve("week01-cache/src/main/java/dev/rediscover/store/Keyspace.java"))
+          .content()
+          .containsIgnoringWhitespaces("Removal why) { changing(handle); index.removed(handle);");
+    } else {
+      // This version precedes the first release, and no starter has its missing lines any more.
+      assertThat(report).contains("Keyspace.remove");
+    }
   }
 
   @Test
