@@ -26,7 +26,7 @@ prover=(
 )
 # Everything that a learner works on, and its solutions.
 course=(
-  "${server[@]}" 'week*' exercises solutions coursekit/{lessons/src/main,retired,Doctor.java}
+  "${prover[@]}" 'week*' exercises solutions coursekit/{retired,Doctor.java}
   "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
 )
 
@@ -40,7 +40,7 @@ step lint lint
 step java lint
   paths '*' '!docs' '!*.md'
   runs lint_java
-  tests workshop/rooms SlowTestListTest
+  tests workshop/rooms SlowTestListTest CiSoakTest
 
 step server server
   paths "${server[@]}" final embedded plugin-api benchmark examples serve serve.cmd compare
@@ -48,14 +48,14 @@ step server server
   tests {final,embedded,plugin-api,benchmark}/src
 
 step learner-tools course
-  paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator}
+  paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator} '*/workshop/serve'
   paths '!week*/src/test' "!$fingerprints/tests/week*"
-  tests coursekit/{testkit,lessons,raft,simulator}
+  tests coursekit/{testkit,lessons,raft,simulator} workshop/serve
 
 # Also the authors' tools, and those tests of the learner's tools that read the weeks' tests.
 step grader course
   paths "${course[@]}" coursekit '!coursekit/slow-tests.txt' .ci .github/workflows
-  tests coursekit/workshop CourseTestsTest GivenCodeFilterTest LabListTest
+  tests coursekit/workshop CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
 
 step term-and-update journeys
   paths '*'
@@ -76,7 +76,7 @@ step project project
 step pages proofs
   paths '*'
   tests BookTest CommandCheckTest DocumentedCommandsTest HandoutPagesTest RealClusterTest
-  tests SyllabusPageTest TrackHoursTest
+  tests PastedCommandsTest SyllabusPageTest TrackHoursTest
   proofs lessons
 
 for module in week01-cache week02-ttl-lru week03-replication week05-sharding week07-raft; do
@@ -125,6 +125,7 @@ step upgrades compatibility
   paths '*'
   clones
   tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout,Programs}Test
+  tests SplitStarterTest
 
 step platforms compatibility
   paths '*'
