@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -107,16 +109,9 @@ public final class BuildServer {
             ? "Building the server ..."
             : "Building the server. The first build also downloads its libraries ...");
     Path begun = Files.writeString(stamp.resolveSibling("rediscover.built.begun"), options + "\n");
-    Process maven;
-    try {
-      maven = maven().start();
-    } catch (IOException missing) {
-      System.err.println(
-          "Maven is missing: install it (version 3.8 or later) to build the server.");
-      return false;
-    }
-    reportModules(maven, Files.getLastModifiedTime(begun));
-    if (maven.exitValue() != 0) {
+    FileTime start = Files.getLastModifiedTime(begun);
+    FutureDates.reset(root, start.toMillis());
+    if (runMaven(start) != 0) {
       System.err.println(
           "The build failed. To check your setup: ." + File.separator + "course doctor");
       return false;
@@ -142,26 +137,29 @@ public final class BuildServer {
     return course.inheritIO().start().waitFor() == 0;
   }
 
-  private ProcessBuilder maven() {
+  private int runMaven(FileTime begun) throws IOException, InterruptedException {
     String program = File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
-    String command = program + " -q -Dmaven.test.skip=true " + options + " package";
-    List<String> words = new ArrayList<>(List.of(command.split("\\s+", -1)));
-    words.addAll(List.of("-pl", "final,benchmark"));
-    ProcessBuilder builder = new ProcessBuilder(words).directory(root.toFile()).inheritIO();
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    return builder;
+    String command =
+        program + " -Dmaven.test.skip=true " + options + " package -pl final,benchmark";
+    var maven = new FutureTask<>(() -> QuietMaven.run(root, List.of(command.split("\\s+", -1))));
+    reportModules(Thread.ofPlatform().start(maven), begun);
+    try {
+      return maven.get();
+    } catch (ExecutionException failed) {
+      throw new IOException(failed.getCause());
+    }
   }
 
   /// Names each module as its jar appears, until Maven exits. Maven's own progress messages differ
   /// between versions.
-  private void reportModules(Process maven, FileTime begun) throws InterruptedException {
+  private void reportModules(Thread maven, FileTime begun) throws InterruptedException {
     List<Path> pending =
         Stream.of(children(root.resolve("coursekit")), weeks(""), modules("solutions"))
             .flatMap(List::stream)
             .distinct()
             .toList();
     for (boolean ended = false; !ended; ) {
-      ended = maven.waitFor(1, TimeUnit.SECONDS);
+      ended = maven.join(Duration.ofSeconds(1));
       List<Path> remaining = new ArrayList<>();
       for (Path module : pending) {
         if (children(module.resolve("target")).stream()

@@ -25,41 +25,51 @@ public final class QuietMaven {
   private QuietMaven() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    var command = new ArrayList<>(List.of(arguments));
+    Path root = Path.of("").toAbsolutePath();
+    FutureDates.reset(root, System.currentTimeMillis());
+    System.exit(run(root, List.of(arguments)));
+  }
+
+  /// Runs Maven on this JDK, and returns its exit status.
+  static int run(Path root, List<String> arguments) throws IOException, InterruptedException {
+    Path log = root.resolve(LOG);
+    String jdk = System.getProperty("java.home");
+    var command = new ArrayList<>(arguments);
     command.addAll(1, List.of("-B", "-q"));
     // If Maven has called ./course, desk.bsh names its installation and its options.
     String home = System.getenv().getOrDefault("COURSE_MAVEN_HOME", "");
     if (!home.isEmpty()) {
-      command.set(0, Path.of(home, "bin", arguments[0]).toString());
+      command.set(0, Path.of(home, "bin", arguments.getFirst()).toString());
     }
     command.addAll(1, System.getenv().getOrDefault("COURSE_MAVEN_OPTIONS", "").lines().toList());
-    if (Files.exists(LOG)) {
+    if (Files.exists(log)) {
       // Maven would otherwise remember for a day that a mirror lacked a file.
       command.add("-U");
     }
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    var builder = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+    builder.environment().put("JAVA_HOME", jdk);
     Process maven;
     try {
       maven = builder.start();
     } catch (IOException missing) {
       System.out.println("Maven is missing: install version 3.8 or later.");
-      System.exit(1);
-      return;
+      System.out.println(missing.getMessage());
+      return 1;
     }
     Runtime.getRuntime().addShutdownHook(new Thread(maven.toHandle()::destroy));
     String report = relayUntilFirstProblem(maven);
     int status = maven.waitFor();
     Matcher download = FAILED_DOWNLOAD.matcher(report);
     if (status != 0 && download.find()) {
-      Files.createDirectories(LOG.getParent());
-      Files.writeString(LOG, report, ISO_8859_1);
-      System.out.println("Maven could not download " + download.group(1) + " (see " + LOG + ").");
+      Files.createDirectories(log.getParent());
+      Files.writeString(log, report, ISO_8859_1);
+      String failure = "Maven could not download " + download.group(1);
+      System.out.println(failure + " with the JDK in " + jdk + " (see " + LOG + ").");
     } else {
-      Files.deleteIfExists(LOG);
+      Files.deleteIfExists(log);
       print(report);
     }
-    System.exit(status);
+    return status;
   }
 
   /// Returns the rest of the output, without the credentials that a URL may contain.

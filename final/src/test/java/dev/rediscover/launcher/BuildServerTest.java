@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -35,7 +37,9 @@ final class BuildServerTest {
 
   @BeforeAll
   static void compile() {
-    String[] arguments = {"-proc:none", "-d", classes.toString(), "../.mvn/BuildServer.java"};
+    String[] arguments = {
+      "-proc:none", "-sourcepath", "../.mvn", "-d", classes.toString(), "../.mvn/BuildServer.java"
+    };
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
   }
 
@@ -135,6 +139,17 @@ final class BuildServerTest {
     age();
     Files.writeString(sources.resolve("Dict.java"), "class Dict {}");
     assertOld(options, isOwn);
+  }
+
+  @Test
+  void sourceFromTheFutureCausesOneBuild() throws IOException {
+    installMaven(0);
+    Files.createDirectories(root.resolve(".mvn"));
+    FileTime ahead = FileTime.from(Instant.now().plus(Duration.ofHours(8)));
+    Files.setLastModifiedTime(root.resolve(SOURCE), ahead);
+    Files.setLastModifiedTime(root.resolve(SOURCE).getParent(), ahead);
+    assertOld("", true);
+    assertOld("", false);
   }
 
   /// `./serve` has the same check as a shell function.
