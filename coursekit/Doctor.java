@@ -26,10 +26,14 @@ import java.util.stream.Stream;
 /// where it isn't: `java coursekit/Doctor.java`, or `mvn -Ddoctor`.
 ///
 /// One file in the Java of version 11, without libraries, since it must run where the course does not. It
-/// changes nothing. Exit code 1: something stands in the way. Arguments after the course's folder go to Maven.
+/// changes no settings, but builds the course's tools as its last check. Exit code 1: something stands in the
+/// way. Arguments after the course's folder go to Maven.
 public final class Doctor {
   private static final int PORT = 6379;
   private static final long NEEDED_MEGABYTES = 1500;
+  private static final int BUILD_MINUTES = 30;
+  private static final Pattern FAILED_DOWNLOAD =
+      Pattern.compile("Could not (transfer|find) artifact|in offline mode|Non-parseable POM");
 
   /// Why a download fails: a pattern in Maven's report, the cause and the remedy. The first match applies.
   private static final String[][] DOWNLOAD_FAILURES = {
@@ -50,9 +54,14 @@ public final class Doctor {
       "Ask its administrator, or check <proxy> and <mirror>"
     },
     {
-      "PKIX|(?i)certificate",
-      "Java does not trust the certificate of the proxy or repository",
-      "Import your network's certificate with keytool, or check <proxy> and <mirror>"
+      "AccessDenied|\\((?:Permission denied|No such file or directory)\\)",
+      "Maven cannot write to its local repository",
+      "Make yourself the owner of ~/.m2, or choose another <localRepository>"
+    },
+    {
+      "(?i)certificate|subject alternative|PKIX",
+      "the certificate of the proxy or repository is invalid",
+      "Check this computer's date, and the host names of <proxy> and <mirror>"
     },
     {
       "Connect to (\\S+) .*refused",
@@ -89,14 +98,16 @@ public final class Doctor {
       "(?i)Non-parseable settings",
       "Maven cannot parse its settings",
       "Run `mvn validate` for the line number, and correct the XML"
-    },
-    {"", "Maven fails", "Run `mvn validate` to see why, and check any changes"}
+    }
   };
 
   private final Path root;
   private final List<String> mavenOptions;
   private int problems;
   private int notes;
+
+  /// The JDK that the launchers give to Maven, or an empty string if there is none.
+  private String jdk = "";
 
   private Doctor(Path root, List<String> mavenOptions) {
     this.root = root;
@@ -118,6 +129,7 @@ public final class Doctor {
 
   private void examine() throws IOException {
     java();
+    javaHome();
     maven();
     ownership();
     if (problems == 0) {
@@ -130,6 +142,9 @@ public final class Doctor {
     git();
     port();
     redis();
+    if (problems == 0) {
+      build();
+    }
     System.out.println();
     if (problems > 0) {
       System.out.println("Fix the problems marked XX, then run this again.");
@@ -166,7 +181,7 @@ public final class Doctor {
     String home = System.getProperty("java.home");
     String version = System.getProperty("java.version");
     boolean isNew = Runtime.version().feature() >= 25;
-    String jdk = isNew && hasCompiler(Paths.get(home)) ? home : otherJdk();
+    jdk = isNew && hasCompiler(Paths.get(home)) ? home : otherJdk();
     if (jdk.isEmpty()) {
       String text = read(root.resolve(".mvn/no-jdk25.txt"));
       problem("JDK", "no JDK 25 was found; `java` is " + version, text.split("\n"));
@@ -192,14 +207,38 @@ public final class Doctor {
     return run("cmd", "/c", "call", search, "--print").strip();
   }
 
+  /// The launchers ignore a JAVA_HOME without Java, but a plain `mvn` refuses to start.
+  private void javaHome() {
+    String home = System.getenv().getOrDefault("JAVA_HOME", "");
+    if (home.isEmpty() || new File(home, isWindows() ? "bin/java.exe" : "bin/java").canExecute()) {
+      return;
+    }
+    String working = quoted(jdk.isEmpty() ? System.getProperty("java.home") : jdk);
+    problem(
+        "JAVA_HOME",
+        "is " + home + ", which contains no Java, so `mvn` cannot start",
+        isWindows()
+            ? "Run this command, then open a new terminal:"
+            : "Run this command, and correct the variable in ~/.zshrc, ~/.bashrc or ~/.profile:",
+        (isWindows() ? "setx JAVA_HOME " : "export JAVA_HOME=") + working);
+  }
+
   private void maven() {
-    String said = isWindows() ? run("cmd", "/c", "mvn", "-v") : run("mvn", "-v");
-    Matcher version = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)[\\w.-]*").matcher(said);
-    if (!version.find()) {
+    Result said = execute(mavenOn(jdk, List.of(), "-v"), 1);
+    Matcher version = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)[\\w.-]*").matcher(said.output);
+    if (said.status == Result.NOT_STARTED) {
       problem(
           "Maven",
           "`mvn` was not found, or does not run",
+          excerpt(said.errors),
           "Install Maven 3.8 or later: START-HERE.md, \"What you need\", has the command for your system.");
+      return;
+    } else if (!version.find()) {
+      problem(
+          "Maven",
+          "`mvn -v` fails:",
+          excerpt(said.output),
+          "Check the variable MAVEN_OPTS and the file ~/.mavenrc.");
       return;
     }
     int major = Integer.parseInt(version.group(1));
@@ -225,7 +264,7 @@ public final class Doctor {
           "owner",
           file + " belongs to " + Files.getOwner(file) + ", so the course cannot write to it",
           "This happens after a run with sudo, which the course never needs. To repair it:",
-          "sudo chown -R " + user + " '" + root.toString().replace("'", "'\\''") + "'");
+          "sudo chown -R " + user + " " + quoted(root));
     }
   }
 
@@ -252,12 +291,12 @@ public final class Doctor {
 
   /// Maven itself makes the requests, because only it knows which mirror, proxy and login apply.
   private void downloads() throws IOException {
-    Result probe = downloadIntoEmptyRepository();
+    Result probe = downloadIntoEmptyRepository(jdk);
     Path lastBuild = root.resolve("target/failed-download.log");
-    if (probe.succeeded && Files.exists(lastBuild)) {
+    if (probe.succeeded() && Files.exists(lastBuild)) {
       note("downloads", "work now, but in the last build " + explain(read(lastBuild)));
       tell("  ", "", "If you have fixed that, repeat the command that failed.");
-    } else if (probe.succeeded) {
+    } else if (probe.succeeded()) {
       fine("downloads", "Maven can download libraries");
     } else if (!Files.exists(lastBuild) && hasLibrariesOfWeeks()) {
       note("downloads", explain(probe.output));
@@ -268,14 +307,16 @@ public final class Doctor {
   }
 
   /// Reading the root POM takes a few small downloads, and only then does Maven reject an unknown phase.
-  private Result downloadIntoEmptyRepository() throws IOException {
+  private Result downloadIntoEmptyRepository(String home) throws IOException {
     Path empty = Files.createTempDirectory("doctor");
     try {
       List<String> options = new ArrayList<>(mavenOptions);
       options.removeIf(option -> option.startsWith("-Dmaven.repo.local="));
       String phase = "no-such-phase";
-      String output = runMaven(options, "-Dmaven.repo.local=" + empty, "-N", phase).output;
-      return new Result(output.contains(phase), output);
+      ProcessBuilder maven =
+          mavenOn(home, options, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
+      String output = execute(maven, 1).output;
+      return new Result(output.contains(phase) ? 0 : 1, output, "");
     } finally {
       try (Stream<Path> files = Files.walk(empty)) {
         files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
@@ -289,27 +330,63 @@ public final class Doctor {
         root.toFile()
             .list((folder, name) ->
                 name.matches("week\\d\\d-[a-z-]+") && new File(folder, name + "/pom.xml").exists());
-    return runMaven(
+    ProcessBuilder maven =
+        mavenOn(
+            jdk,
             mavenOptions,
+            "-q",
             "-o",
             "test",
             "-pl",
             String.join(",", weeks),
             "-Dmaven.main.skip",
             "-Dmaven.resources.skip",
-            "-Dmaven.test.skip")
-        .succeeded;
+            "-Dmaven.test.skip");
+    return execute(maven, BUILD_MINUTES).succeeded();
   }
 
-  private Result runMaven(List<String> options, String... arguments) {
-    List<String> command = new ArrayList<>(List.of(isWindows() ? "mvn.cmd" : "mvn", "-B", "-q"));
+  /// Runs the first build of `./course`, which finds every obstacle that has no check of its own.
+  private void build() throws IOException {
+    tell("  ", "", "Building the course's tools ...");
+    String arguments =
+        "-q -U -pl coursekit/lessons,week01-cache test-compile -Dmaven.test.skip -Dcourse.prepare";
+    Result build = execute(mavenOn(jdk, mavenOptions, arguments.split(" ")), BUILD_MINUTES);
+    if (build.succeeded()) {
+      fine("build", "the course's tools are built");
+    } else if (FAILED_DOWNLOAD.matcher(build.output).find()) {
+      problem("build", explain(build.output));
+    } else {
+      problem(
+          "build",
+          "Maven cannot build the course's tools:",
+          excerpt(build.output),
+          "If it names a course file, undo your changes to that file.",
+          "If it names a library in ~/.m2, delete that file so that Maven downloads it again.");
+    }
+  }
+
+  /// Maven on the JDK in `home`, as QuietMaven starts it. An empty `home` stands for a plain `mvn`.
+  private ProcessBuilder mavenOn(String home, List<String> options, String... arguments) {
+    List<String> command = new ArrayList<>(List.of(isWindows() ? "mvn.cmd" : "mvn", "-B"));
     command.addAll(options);
     command.addAll(List.of(arguments));
-    return execute(new ProcessBuilder(command).directory(root.toFile()));
+    ProcessBuilder maven = new ProcessBuilder(command).directory(root.toFile());
+    if (!home.isEmpty()) {
+      maven.environment().put("JAVA_HOME", home);
+    }
+    return maven.redirectErrorStream(true);
   }
 
-  /// The cause, the repository and the remedy. The report is not quoted, since it may contain credentials.
-  private static String explain(String report) {
+  /// The JDK that Maven reports, which differs from `home` if ~/.mavenrc sets JAVA_HOME.
+  private String runtimeOfMaven(String home) {
+    String said = execute(mavenOn(home, List.of(), "-v"), 1).output;
+    Matcher runtime = Pattern.compile("runtime: (.+)").matcher(said);
+    return runtime.find() ? runtime.group(1) : jdk;
+  }
+
+  /// The cause, the repository and the remedy. Only a report of an unknown kind is quoted, since one
+  /// about Maven's settings may contain credentials.
+  private String explain(String report) throws IOException {
     List<String> lines = new ArrayList<>();
     Matcher repository =
         Pattern.compile("(\\S+) \\((https?://)(?:\\S*@)?([^/?)\\s]+)").matcher(report);
@@ -317,16 +394,75 @@ public final class Doctor {
       String url = repository.group(2) + repository.group(3);
       lines.add("The repository is \"" + repository.group(1) + "\" at " + url + ".");
     }
+    if (report.contains("PKIX path building failed")) {
+      String runtime = runtimeOfMaven(jdk);
+      lines.add(
+          0,
+          "the JDK in " + runtime + " does not trust the certificate of the proxy or repository");
+      lines.addAll(certificateRemedy(runtime));
+      return indented(lines);
+    }
     String text = report.replaceAll("https?://\\S+|line \\d+", "");
     for (String[] failure : DOWNLOAD_FAILURES) {
       Matcher match = Pattern.compile(failure[0]).matcher(text);
       if (match.find()) {
         lines.add(0, failure[1].replace("$1", match.group(match.groupCount())));
         lines.add(failure[2] + " in Maven's settings (~/.m2/settings.xml).");
-        break;
+        return indented(lines);
       }
     }
+    return indented(List.of("Maven fails with the JDK in " + jdk + ":", excerpt(report)));
+  }
+
+  /// Each JDK has its own trust store, so a company's certificate is often only in the default JDK.
+  private List<String> certificateRemedy(String runtime) throws IOException {
+    Path store = trustStore(runtime);
+    String keytool =
+        (isWindows() ? "& " : Files.isWritable(store) ? "" : "sudo ")
+            + quoted(Paths.get(runtime, "bin", "keytool"));
+    String where = isWindows() ? ", in PowerShell as an administrator:" : ":";
+    String usual = runtimeOfMaven("");
+    if (!trustStore(usual).equals(store) && downloadIntoEmptyRepository("").succeeded()) {
+      String from = " -srckeystore " + quoted(trustStore(usual)) + " -srcstorepass changeit";
+      String to = " -destkeystore " + quoted(store) + " -deststorepass changeit";
+      return List.of(
+          "Your default JDK in " + usual + " trusts it. Copy that JDK's certificates" + where,
+          keytool + " -importkeystore -noprompt" + from + to);
+    }
+    String to = " -keystore " + quoted(store) + " -storepass changeit";
+    return List.of(
+        "Get the CA certificate from your administrator, save it as ca.pem, and import it" + where,
+        keytool + " -importcert -alias maven-mirror -file ca.pem" + to);
+  }
+
+  /// The file from which Maven reads its trusted certificates when it runs on this JDK.
+  private static Path trustStore(String home) {
+    String property = "javax.net.ssl.trustStore";
+    String options = System.getenv().getOrDefault("MAVEN_OPTS", "");
+    Matcher option = Pattern.compile("-D" + property + "=([^\\s\"]+)").matcher(options);
+    Path preferred = Paths.get(home, "lib", "security", "jssecacerts");
+    Path own = Files.exists(preferred) ? preferred : preferred.resolveSibling("cacerts");
+    return Paths.get(
+        option.find() ? option.group(1) : System.getProperty(property, own.toString()));
+  }
+
+  /// The first lines of a program's message, without the credentials that a URL may contain.
+  private static String excerpt(String message) {
+    Stream<String> lines = message.replaceAll("://\\S*@", "://").lines();
+    return indented(lines.filter(line -> !line.isBlank()).limit(6).collect(Collectors.toList()));
+  }
+
+  private static String indented(List<String> lines) {
     return String.join(System.lineSeparator() + " ".repeat(15), lines);
+  }
+
+  /// A path as one word of a shell command.
+  private static String quoted(Object path) {
+    String text = path.toString();
+    if (text.matches("[\\w./-]+")) {
+      return text;
+    }
+    return isWindows() ? '"' + text + '"' : "'" + text.replace("'", "'\\''") + "'";
   }
 
   /// Other programs read the proxy from the environment; Maven has settings of its own.
@@ -392,14 +528,17 @@ public final class Doctor {
   }
 
   private void git() {
-    if (askGit("rev-parse", "--is-inside-work-tree", "--show-prefix").equals("true")) {
+    Result answer = runGit("rev-parse", "--is-inside-work-tree", "--show-prefix");
+    String need = "Git is optional, but you need it to undo changes and to run `./course update`.";
+    if (answer.output.strip().equals("true")) {
       fine("git", "this folder is a clone");
       updates();
+    } else if (answer.status == Result.NOT_STARTED) {
+      note("git", "is not installed, or does not run", excerpt(answer.errors), need);
+    } else if (!answer.succeeded() && Files.exists(root.resolve(".git"))) {
+      note("git", "cannot read this clone:", excerpt(answer.errors), need);
     } else {
-      note(
-          "git",
-          "is not installed, or this folder is not the root of a clone",
-          "Git is optional, but you need it to undo changes and to run `./course update`.");
+      note("git", "this folder is not the root of a clone", need);
     }
   }
 
@@ -431,7 +570,11 @@ public final class Doctor {
     askGit("ls-tree", "-r", copy).lines().forEach(line -> files.add(line.split(" ", 3)[2]));
     String log =
         askGit(
+            "-c",
+            "log.diffMerges=separate",
             "log",
+            "--no-show-signature",
+            "--no-color",
             "--first-parent",
             "-m",
             "--raw",
@@ -454,12 +597,18 @@ public final class Doctor {
   }
 
   private String lastCommit(String subject) {
-    return askGit("rev-list", "-1", "--grep=^" + subject + "$", "HEAD");
+    return askGit("rev-list", "-1", "--basic-regexp", "--grep=^" + subject + "$", "HEAD");
   }
 
   private String askGit(String... arguments) {
-    Stream<String> git = Stream.of("git", "-C", root.toString());
-    return run(Stream.concat(git, Stream.of(arguments)).toArray(String[]::new)).strip();
+    Result answer = runGit(arguments);
+    return answer.succeeded() ? answer.output.strip() : "";
+  }
+
+  private Result runGit(String... arguments) {
+    ProcessBuilder git = new ProcessBuilder("git", "-C", root.toString());
+    git.command().addAll(List.of(arguments));
+    return execute(git, 1);
   }
 
   private void port() {
@@ -514,40 +663,53 @@ public final class Doctor {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 
-  /// What a program prints; nothing if it is not there, fails, or takes a minute.
+  /// A program's standard output; nothing if it is not there, fails, or takes a minute.
   private static String run(String... command) {
-    Result result = execute(new ProcessBuilder(command));
-    return result.succeeded ? result.output : "";
+    Result result = execute(new ProcessBuilder(command), 1);
+    return result.succeeded() ? result.output : "";
   }
 
   private static final class Result {
-    final boolean succeeded;
-    final String output;
+    static final int NOT_STARTED = -1;
 
-    Result(boolean succeeded, String output) {
-      this.succeeded = succeeded;
+    final int status;
+    final String output;
+    final String errors;
+
+    Result(int status, String output, String errors) {
+      this.status = status;
       this.output = output;
+      this.errors = errors;
+    }
+
+    boolean succeeded() {
+      return status == 0;
     }
   }
 
-  private static Result execute(ProcessBuilder program) {
+  private static Result execute(ProcessBuilder program, int minutes) {
     try {
       Path output = Files.createTempFile("doctor", ".txt");
+      Path errors = Files.createTempFile("doctor", ".txt");
       try {
-        Process process = program.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process =
+            program.redirectError(errors.toFile()).redirectOutput(output.toFile()).start();
         process.getOutputStream().close();
-        boolean ended = process.waitFor(1, TimeUnit.MINUTES);
+        boolean ended = process.waitFor(minutes, TimeUnit.MINUTES);
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
-        return new Result(ended && process.exitValue() == 0, ended ? read(output) : "timed out");
+        return ended
+            ? new Result(process.exitValue(), read(output), read(errors))
+            : new Result(1, "timed out", "timed out");
       } finally {
         Files.deleteIfExists(output);
+        Files.deleteIfExists(errors);
       }
     } catch (IOException missing) {
-      return new Result(false, "");
+      return new Result(Result.NOT_STARTED, "", missing.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Result(false, "");
+      return new Result(1, "", "interrupted");
     }
   }
 }

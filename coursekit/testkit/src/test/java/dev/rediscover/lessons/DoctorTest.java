@@ -43,6 +43,7 @@ class DoctorTest {
         .contains("XX  line ends")
         .contains("git config core.autocrlf input")
         .contains("--  folder     the path contains spaces")
+        .contains("--  git        is not installed, or does not run")
         .contains("--  Redis      no redis-server was found")
         .endsWith("Fix the problems marked XX, then run this again.\n");
   }
