@@ -94,7 +94,7 @@ public final class FirstCluster implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
     System.out.println("Two nodes, on ports " + cluster.port(0) + " and " + cluster.port(1) + ".");
     System.out.println(
-        "Connect with: ./course lab connect " + cluster.port(0) + "   (Ctrl-C stops them)");
+        "Ctrl-C stops the nodes. Connect with: ./course lab connect " + cluster.port(0));
     while (true) {
       Thread.sleep(TICK_MILLIS);
       for (SingleNode node : cluster.nodes) {

@@ -112,7 +112,7 @@ public final class SlotCluster implements AutoCloseable {
       System.out.println("  port " + cluster.port(i) + " has " + first + " to " + last);
     }
     System.out.println(
-        "Connect with: ./course lab connect " + cluster.port(0) + "   (Ctrl-C stops them)");
+        "Ctrl-C stops the nodes. Connect with: ./course lab connect " + cluster.port(0));
     while (true) {
       Thread.sleep(TICK_MILLIS);
       cluster.nodes.forEach(SlotNode::tick);
