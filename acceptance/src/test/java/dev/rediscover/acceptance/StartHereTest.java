@@ -3,153 +3,92 @@ package dev.rediscover.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.MavenMirror;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
-import dev.rediscover.acceptance.support.RunningCommand;
 import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.OS;
 
-/// Follows START-HERE.md in PowerShell, with every command of its `sh` blocks in order.
-///
-/// With `-Dacceptance.standalone`, `./serve` builds the server as it does for a learner. Otherwise
-/// the server comes from the [ReleaseBuild], which is faster but needs a Unix shell.
+/// The [FirstSession] and an update on a personal machine: an ordinary user with their own Git
+/// settings and a Maven mirror pastes whole lines into zsh, in a folder whose name has a space.
 final class StartHereTest {
-  private static final boolean IS_STANDALONE = Boolean.getBoolean("acceptance.standalone");
-  private static final boolean IS_WINDOWS = OS.WINDOWS.isCurrentOs();
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
-  private static final String PLACEHOLDER = "throw new UnsupportedOperationException\\(.*\\);";
+  private static final String DICT = "week01-cache/src/main/java/dev/rediscover/store/Dict.java";
+  private static final String GIT_SETTINGS =
+      "coursekit/workshop/src/test/resources/git/personal.gitconfig";
 
-  private final Path powerShell = Prerequisites.program(IS_WINDOWS ? "pwsh.exe" : "pwsh");
-  private final Path clone = Checkout.freshClone();
-  private final Path store =
-      clone.resolve("week01-cache/src/main/java/dev/rediscover/store/FirstStore.java");
-  private final Queue<String> commands = new ArrayDeque<>();
+  private final Path zsh = Prerequisites.program("zsh");
+  private final Path home = Scratch.directory("home");
+  private final Path origin = Checkout.freshClone();
+  private final Path clone = home.resolve("my course");
 
   @Test
-  void everyCommandWorksInPowerShell() throws IOException {
-    String page = Files.readString(clone.resolve("START-HERE.md"));
-    BLOCK.matcher(page).results().forEach(block -> block.group(1).lines().forEach(commands::add));
-    String starter = Files.readString(store);
+  void learnerFollowsThePagesAndUpdates() throws IOException {
+    assertThat(paste("echo a # b").succeed()).as("zsh is interactive").isEqualTo("a # b\n");
+    assertThat(paste("id -u").succeed()).isNotEqualTo("0\n");
+    try (MavenMirror mirror = MavenMirror.http(ReleaseBuild.get().repository())) {
+      mirror.writeSettings(home);
+      configureGit();
+      giveFilesToLearner();
+      paste("git clone '" + origin + "' 'my course'").in(home).succeed();
+      FirstSession.provideServer(clone);
+      giveFilesToLearner();
 
-    runTheFinishedServer();
-    runTheFirstTests();
-    solveTheFirstExercise(starter);
-    talkToTheFirstServer();
-    runYourOwnRedis();
-    assertThat(commands).isEmpty();
-
-    // Maven's options reach the same code, in the quoted form that the pages use.
-    assertThat(type("mvn -B \"-Dreset=1.0\"").succeed()).contains("was reset to the starter");
-    assertThat(store).hasContent(starter);
-    CommandResult again = type("./course test 1.0").run();
-    assertThat(again.output()).contains("not started").doesNotContain("Building");
-  }
-
-  private void runTheFinishedServer() {
-    String flags = " --port 0 --dir '" + Scratch.directory("data") + "'";
-    Path checkout = IS_STANDALONE ? clone : ReleaseBuild.get().sources();
-    try (RunningCommand server = serve(commands.remove() + flags).in(checkout).start()) {
-      String port = String.valueOf(server.awaitPort());
-      assertThat(type(commands.remove().replace("6379", port)).succeed()).contains("+OK");
-      assertThat(type(commands.remove().replace("6379", port)).succeed())
-          .isEqualTo("$3\r\n414\r\n");
+      var session = new FirstSession(clone, this::paste);
+      session.follow();
+      assertThat(session.type("./course doctor").succeed()).contains("ok  git", "You can begin");
+      update(session);
     }
   }
 
-  private void runTheFirstTests() {
-    String board = Checkout.codeBlock("START-HERE.md", "not started");
-    CommandResult exercise = type(commands.remove()).run();
-    assertShows(exercise.output(), board);
-    assertThat(exercise.status()).isOne();
-    CommandResult week = type(commands.remove()).run();
-    board.lines().limit(2).forEach(line -> assertShows(week.output(), line));
-    assertThat(week.output()).contains("1.7 ");
-    assertThat(week.status()).isOne();
+  /// The new version changes the file that the learner has solved, and one that they ignore.
+  private void update(FirstSession session) {
+    String publish =
+        """
+        echo '// A new line.' | tee -a "$0" >book/build/new.js
+        git add --all
+        git -c user.name=Author -c user.email=author@example.org commit -m 'Improve the course'
+        """;
+    asLearner(ExternalCommand.shell(publish).with(DICT)).env("HOME", origin).in(origin).succeed();
+
+    assertThat(session.type("./course update").succeed()).contains("To undo the update");
+    assertThat(clone.resolve("book/build/new.js")).exists();
+    assertThat(clone.resolve(DICT)).content().contains("// A new line.");
+    assertThat(session.type("./course test 1.1").succeed()).containsPattern("1\\.1 .* done");
   }
 
-  private void solveTheFirstExercise(String starter) throws IOException {
-    try (RunningCommand watch = type(commands.remove()).interactive().start()) {
-      watch.awaitOutput("Save a file");
-      assertThat(watch.output()).contains("1.0-first-store.md", "FirstStore.java");
-      Files.writeString(
-          store,
-          starter
-              .replaceFirst(PLACEHOLDER, "values.put(key, value);")
-              .replaceFirst(PLACEHOLDER, "return values.get(key);"));
-      watch.awaitOutput("Next is 1.1");
-      String done = Checkout.codeBlock("START-HERE.md", "Next is");
-      done.lines().forEach(line -> assertShows(watch.output(), line));
-      watch.type("q");
-      watch.awaitExit().successfulOutput();
+  private void configureGit() throws IOException {
+    Files.copy(Checkout.root().resolve(GIT_SETTINGS), home.resolve(".gitconfig"));
+    Files.write(home.resolve("ignore"), List.of("build/", "*.zip", "*.jar", "*.log"));
+    Files.write(home.resolve("attributes"), List.of("*.java merge=union"));
+    Path hooks = Files.createDirectory(home.resolve("hooks"));
+    for (String name : List.of("pre-commit", "prepare-commit-msg", "post-merge")) {
+      Path hook = Files.writeString(hooks.resolve(name), "#!/bin/sh\nexit 1\n");
+      assertThat(hook.toFile().setExecutable(true)).isTrue();
     }
   }
 
-  private void talkToTheFirstServer() throws IOException {
-    try (RunningCommand server = type(commands.remove()).start()) {
-      String port = server.awaitOutput("connect (\\d+)\\s").group(1);
-      ExternalCommand connect = type(commands.remove().replace("7000", port));
-      try (RunningCommand client = connect.interactive().start()) {
-        client.type("SET grape 414");
-        client.type("GET grape");
-        client.awaitOutput("OK\\s+414");
-      }
-    }
+  private void giveFilesToLearner() {
+    ExternalCommand.of("chown", "-R", paste("id -u").succeed().strip(), home, origin).succeed();
   }
 
-  private void runYourOwnRedis() throws IOException {
-    String dict = "week01-cache/src/main/java/dev/rediscover/store/Dict.java";
-    Files.writeString(
-        clone.resolve(dict),
-        Files.readString(clone.resolve("solutions/" + dict))
-            .replaceAll(
-                "(?s)// (exercise 1\\.[23]) begin.*?// \\1 end",
-                "throw new UnsupportedOperationException(\"$1: to do\");"));
-    Path target = clone.resolve("final/target");
-    if (!IS_STANDALONE) {
-      Files.createSymbolicLink(target, ReleaseBuild.get().sources().resolve("final/target"));
-    }
-    try (RunningCommand server = serve(commands.remove() + " --port 0").start()) {
-      String set = "./course lab connect " + server.awaitPort() + " SET grape 414";
-      assertThat(type(set).succeed()).contains("+OK");
-      assertShows(server.output(), Checkout.codeBlock("START-HERE.md", "Your code"));
-    }
-    if (!IS_STANDALONE) {
-      Files.delete(target);
-    }
+  /// zsh reads one line as it does at a prompt, but leaves the terminal of the tests alone.
+  private ExternalCommand paste(String line) {
+    return asLearner(ExternalCommand.of(zsh, "--no-rcs", "--interactive", "--single-command"))
+        .with("--no-zle", "--no-monitor", "--no-prompt-cr", "--no-prompt-sp")
+        .env("PS1", "")
+        .input(line + "\n");
   }
 
-  private static void assertShows(String output, String excerpt) {
-    assertThat(comparable(output)).contains(comparable(excerpt));
-  }
-
-  /// On Windows, line endings, path separators and the symbols that start a line may differ.
-  private static String comparable(String text) {
-    return IS_WINDOWS
-        ? text.replace("\r", "").replace('\\', '/').replaceAll("(?m)^\\S{1,3} +", "")
-        : text;
-  }
-
-  private ExternalCommand serve(String line) {
-    return type(line).env("REDISCOVER_PREPARED", IS_STANDALONE ? "no" : "yes");
-  }
-
-  private ExternalCommand type(String line) {
-    // Windows would drop double quotes from the argument.
-    return ExternalCommand.of(powerShell, "-NoProfile", "-Command", line.replace('"', '\''))
-        .in(clone)
-        .env("LC_ALL", "C.UTF-8")
-        .env("POWERSHELL_TELEMETRY_OPTOUT", "1")
-        .env("POWERSHELL_UPDATECHECK", "Off")
-        .within(Duration.ofMinutes(10));
+  private ExternalCommand asLearner(ExternalCommand command) {
+    return command
+        .unprivileged()
+        .withoutEnv("XDG_CONFIG_HOME", "XDG_CACHE_HOME", "GIT_CONFIG_GLOBAL", "MAVEN_ARGS")
+        .env("HOME", home)
+        .env("MAVEN_OPTS", "-Duser.home=" + home);
   }
 }

@@ -3,6 +3,7 @@ package dev.rediscover.acceptance.support;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ public final class ExternalCommand {
 
   private final ProcessBuilder builder;
   private boolean isInteractive;
+  private String input = "";
   private Duration deadline = Duration.ofMinutes(5);
 
   private ExternalCommand(List<String> words) {
@@ -94,11 +96,20 @@ public final class ExternalCommand {
     return this;
   }
 
+  /// Sets the text with which the standard input begins.
+  public ExternalCommand input(String text) {
+    input = text;
+    return this;
+  }
+
   /// Starts the command in the background.
   public RunningCommand start() {
     try {
       Path log = Files.createTempFile(Scratch.root(), "output", ".log");
       Process process = builder.redirectOutput(log.toFile()).start();
+      if (!input.isEmpty()) {
+        process.outputWriter(StandardCharsets.UTF_8).append(input).flush();
+      }
       if (!isInteractive) {
         process.getOutputStream().close();
       }
