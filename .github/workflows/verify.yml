@@ -58,7 +58,7 @@ jobs:
         name: Follow START-HERE.md with ./serve and ./course
         run: |
           git config --global core.longpaths true
-          mvn -B test -Pacceptance -pl acceptance -Dtest=StartHereTest "-Dacceptance.standalone"
+          mvn -B test -Pacceptance -pl acceptance -Dtest=PowerShellSessionTest "-Dacceptance.standalone"
 
   container:
     if: >-
