@@ -1,11 +1,13 @@
 package dev.rediscover.lessons;
 
 import java.lang.reflect.Field;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A private field of the starter, through which one step passes state to a later step.
+/// A field of the starter or its superclass, through which one step passes state to a later step.
 @NullMarked
 public final class StarterField {
   private final Object owner;
@@ -20,11 +22,11 @@ public final class StarterField {
   /// Empty if the learner has renamed or removed the field. Such a solution may be correct, so the
   /// caller should leave its check to the later step.
   public static Optional<StarterField> of(Object owner, String name) {
-    try {
-      return Optional.of(new StarterField(owner, owner.getClass().getDeclaredField(name)));
-    } catch (NoSuchFieldException renamed) {
-      return Optional.empty();
-    }
+    return Stream.<Class<?>>iterate(owner.getClass(), Objects::nonNull, Class::getSuperclass)
+        .flatMap(type -> Stream.of(type.getDeclaredFields()))
+        .filter(field -> field.getName().equals(name))
+        .findFirst()
+        .map(field -> new StarterField(owner, field));
   }
 
   public @Nullable Object get() {
