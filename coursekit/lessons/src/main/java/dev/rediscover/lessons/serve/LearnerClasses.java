@@ -137,6 +137,10 @@ public final class LearnerClasses {
                 + ".");
       }
     }
+    var unfinished = new HashSet<String>();
+    starter.exercises().keySet().forEach(method -> unfinished.add(method.owner()));
+    ownMethods.keySet().forEach(method -> unfinished.remove(method.owner()));
+    unfinished.forEach(graft::restoreGiven);
     classes.addAll(mine);
   }
 

@@ -69,6 +69,32 @@ final class ReferenceGraft {
     }
   }
 
+  /// Restores the given methods of a class `X extends XBase`. Some of them were exercises in an
+  /// earlier release, so an updated file may still have the learner's unfinished versions.
+  void restoreGiven(String owner) {
+    String base = owner + "Base";
+    ClassModel type = mine.type(owner).orElse(null);
+    if (type == null || type.superclass().filter(s -> s.name().equalsString(base)).isEmpty()) {
+      return;
+    }
+    ClassTransform withoutOverrides =
+        ClassTransform.dropping(
+            member -> member instanceof MethodModel method && isMovedTo(base, method));
+    mine.add(WRITER.transformClass(type, withoutOverrides));
+    type.methods().stream()
+        .map(MemberId::of)
+        .filter(starter.given()::contains)
+        .forEach(this::replace);
+  }
+
+  private boolean isMovedTo(String base, MethodModel method) {
+    MemberId id = MemberId.of(method);
+    var inherited = new MemberId(base, id.name(), method.methodType().stringValue());
+    return !id.name().startsWith("<")
+        && reference.method(id).isEmpty()
+        && reference.method(inherited).filter(m -> !m.flags().has(AccessFlag.PRIVATE)).isPresent();
+  }
+
   private void copy(MethodModel method, String name, ClassBuilder into) {
     CodeModel code = method.code().orElseThrow();
     into.withMethodBody(

@@ -30,14 +30,14 @@ class PublicApiTest {
     return Stream.concat(removed, required).sorted().toList();
   }
 
-  /// A member may move to a superclass, where the compiler and the JVM still find it.
+  /// A member or a supertype may move to a superclass, where the compiler and the JVM still find it.
   private static boolean isOffered(String line, Set<String> current) {
     if (current.contains(line)) {
       return true;
     }
     String is = type(line) + " is ";
     String member = line.substring(line.indexOf(' '));
-    boolean inheritable = member.matches(".*[(:].*") && !member.contains("<init>");
+    boolean inheritable = member.matches(".*[(:].*| is .*") && !member.contains("<init>");
     return inheritable
         && current.stream()
             .filter(fact -> fact.startsWith(is))
@@ -83,6 +83,12 @@ class PublicApiTest {
     Set<String> current =
         Set.of("A interface", "A f()V", "A h()V", "A requires h()V", "B requires i()V");
     assertThat(breaks(released, current)).containsExactly("A g()V", "A requires h()V");
+  }
+
+  @Test
+  void supertypeBehindANewSuperclass_isNotABreak_butALostOneIs() {
+    Set<String> current = Set.of("A is B", "B class", "B is C");
+    assertThat(breaks(Set.of("A is C", "A is D"), current)).containsExactly("A is D");
   }
 
   @Test
