@@ -43,11 +43,16 @@ final class LearnerClone {
     return Files.readString(files("week*/week" + week + "/" + name).getFirst());
   }
 
+  /// The IDs of a week's core exercises, in order.
+  List<String> corePath(int week) throws IOException {
+    return CORE_ROW.matcher(page(week, "README.md")).results().map(row -> row.group(1)).toList();
+  }
+
   /// Solves the core exercises up to this week, and leaves all others as in the starter.
   void solveThrough(int week) throws IOException {
     var core = new HashSet<String>();
     for (int each = 1; each <= week; each++) {
-      CORE_ROW.matcher(page(each, "README.md")).results().forEach(row -> core.add(row.group(1)));
+      core.addAll(corePath(each));
     }
     assertThat(core).contains(week + ".0");
     solve(core, (_, source) -> source);

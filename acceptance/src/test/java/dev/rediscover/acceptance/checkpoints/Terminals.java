@@ -26,7 +26,11 @@ final class Terminals implements AutoCloseable {
           + ":coursekit/testkit/target/classes"
           + " dev.rediscover.connect.Connect ";
 
-  private static final Pattern READ = Pattern.compile("\\d+ (GET|DBSIZE|(CLUSTER )?INFO)\\b.*");
+  private static final Pattern READ =
+      Pattern.compile("\\d+ (GET|DBSIZE|DEBUG HTSTATS|(CLUSTER )?INFO)\\b.*");
+
+  private static final Pattern FINITE_LAB = Pattern.compile("\\./course lab (?!\\S+-server\\b).*");
+  private static final String READY = "Ready to accept connections|Talk to it: ";
 
   private final LearnerClone clone;
   private final PageValues values = new PageValues();
@@ -61,7 +65,7 @@ final class Terminals implements AutoCloseable {
     switch (step) {
       case Command(String line, String output) when line.startsWith(Transcript.CONNECT) ->
           send(line.substring(Transcript.CONNECT.length()), output);
-      case Command(String line, String output) when line.startsWith("./course lab ") ->
+      case Command(String line, String output) when FINITE_LAB.matcher(line).matches() ->
           require(output, clone.type(line).succeed());
       case Command(String line, String output) -> serve(line, output);
       case ClientExit(String output) -> require(output, clients.getLast().awaitExit().output());
@@ -79,7 +83,7 @@ final class Terminals implements AutoCloseable {
     ExternalCommand command = clone.type(values.resolve(line));
     RunningCommand server = (isOwnRaft ? command.interactive() : command).start();
     servers.add(server);
-    server.awaitOutput(isPlayground ? "Ctrl-C stops all nodes" : "Ready to accept connections");
+    server.awaitOutput(isPlayground ? "Ctrl-C stops all nodes" : READY);
     if (isOwnRaft) {
       values.swap(values.resolve("7001"), server.awaitOutput("(\\d+) leads term").group(1));
     }

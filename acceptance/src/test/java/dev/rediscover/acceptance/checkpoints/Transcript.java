@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the steps of a wrap-up's last section, `### On your ...`.
+/// Reads the steps of a page's section `On your ...`, which ends at the next `##` heading.
 ///
 /// - In a code block, `$ ` starts a shell command, and `> ` a command for the client that was
 ///   started last. The lines below it are its output, in which `…` stands for omitted text.
@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 final class Transcript {
   static final String CONNECT = "./course lab connect ";
 
+  private static final Pattern SECTION = Pattern.compile("(?ms)^###? On your .*?(?=^## |\\z)");
   private static final Pattern PART =
       Pattern.compile(
           "(?ms)^```\\n(?<block>.*?)^```$|`kill -9 (?<pid>\\d+)`"
@@ -37,7 +38,12 @@ final class Transcript {
 
   static List<Step> read(String page) {
     var steps = new ArrayList<Step>();
-    Matcher part = PART.matcher(page.substring(page.indexOf("\n### On your ")));
+    Matcher section = SECTION.matcher(page);
+    if (!section.find()) {
+      throw new AssertionError(
+          "No section 'On your ...' in " + page.lines().findFirst().orElse(""));
+    }
+    Matcher part = PART.matcher(section.group());
     while (part.find()) {
       if (part.group("pid") != null) {
         steps.add(new Kill(part.group("pid")));
