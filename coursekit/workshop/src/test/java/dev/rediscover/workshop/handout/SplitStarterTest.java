@@ -1,0 +1,209 @@
+package dev.rediscover.workshop.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rediscover.lessons.source.Graft;
+import dev.rediscover.lessons.source.SourceMembers;
+import dev.rediscover.lessons.source.SourceMembers.Member;
+import dev.rediscover.lessons.worker.JobResult;
+import dev.rediscover.lessons.worker.TestResult.Verdict;
+import dev.rediscover.workshop.course.Course;
+import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.proof.Workbench;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Work on a starter `X` whose given code has since moved to `XBase` still passes its tests.
+///
+/// Each release's own updater merges a small repository that holds only these starters, with one
+/// module for each state of the learner's work.
+@Timeout(1800)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SplitStarterTest {
+  private static final String TOOLS = "coursekit/lessons/src/main/java";
+  private static final String MAIN = "/src/main/java/";
+
+  private final Course course = Course.at(CourseCopy.ORIGINAL);
+  private final TestShell history = new TestShell(CourseCopy.ORIGINAL);
+  private final Workbench bench = new Workbench(course, 1, 120);
+
+  /// Several releases have the same files, which need only one run.
+  private final Set<Map<String, String>> passed = new HashSet<>();
+
+  private enum Work {
+    SOLVED,
+    EVEN_METHODS,
+    ODD_METHODS,
+    /// The updater keeps all given methods of such a file, because they differ from the starter's.
+    REINDENTED
+  }
+
+  private record Released(CourseModule week, String path, String starter, String solution) {
+    String written(Work work) {
+      return switch (work) {
+        case SOLVED -> solution;
+        case EVEN_METHODS -> withEverySecondGap(1);
+        case ODD_METHODS -> withEverySecondGap(0);
+        case REINDENTED -> solution.replaceAll("(?m)^ +", "$0$0");
+      };
+    }
+
+    private String withEverySecondGap(int first) {
+      List<Member> all = gaps(starter);
+      var indexes = IntStream.iterate(first, i -> i < all.size(), i -> i + 2);
+      return Graft.of(solution, starter, indexes.mapToObj(all::get).toList());
+    }
+
+    /// Fills the gaps that remain after the update, none of which may be new.
+    String finished(Work work, Path clone) {
+      String updated = Texts.read(in(clone, work));
+      List<Member> open = gaps(updated);
+      List<Member> before = gaps(written(work));
+      assertThat(open).allMatch(gap -> before.stream().anyMatch(gap::isSame));
+      List<Member> missing =
+          SourceMembers.of(solution).stream()
+              .filter(m -> open.stream().anyMatch(m::isSame))
+              .toList();
+      return Graft.of(updated, solution, missing);
+    }
+
+    Path in(Path repository, Work work) {
+      return repository.resolve("week01-" + work + MAIN + path);
+    }
+  }
+
+  @AfterAll
+  void stopWorkers() {
+    bench.close();
+  }
+
+  /// Reindented files of 1.0 and 1.1 already clash with the base classes of 1.2.
+  @ParameterizedTest
+  @CsvSource({
+    "8cabfdcc, false",
+    "43442734, false",
+    "5f4f6251, true",
+    "f7e1e1f0f, true",
+    "029e74a6b, true"
+  })
+  void releasedWork_passesWithAndWithoutTheUpdate(
+      String release, boolean mayReindent, @TempDir Path folder) throws Exception {
+    TestShell.require("git");
+    assumeTrue(history.run("git cat-file -e " + release).status() == 0, "the history is missing");
+    List<Released> files = splitStarters(release);
+    assertThat(files).anyMatch(file -> file.path().endsWith("/Dict.java"));
+
+    Path clone = update(release, files, folder);
+
+    for (CourseModule week : files.stream().map(Released::week).distinct().toList()) {
+      List<Released> ofWeek = files.stream().filter(file -> file.week().equals(week)).toList();
+      var sources = new TreeMap<String, String>();
+      ofWeek.forEach(file -> sources.put(file.path(), file.solution()));
+      checkPasses(week, "never updated", sources);
+      for (Work work : Work.values()) {
+        if (work != Work.REINDENTED || mayReindent) {
+          ofWeek.forEach(file -> sources.put(file.path(), file.finished(work, clone)));
+          checkPasses(week, work.name(), sources);
+        }
+      }
+    }
+  }
+
+  private List<Released> splitStarters(String release) {
+    var files = new ArrayList<Released>();
+    for (CourseModule week : course.taught().subList(0, 2)) {
+      Set<String> paths = week.solutionSources().keySet();
+      for (String path : paths) {
+        if (paths.contains(path.replace(".java", "Base.java"))) {
+          String file = week.folderName() + MAIN + path;
+          String starter = history.git("show", release + ":" + file) + "\n";
+          String marked = history.git("show", release + ":solutions/" + file) + "\n";
+          String solution = marked.replaceAll("(?m)^ *// (exercise|solution) \\d.*\n", "");
+          files.add(new Released(week, path, starter, solution));
+        }
+      }
+    }
+    return files;
+  }
+
+  /// Returns the learner's clone after the update.
+  private Path update(String release, List<Released> files, Path folder) throws Exception {
+    var shell = new TestShell(folder);
+    var origin = new TestShell(folder.resolve("origin"));
+    Path clone = folder.resolve("learner");
+    shell.git("init", "--quiet", "--initial-branch=main", "origin");
+    for (Work work : Work.values()) {
+      files.forEach(file -> Texts.write(file.in(origin.folder(), work), file.starter()));
+    }
+    origin.commitAll("Release");
+    shell.git("clone", "--quiet", "origin", "learner");
+    for (Released file : files) {
+      Path current = course.root().resolve(file.week().folderName() + MAIN + file.path());
+      for (Work work : Work.values()) {
+        Texts.write(file.in(clone, work), file.written(work));
+        Texts.write(file.in(origin.folder(), work), Files.readString(current));
+      }
+    }
+    origin.commitAll("Split the starters");
+    new TestShell(clone).commitAll("My work");
+    history.git("archive", "--output", folder.resolve("tools.tar").toString(), release, TOOLS);
+    shell.succeed(
+        "tar xf tools.tar; \"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 "
+            + TOOLS
+            + "/dev/rediscover/lessons/desk/Update.java learner");
+    for (Released file : files) {
+      assertThat(file.in(clone, Work.SOLVED)).content().containsPattern("extends \\w+Base\\b");
+    }
+    return clone;
+  }
+
+  private void checkPasses(CourseModule week, String state, Map<String, String> own) {
+    if (passed.contains(own)) {
+      return;
+    }
+    var ids = new HashSet<String>();
+    own.keySet()
+        .forEach(path -> ids.addAll(bench.tree(week).sources().get("java/" + path).exercises()));
+    List<String> tests =
+        bench.tests(week).stream()
+            .filter(test -> ids.contains(test.exercise()))
+            .map(test -> test.test())
+            // ReleasedCloneTest runs these slow tests on the solved files.
+            .filter(name -> !name.matches(".*(Properties|ModelCheckTest|CheckThenActTest)#.*"))
+            .toList();
+    var sources = new TreeMap<>(Texts.read(week.solutionSources()));
+    sources.putAll(own);
+
+    JobResult result =
+        bench.run(List.of(bench.job(week).withSources(state, sources).withTests(tests))).getFirst();
+
+    assertThat(result.compileError()).as(state).isEmpty();
+    assertThat(result.tests())
+        .as(state)
+        .hasSameSizeAs(tests)
+        .filteredOn(test -> test.verdict() != Verdict.PASSED && test.verdict() != Verdict.SKIPPED)
+        .isEmpty();
+    passed.add(Map.copyOf(own));
+  }
+
+  private static List<Member> gaps(String source) {
+    return SourceMembers.of(source).stream()
+        .filter(member -> source.substring(member.from(), member.to()).contains("\"exercise "))
+        .toList();
+  }
+}
