@@ -2,263 +2,34 @@ package dev.rediscover.store;
 
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
-import java.util.Locale;
 import java.util.function.IntConsumer;
 
-/// A hash table from byte strings to byte strings, chained, in flat arrays.
+/// A hash table with separate chaining. An entry is identified by an `int`, its handle.
 ///
-/// ```
-///   buckets            records, by handle                     arena
-///   +---+      +-------+------+------+------------+
-///   | 0 |      | chain | hash | cell | spare ...  |
-///   | 7-+----> |   3   | 9f.. |   *--+------------+--->  | key | value |
-///   | 0 |      +---+---+------+------+------------+
-///   | : |          +----> record 3, the next with the same bucket; 0 ends the chain
-/// ```
-///
-/// A key and its value lie in one [Cell] of the arena. The record is named by its handle until it
-/// is removed; overwriting a value, growing the table and moving the cell leave the handle alone.
-///
-/// The number of buckets is a power of two, so that the low bits of a hash name its bucket. It
-/// grows and shrinks bit by bit: while it does there are two bucket arrays, each change moves the
-/// records of a bucket from the old to the new one, and no single change moves them all.
-///
-/// You write [#find(Slice)], [#insert(Slice, Slice)] and [#remove(int)] (1.1), [#rehash(int)] (1.2)
-/// and [#scan(long, IntConsumer)] (1.3). Your code can use these inherited members:
-///
-/// - `records`, and the indexes of a record's fields: `CHAIN`, `HASH` and `CELL`
-/// - `arena`, which holds the cells
-/// - `bucketsMin` and `bucketsMax`, the limits on the number of buckets
-///
-/// Thread: engine. [#find(Slice)] and the other questions change nothing, so many threads may ask
-/// at once while none changes.
-/// Invariant: a record is in exactly one chain: that of its hash in the new buckets, or in the old
-/// ones if that old bucket was not moved yet.
-///
-/// Exercises 1.1, 1.2 and 1.3.
-public class Dict extends AbstractDict {
-  /// The handle of no record.
-  public static final int NONE = Records.NONE;
-
-  private static final int BUCKETS_MIN = 4;
-  private static final int BUCKETS_MAX = 1 << 30;
-  private static final int SHRINK_AT_ONE_IN = 8;
-  private static final int EMPTY_BUCKETS_PASSED = 10;
-
-  private static final int ROOM_MAX = 1 << 20;
-
-  /// For each bucket the first record of its chain, or [#NONE].
-  private int[] buckets;
-
-  /// The buckets being left, or null if the table is not changing its size.
-  private int[] oldBuckets;
-
-  /// Old buckets below this one were moved.
-  private int moved;
-
-  private long cellBytes;
-
-  /// An empty table.
-  ///
-  /// @param arena where keys and values lie; may be shared with other tables of the same thread
-  /// @param hash seeded, so that nobody can send keys that all fall into one bucket
-  /// @param spareInts ints that each record has for others, from [#SPARE] on
-  public Dict(ByteArena arena, SipHash hash, int spareInts) {
-    this(arena, hash, spareInts, BUCKETS_MIN, BUCKETS_MAX);
-  }
-
-  Dict(ByteArena arena, SipHash hash, int spareInts, int bucketsMin, int bucketsMax) {
-    super(arena, hash, spareInts, bucketsMin, bucketsMax);
-    this.buckets = new int[bucketsMin];
-  }
-
-  /// An empty table that keeps its number of buckets, however long its chains become: for tests.
-  ///
-  /// @param bucketCount a power of two
-  static Dict ofFixedSize(ByteArena arena, SipHash hash, int bucketCount) {
-    return new Dict(arena, hash, 0, bucketCount, bucketCount);
-  }
-
-  /// How many keys there are.
-  public int size() {
-    return records.live();
-  }
-
-  /// Bytes that the table takes on the heap: buckets, records in use, cells in use.
-  public long usedBytes() {
-    return overheadBytes() + cellBytes;
-  }
-
-  /// What of [#usedBytes()] holds no bytes of keys or values: buckets and records.
-  public long overheadBytes() {
-    long bucketCount = buckets.length + (oldBuckets == null ? 0 : oldBuckets.length);
-    return bucketCount * Integer.BYTES + (long) size() * records.recordBytes();
-  }
-
-  /// How many buckets there are, the old ones not counted.
-  public int bucketCount() {
-    return buckets.length;
-  }
-
-  /// Whether the number of buckets is changing: there are two arrays of them.
-  public boolean isRehashing() {
-    return oldBuckets != null;
-  }
-
-  /// How many old buckets were not moved yet.
-  public int bucketsLeft() {
-    return isRehashing() ? oldBuckets.length - moved : 0;
-  }
-
-  /// Exercise 1.1: looks up a key by its bytes. Does not modify the table.
-  ///
-  /// @return the handle of its record, or [#NONE]
+/// The inherited field `entries` has `create(key, value)`, `free(handle)`, `hash(handle)`,
+/// `hasKey(handle, key)`, `next(handle)` and `setNext(handle, next)`.
+public class Dict extends DictBase {
+  /// Exercise 1.1: returns the handle of the key's entry, or [#NONE]. Does not modify the table.
   public int find(Slice key) {
     throw new UnsupportedOperationException(
-        "exercise 1.1: return the handle of the key's record, or NONE");
+        "exercise 1.1: return the handle of the key's entry, or NONE");
   }
 
-  /// Exercise 1.1: adds a record that holds copies of the key and the value.
-  ///
-  /// @param key must not be in the table yet
-  /// @return the new record's handle
+  /// Exercise 1.1: adds an entry for a key that is not in the table, and returns its handle.
   public int insert(Slice key, Slice value) {
     stepBeforeChange();
     throw new UnsupportedOperationException(
-        "exercise 1.1: add a record for the key and return its handle");
+        "exercise 1.1: add an entry for the key and return its handle");
   }
 
-  /// Exercise 1.1: removes a record and frees its memory. The handle may be reused afterwards.
+  /// Exercise 1.1: removes an entry and frees its memory. The handle may be reused afterwards.
   public void remove(int handle) {
     guard.changing(handle);
     stepBeforeChange();
-    throw new UnsupportedOperationException("exercise 1.1: remove the record and free its memory");
+    throw new UnsupportedOperationException("exercise 1.1: unlink the entry and free it");
   }
 
-  /// The 32-bit hash of a key.
-  int hashOf(Slice key) {
-    return (int) hash.hash(key);
-  }
-
-  /// A cell with this key and no value yet, counted in the used bytes.
-  ///
-  /// @param room bytes that the value may grow by without a move: 0 for a new key
-  int newCell(Slice key, int valueLength, int room) {
-    int cell = Cell.allocate(arena, key, valueLength, room);
-    cellBytes += arena.costBytes(cell);
-    return cell;
-  }
-
-  /// Gives a cell back, and takes it out of the used bytes.
-  void freeCell(int cell) {
-    cellBytes -= arena.costBytes(cell);
-    arena.free(cell);
-  }
-
-  /// Points `into` at the record's key. Valid until the table changes.
-  ///
-  /// @return `into`
-  public Slice key(int handle, Slice into) {
-    return Cell.key(arena, records.get(handle, CELL), into);
-  }
-
-  /// Points `into` at the record's value. Valid until the table changes.
-  ///
-  /// @return `into`
-  public Slice value(int handle, Slice into) {
-    return Cell.value(arena, records.get(handle, CELL), into);
-  }
-
-  /// How many bytes the record's value has.
-  public int valueLength(int handle) {
-    return Cell.valueLength(arena, records.get(handle, CELL));
-  }
-
-  /// Overwrites the record's value, in place where it fits. The new value may lie in this table.
-  public void setValue(int handle, Slice value) {
-    guard.changing(handle);
-    int cell = records.get(handle, CELL);
-    if (Cell.fits(arena, cell, value.length())) {
-      Cell.setValue(arena, cell, value);
-      return;
-    }
-    int other = newCell(key(handle, new Slice()), value.length(), 0);
-    Cell.setValue(arena, other, value);
-    records.set(handle, CELL, other);
-    // Only now: the new value may lie in the old cell.
-    freeCell(cell);
-  }
-
-  /// Makes the record's value `length` bytes long: it keeps its first bytes, new ones are 0.
-  ///
-  /// Whoever appends once will append again, so a value that has to move gets room for as much
-  /// again, up to 1 MiB (as Redis' `sds.c` does): a loop of appends then copies each byte a few
-  /// times at most.
-  public void resizeValue(int handle, int length) {
-    guard.changing(handle);
-    int cell = records.get(handle, CELL);
-    if (!Cell.hasRoom(arena, cell, length)) {
-      Slice value = value(handle, new Slice());
-      int room = value.isEmpty() ? 0 : Math.min(length, ROOM_MAX);
-      int bigger = newCell(key(handle, new Slice()), length, room);
-      Cell.setValue(arena, bigger, value);
-      records.set(handle, CELL, bigger);
-      freeCell(cell);
-      cell = bigger;
-    }
-    Cell.setValueLength(arena, cell, length);
-  }
-
-  /// Removes everything at once.
-  public void clear() {
-    forEach(handle -> freeCell(records.get(handle, CELL)));
-    records.clear();
-    resetBucketArrays(bucketsMin);
-    expected = 0;
-  }
-
-  @Override
-  void resetBucketArrays(int count) {
-    buckets = new int[count];
-    oldBuckets = null;
-  }
-
-  @Override
-  int[] bucketArrayHolding(int hashOfKey) {
-    return tableOf(hashOfKey);
-  }
-
-  /// Shows every record, in no order. The visitor must not change the table.
-  public void forEach(IntConsumer visitor) {
-    for (int handle = 1; handle <= records.highest(); handle++) {
-      if (isLive(handle)) {
-        visitor.accept(handle);
-      }
-    }
-  }
-
-  /// Every change begins with a step towards the right number of buckets. A table of fixed size has
-  /// none to take.
-  private void stepBeforeChange() {
-    if (bucketsMin != bucketsMax && !isExpecting()) {
-      rehash(1);
-    }
-  }
-
-  /// Exercise 1.2: takes up to `steps` steps of incremental rehashing.
-  ///
-  /// A step either starts a resize that is due, or skips at most ten empty buckets and migrates one
-  /// bucket. The bucket count doubles when there are as many keys as buckets, up to `bucketsMax`.
-  /// When there are at least eight buckets per key, it shrinks to the smallest power of two above
-  /// the key count (256 for 128 keys), but not below `bucketsMin`.
-  ///
-  /// @return whether a resize is in progress or due
-  public boolean rehash(int steps) {
-    throw new UnsupportedOperationException(
-        "exercise 1.2: take up to steps rehash steps; return whether work remains");
-  }
-
-  /// Exercise 1.2: returns the bucket array that currently holds the records with this hash.
+  /// Exercise 1.2: returns the bucket array that currently holds the entries with this hash.
   private int[] tableOf(int hashOfKey) {
     if (oldBuckets == null) {
       return buckets;
@@ -267,66 +38,44 @@ public class Dict extends AbstractDict {
         "exercise 1.2: return the array that holds this hash during a rehash");
   }
 
-  /// Exercise 1.3: passes the records at `cursor` to `visitor`, without modifying the table.
+  /// Exercise 1.2: takes up to `steps` rehash steps, using `buckets`, `oldBuckets` and `moved`.
   ///
-  /// A full scan starts at cursor 0 and ends when 0 is returned. It visits every key that is
-  /// present throughout at least once, even if the table is resized between calls. The visitor must
-  /// not modify the table.
+  /// @return whether a resize is in progress or due
+  public boolean rehash(int steps) {
+    throw new UnsupportedOperationException(
+        "exercise 1.2: take up to steps rehash steps; return whether work remains");
+  }
+
+  /// Exercise 1.3: passes the handles at `cursor` to `visitor`. Neither may modify the table.
   ///
   /// @return the next cursor, or 0 if the scan is complete
   public long scan(long cursor, IntConsumer visitor) {
     throw new UnsupportedOperationException(
-        "exercise 1.3: visit the cursor's records and return the next cursor");
+        "exercise 1.3: visit the cursor's entries and return the next cursor");
   }
 
-  /// An empty table with the same arena and seed.
-  public Dict sibling(int spareInts) {
-    return new Dict(arena, hash, spareInts);
+  // The rest of this file is given.
+
+  public Dict(ByteArena arena, SipHash hash, int spareInts) {
+    this(arena, hash, spareInts, BUCKETS_MIN, BUCKETS_MAX);
   }
 
-  /// Whether a handle names a record now.
-  public boolean isLive(int handle) {
-    return handle != NONE && handle <= records.highest() && records.get(handle, CELL) != 0;
+  Dict(ByteArena arena, SipHash hash, int spareInts, int bucketsMin, int bucketsMax) {
+    super(arena, hash, spareInts, bucketsMin, bucketsMax);
   }
 
-  /// Checks what must always be true; for tests.
-  ///
-  /// @throws AssertionError if it is not
-  public void checkInvariants() {
-    int seen = countChains(buckets, 0);
-    if (oldBuckets != null) {
-      for (int bucket = 0; bucket < moved; bucket++) {
-        check(oldBuckets[bucket] == NONE, "old bucket %d was moved but holds a record", bucket);
-      }
-      seen += countChains(oldBuckets, moved);
+  static Dict ofFixedSize(ByteArena arena, SipHash hash, int bucketCount) {
+    return new Dict(arena, hash, 0, bucketCount, bucketCount);
+  }
+
+  private void stepBeforeChange() {
+    if (bucketsMin != bucketsMax && !isExpecting()) {
+      rehash(1);
     }
-    check(seen == size(), "the chains hold %d records, size() is %d", seen, size());
-    long[] bytes = {0};
-    forEach(handle -> bytes[0] += arena.costBytes(records.get(handle, CELL)));
-    check(
-        bytes[0] == cellBytes, "the cells take %d bytes, but cellBytes is %d", bytes[0], cellBytes);
   }
 
-  private int countChains(int[] table, int from) {
-    int seen = 0;
-    for (int bucket = from; bucket < table.length; bucket++) {
-      for (int at = table[bucket]; at != NONE; at = records.get(at, CHAIN)) {
-        check(isLive(at), "record %d is in a chain but free", at);
-        int hashOfKey = hashOf(key(at, new Slice()));
-        check(records.get(at, HASH) == hashOfKey, "record %d has another key's hash", at);
-        check(tableOf(hashOfKey) == table, "record %d is in the wrong bucket array", at);
-        int right = hashOfKey & (table.length - 1);
-        check(right == bucket, "record %d is in bucket %d instead of %d", at, bucket, right);
-        seen++;
-        check(seen <= size(), "a chain has a cycle, or more records than size() = %d", size());
-      }
-    }
-    return seen;
-  }
-
-  private static void check(boolean holds, String message, Object... arguments) {
-    if (!holds) {
-      throw new AssertionError(String.format(Locale.ROOT, message, arguments));
-    }
+  @Override
+  int[] bucketArrayHolding(int hashOfKey) {
+    return tableOf(hashOfKey);
   }
 }

@@ -290,12 +290,20 @@ class LineReaderTest {
 
   private static List<String> lines(int lineBytesMax, InputStream in) throws IOException {
     LineReader reader = new LineReader(lineBytesMax);
-    Slice line = new Slice();
+    byte[] unset = new byte[0];
+    Slice line = Slice.of(unset);
     List<String> lines = new ArrayList<>();
     while (reader.fill(in)) {
       while (reader.next(line)) {
         lines.add(new String(line.toBytes(), StandardCharsets.ISO_8859_1));
       }
+    }
+    if (!lines.isEmpty() && line.array() == unset) {
+      rule("assigning a parameter (line = ...) changes nothing for the caller, so modify the "
+              + "caller's slice: line.set(buffer, offset, length)")
+          .did("LineReader.next, which returned true")
+          .expect("line points into the buffer")
+          .got("line is still empty");
     }
     return lines;
   }

@@ -33,7 +33,8 @@ final class BucketReads {
                 switch (code) {
                   case FieldInstruction field -> field.name().equalsString("buckets");
                   case InvokeInstruction call when call.owner().equals(dict.thisClass()) ->
-                      in(dict, call.name().stringValue(), skipped);
+                      call.name().equalsString("bucketCount")
+                          || in(dict, call.name().stringValue(), skipped);
                   default -> false;
                 });
   }

@@ -116,7 +116,7 @@ class DictProperties {
     void compare() {
       for (Map.Entry<String, String> entry : model.entrySet()) {
         assertThat(get(dict, entry.getKey()))
-            .as("find returns the record of an inserted key: " + entry.getKey())
+            .as("find returns the entry of an inserted key: " + entry.getKey())
             .isEqualTo(entry.getValue());
       }
       var held = new TreeMap<String, String>();

@@ -33,7 +33,7 @@ class DictRehashTest {
         .got(dict.bucketCount(), "buckets");
     rule("chains are short at a load factor of at most 1")
         .did("insert 10000 keys", "the longest chain")
-        .expectThat("at most 12 records", Integer.class, longest -> longest <= 12)
+        .expectThat("at most 12 entries", Integer.class, longest -> longest <= 12)
         .got(dict.longestChain());
     rule(Tables.AGREE).did("insert 10000 keys").holds(dict::checkInvariants);
   }
@@ -98,7 +98,7 @@ class DictRehashTest {
       fill(dict, 0, inserted);
       for (int i = 0; i < inserted; i += 2) {
         remove(dict, "key:" + i);
-        rule("remove unlinks a record from the array that currently holds it")
+        rule("remove unlinks an entry from the array that currently holds it")
             .did("insert key:0 to key:" + (inserted - 1), "remove key:0, key:2 … key:" + i)
             .holds(dict::checkInvariants);
       }
@@ -248,7 +248,7 @@ class DictRehashTest {
     for (int i = 0; i < 1950; i++) {
       dict.remove(handles[i]);
       int other = i + 1 + random.nextInt(1999 - i);
-      rule("a handle stays valid until its record is removed, even across a rehash")
+      rule("a handle stays valid until its entry is removed, even across a rehash")
           .did("insert key:0 to key:1999", "remove key:0 to key:" + i, "find key:" + other)
           .expect(handles[other])
           .got(dict.find(Tables.slice("key:" + other)));

@@ -44,7 +44,7 @@ class DictTest {
         .did("insert apple red", "find apple")
         .expect(handle)
         .got(dict.find(slice("apple")));
-    rule("a record points to a cell that holds its key and value")
+    rule("an entry holds its key and value")
         .did("insert apple red", "value of apple")
         .expect("red")
         .got(get(dict, "apple"));
@@ -115,7 +115,7 @@ class DictTest {
 
     remove(dict, keys[0]);
     var removal =
-        rule("remove unlinks the record with this handle, not another with the same hash")
+        rule("remove unlinks the entry with this handle, not another with the same hash")
             .did("insert two keys with the same hash", "remove the first", "find the second");
     removal.expect("second").got(get(dict, keys[1]));
     removal.holds(dict::checkInvariants);
@@ -139,9 +139,9 @@ class DictTest {
     int apple = insert(pair, "apple", "red");
     int plum = insert(pair, "plum", "blue");
     get(pair, "apple");
-    rule("a new record goes to the front of its chain, and find does not reorder the chain")
+    rule("a new entry goes to the front of its chain, and find does not reorder the chain")
         .did("insert apple and then plum, into a table of one bucket", "find apple")
-        .expect(apple, "plum's CHAIN is apple's handle")
+        .expect(apple, "entries.next(plum) is apple's handle")
         .got(pair.records().get(plum, AbstractDict.CHAIN));
   }
 
@@ -155,7 +155,7 @@ class DictTest {
 
     for (String method : new String[] {"find", "insert", "remove"}) {
       for (int moved = 0; moved <= 1; moved++) {
-        rule("get the bucket array from tableOf(hash), not from buckets, because 1.2 adds a second array")
+        rule("get the bucket array from tableOf(hashOfKey), not from buckets, because 1.2 adds a second array")
             .did("insert apple", "the test adds a second bucket array", "call " + method)
             .expect(true, method + " uses tableOf")
             .got(usesTableOf(method, moved));
@@ -170,7 +170,7 @@ class DictTest {
     // A presized table takes no rehash step until it has that many keys.
     dict.expect(40);
     var replaced =
-        rule(rule + ", because the server replaces the array")
+        rule(rule + ", because the array can be replaced")
             .did("a bulk load replaces 4 empty buckets with 64", "insert key:0 to key:19");
     Tables.fill(dict, 0, 20);
     replaced.holds(dict::checkInvariants);
@@ -210,7 +210,7 @@ class DictTest {
       }
       remove(dict, gone);
       var check =
-          rule("remove unlinks one record and keeps the rest of its chain")
+          rule("remove unlinks one entry and keeps the rest of its chain")
               .did("insert a, b, c, d, into a table of one bucket", "remove " + gone);
       for (String key : new String[] {"a", "b", "c", "d"}) {
         check.did("value of " + key);
@@ -228,11 +228,11 @@ class DictTest {
     Dict dict = CheckedSteps.newTable(() -> Dict.ofFixedSize(arena, Tables.HASH, 8));
     Tables.fill(dict, 0, 50);
     Tables.drain(dict, 0, 50);
-    rule("remove frees the record's cell")
+    rule("remove frees the entry with entries.free(handle)")
         .did("insert key:0 to key:49", "remove them all")
-        .expect(0L, "bytes in use in the arena")
+        .expect(0L, "bytes of keys and values in use")
         .got(arena.usedBytes());
-    rule("remove frees the record").expect(0).got(dict.size());
+    rule("remove frees the entry").expect(0).got(dict.size());
   }
 
   @Test
@@ -242,7 +242,7 @@ class DictTest {
       Tables.fill(dict, 10 * round, 10 * round + 10);
       Tables.drain(dict, 10 * round, 10 * round + 10);
     }
-    rule("the handle of a removed record is reused")
+    rule("the handle of a removed entry is reused")
         .did("20 times: insert 10 keys, remove them")
         .expectThat("no handle above 10", Integer.class, highest -> highest <= 10)
         .got(dict.records().highest());

@@ -44,7 +44,7 @@ public final class KeyspaceLab {
     show("INCRBY n 2^63-1", () -> keyspace.incrBy(n, Long.MAX_VALUE));
 
     show("APPEND a Hello", () -> keyspace.append(a, Slice.of("Hello")));
-    show("SETRANGE a 4 y!", () -> keyspace.setRange(a, 4, Slice.of("y!")));
+    show("APPEND a !", () -> keyspace.append(a, Slice.of("!")));
     show("GET a", () -> get(a));
   }
 

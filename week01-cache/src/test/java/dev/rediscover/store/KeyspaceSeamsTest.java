@@ -8,47 +8,20 @@ import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// What a keyspace tells those who plug in: deadlines, eviction, a listener.
 @Exercise("1.4")
 @Step(4)
 @SmallTests
-class KeyspaceSeamsTest {
-  private static final String IN_STEP =
-      "the hooks are notified exactly once of each insert (added), access (touched), "
-          + "write (changed) and removal";
-
-  private final Keyspace keyspace = new Keyspace(Tables.growing());
-  private final Fakes.Deadlines deadlines = new Fakes.Deadlines();
-  private Fakes.Journal journal;
-
-  @BeforeEach
-  void plugIn() {
-    keyspace.plugIn(deadlines);
-    journal = new Fakes.Journal(keyspace);
-  }
-
-  private int put(String key, String value) {
-    return keyspace.put(slice(key), slice(value));
-  }
-
-  private void heard(String did, String... lines) {
-    rule(IN_STEP).did(did).expect(Arrays.asList(lines)).got(journal.take());
-  }
-
+class KeyspaceSeamsTest extends KeyspaceFixture {
   @Test
   @Step(2)
   void put_aNewKeyAndAnOldOne_tellsOfTheInsertOrTheUse_andOfTheChange() {
@@ -233,25 +206,6 @@ class KeyspaceSeamsTest {
   }
 
   @Test
-  @Step(2)
-  void aDeadKey_whereTheDeadAreKept_isHiddenUntilItIsWritten() {
-    put("a", "7");
-    keyspace.setDeadlineMillis(keyspace.find(slice("a")), 100);
-    deadlines.nowMillis = 101;
-    deadlines.keepsTheDead = true;
-    journal.take();
-    var check = rule("a replica hides an expired key but keeps it until the primary deletes it");
-    check.did("SET a 7", "its deadline is past", "GET a, on a replica").expect(false);
-    check.got(keyspace.get(slice("a"), new Slice()));
-    check.expect(1, "the record is kept").got(keyspace.size());
-    check.expect(List.of(), "no notifications").got(journal.take());
-    put("a", "8");
-    check.did("SET a 8").expect(1, "one record of one key").got(keyspace.size());
-    check.expect(List.of("expired a", "dropped a", "added a", "changed a")).got(journal.take());
-    check.expect(0, "deadlines are left").got(deadlines.size());
-  }
-
-  @Test
   @Step(3)
   void aHandleThatIsUsedAgain_inheritsNothing() {
     int old = put("a", "1");
@@ -360,92 +314,21 @@ class KeyspaceSeamsTest {
   }
 
   @Test
-  @Step(2)
+  @Step(1)
   void get_anExpiredKey_findsNothingAndRemovesIt() {
     keyspace.setDeadlineMillis(put("a", "7"), 100);
     deadlines.nowMillis = 101;
     journal.take();
-    var check = rule("peek treats an expired key as missing and removes it as EXPIRED");
+    var check = rule("GET looks its key up with find, which treats an expired key as missing");
     check.did("SET a 7", "its deadline is past", "GET a").expect(false);
     check.got(keyspace.get(slice("a"), new Slice()));
     check.expect(List.of("expired a", "dropped a"), "the notifications").got(journal.take());
   }
 
   @Test
-  @Step(2)
-  void remove_anEvictedKey_tellsTheListenerWhy() {
-    int handle = put("a", "1");
-    journal.take();
-    keyspace.remove(handle, KeyspaceListener.Removal.EVICTED);
-    heard("remove a with the reason EVICTED", "evicted a", "dropped a");
-  }
-
-  /// Stores "7" under `a` with the deadline 100, and empties the journal.
-  private int putWithDeadline() {
-    deadlines.nowMillis = 0;
-    int handle = put("a", "7");
-    keyspace.setDeadlineMillis(handle, 100);
-    journal.take();
-    return handle;
-  }
-
-  private void putExpired() {
-    putWithDeadline();
-    deadlines.nowMillis = 101;
-  }
-
-  /// Describes the value and the deadline of `a`, without counting an access.
-  private String state() {
-    int handle = keyspace.peek(slice("a"));
-    if (handle == Keyspace.NONE) {
-      return "missing";
-    }
-    String value =
-        keyspace.type(handle) == ValueType.STRING
-            ? Tables.text(keyspace.string(handle, new Slice()))
-            : "a list";
-    long deadline = deadlines.deadlineMillis(handle);
-    return value + (deadline == Expiry.NO_DEADLINE ? ", no TTL" : ", deadline " + deadline);
-  }
-
-  /// Checks that a write leaves `a` in the `expected` state, and only then calls `changed`, once.
-  private void writes(String rule, String command, Runnable write, String expected) {
-    String before = "a is " + state();
-    List<String> seen = new ArrayList<>();
-    keyspace.plugIn(
-        new KeyspaceListener() {
-          @Override
-          public void changed(Slice key) {
-            seen.add(state());
-          }
-        });
-    var check = rule(rule).did(before, command).expect(expected);
-    write.run();
-    check.got(state());
-    rule("the listener is notified last and once, after the value and the TTL have been updated")
-        .did(before, command)
-        .expect(List.of(expected), "what the listener finds")
-        .got(seen);
-    keyspace.plugIn((KeyspaceListener) journal);
-  }
-
-  /// Checks that a command throws `error`, leaves `a` unchanged and reports at most an access.
-  private void fails(String command, StoreException error, Callable<?> work) {
-    String before = state();
-    journal.take();
-    var check = rule("a failed command throws, changes nothing and does not notify the listener");
-    check.did("a is " + before, command);
-    check.expectThrown(StoreException.class, error.getMessage()).by(work);
-    check.expect(before, "a is unchanged").got(state());
-    check
-        .expect(List.of(), "no notifications")
-        .got(journal.take().stream().filter(line -> !line.startsWith("touched")).toList());
-  }
-
-  @Test
   @Step(1)
   void put_aNewAndAnExistingKey_notifiesTheHooksAndReturnsTheHandle() {
-    var check = rule("put returns the handle of the key's record");
+    var check = rule("put returns the handle of the key's entry");
     int created = put("a", "1");
     heard("SET a 1, a new key", "added a", "changed a");
     check.did("SET a 1").expect(keyspace.peek(slice("a"))).got(created);
@@ -463,53 +346,8 @@ class KeyspaceSeamsTest {
   @Test
   @Step(1)
   void put_duringASnapshot_letsItSaveTheOldTtl() {
-    expectSnapshotOfOldState("put clears the TTL after the write", "SET a 8", () -> put("a", "8"));
-  }
-
-  @Test
-  void setRange_duringASnapshot_letsItSaveTheOldBytes() {
     expectSnapshotOfOldState(
-        "SETRANGE calls resizeValue before it copies bytes",
-        "SETRANGE a 0 8",
-        () -> keyspace.setRange(slice("a"), 0, slice("8")));
-  }
-
-  private void expectSnapshotOfOldState(String rule, String command, Runnable write) {
-    putWithDeadline();
-    var saved = new ArrayList<String>();
-    keyspace.plugIn(
-        new RecordGuard() {
-          @Override
-          public void changing(int handle) {
-            saved.add(state());
-          }
-        });
-    write.run();
-    rule(rule + ", so that a running snapshot saves the record as it was")
-        .did("a is 7, deadline 100", "a snapshot starts", command)
-        .expect("7, deadline 100", "saved by the snapshot")
-        .got(saved.isEmpty() ? "nothing" : saved.getFirst());
-  }
-
-  @Test
-  @Step(1)
-  void write_overAKeyWithATtl_leavesTheTtlAndTheListenerToItsCaller() throws Throwable {
-    // Called directly, because put, its only caller in step 1, clears the TTL anyway.
-    var type = MethodType.methodType(int.class, int.class, Slice.class, Slice.class);
-    int handle = putWithDeadline();
-    try {
-      MethodHandles.privateLookupIn(Keyspace.class, MethodHandles.lookup())
-          .findVirtual(Keyspace.class, "write", type)
-          .invoke(keyspace, handle, slice("a"), slice("8"));
-    } catch (NoSuchMethodException renamed) {
-      // The method is private, so a solution may have changed it. Step 2 tests its other callers.
-      return;
-    }
-    var check =
-        rule("write stores the value, but neither touches the TTL nor calls listener.changed");
-    check.did("a is 7, deadline 100", "write 8 to its record");
-    check.expect("8, deadline 100").got(state());
-    check.expect(List.of(), "no notifications").got(journal.take());
+        "put calls write before it clears the TTL", "SET a 8", () -> put("a", "8"));
   }
 
   @Test
@@ -532,73 +370,6 @@ class KeyspaceSeamsTest {
     fails("SET a 123, with a limit of 2 bytes", StoreException.tooLong(), () -> put("a", "123"));
     keyspace.put(slice("a"), new Fakes.Thing(10));
     fails("SET a 123, with a limit of 2 bytes", StoreException.tooLong(), () -> put("a", "123"));
-  }
-
-  @Test
-  @Step(1)
-  void lookups_ofAnExpiredKeyOnAReplica_hideItAndKeepIt() {
-    abortRemovals();
-    putExpired();
-    deadlines.keepsTheDead = true;
-    var check = rule("a replica treats an expired key as missing, but does not remove it");
-    check.did("a has expired on a replica");
-    check
-        .did("peek a")
-        .expect(false, "remove is not called")
-        .got(callsRemove(() -> keyspace.peek(slice("a"))));
-    check.expect(Keyspace.NONE).got(keyspace.peek(slice("a")));
-    check.did("find a").expect(Keyspace.NONE).got(keyspace.find(slice("a")));
-    check.did("GET a").expect(false).got(keyspace.get(slice("a"), new Slice()));
-    check.expect(1, "the record is kept").got(keyspace.size());
-    check.expect(List.of(), "no notifications").got(journal.take());
-  }
-
-  @Test
-  @Step(1)
-  void lookups_ofAnExpiredKey_passItToRemove() {
-    abortRemovals();
-    putExpired();
-    var check = rule("every lookup goes through peek, which passes an expired key to remove");
-    check.did("a has expired").expect(true, "remove is called");
-    check.did("peek a").got(callsRemove(() -> keyspace.peek(slice("a"))));
-    check.did("or find a").got(callsRemove(() -> keyspace.find(slice("a"))));
-    check.did("or SET a 8").got(callsRemove(() -> put("a", "8")));
-  }
-
-  /// Aborts `remove` in its given lines, because the rest of that method belongs to step 2.
-  private void abortRemovals() {
-    keyspace.plugIn(
-        new KeyIndex() {
-          @Override
-          public void removed(int handle) {
-            throw new CancellationException("remove was called");
-          }
-        });
-  }
-
-  private static boolean callsRemove(Runnable lookup) {
-    try {
-      lookup.run();
-      return false;
-    } catch (CancellationException _) {
-      return true;
-    }
-  }
-
-  @Test
-  @Step(2)
-  void putKeepingDeadline_overAnExistingKey_changesOnlyTheValue() {
-    String rule = "SET KEEPTTL replaces a value of any type and keeps the TTL";
-    Runnable write = () -> keyspace.putKeepingDeadline(slice("a"), slice("8"));
-    keyspace.put(slice("a"), new Fakes.Thing(10));
-    writes(rule, "SET a 8 KEEPTTL", write, "8, no TTL");
-    putWithDeadline();
-    writes(rule, "SET a 8 KEEPTTL", write, "8, deadline 100");
-    keyspace.limitStrings(2);
-    fails(
-        "SET a 123 KEEPTTL, with a limit of 2 bytes",
-        StoreException.tooLong(),
-        () -> keyspace.putKeepingDeadline(slice("a"), slice("123")));
   }
 
   @Test
@@ -631,37 +402,6 @@ class KeyspaceSeamsTest {
     putExpired();
     keyspace.putKeepingDeadline(slice("a"), slice("8"));
     rule(rule).did("a has expired", "SET a 8 KEEPTTL").expect("8, no TTL").got(state());
-  }
-
-  @Test
-  @Step(2)
-  void remove_aListWithATtl_leavesNothingUnderItsHandle() {
-    for (KeyspaceListener.Removal why : KeyspaceListener.Removal.values()) {
-      int handle = keyspace.put(slice("l"), new Fakes.Thing(10));
-      keyspace.setDeadlineMillis(handle, 100);
-      keyspace.remove(handle, why);
-      keyspace.putKeepingDeadline(slice("a"), slice("8"));
-      rule("remove clears the TTL and drops the object, so a reused handle inherits neither")
-          .did("l is a list, deadline 100", "remove l as " + why, "SET a 8 KEEPTTL, a new key")
-          .expect("8, no TTL")
-          .got(state());
-      keyspace.delete(slice("a"));
-    }
-
-    int handle = putWithDeadline();
-    List<Long> seen = new ArrayList<>();
-    keyspace.plugIn(
-        new KeyspaceListener() {
-          @Override
-          public void removed(Slice key, Removal why) {
-            seen.add(deadlines.deadlineMillis(handle));
-          }
-        });
-    keyspace.delete(slice("a"));
-    rule("remove notifies the listener before it clears the TTL")
-        .did("a is 7, deadline 100", "DEL a")
-        .expect(List.of(100L), "the deadline that the listener finds")
-        .got(seen);
   }
 
   @Test
@@ -765,11 +505,11 @@ class KeyspaceSeamsTest {
   void setAndDelete_inEveryState_dependOnlyOnWhetherTheKeyIsLive() {
     deadlines.keepsTheDead = true;
     keyspace.limitStrings(2);
-    for (String state : List.of("missing", "empty", "a list", "expired on a replica")) {
+    for (String state : List.of("missing", "empty", "a list", "expired")) {
       switch (state) {
         case "empty" -> put("a", "");
         case "a list" -> keyspace.put(slice("a"), new Fakes.Thing(10));
-        case "expired on a replica" -> putExpired();
+        case "expired" -> putExpired();
         default -> {}
       }
       journal.take();
@@ -779,7 +519,8 @@ class KeyspaceSeamsTest {
           .did("a is " + state, "SET a 123, " + unmet + ", with a limit of 2 bytes")
           .expect(false)
           .got(keyspace.set(slice("a"), slice("123"), unmet));
-      var check = rule("DEL removes a live key of any type, but not a key that a replica hides");
+      var check =
+          rule("DEL removes a live key of any type, but not a key that peek reports as missing");
       check.did("a is " + state, "DEL a").expect(live).got(keyspace.delete(slice("a")));
       check.expect(live ? List.of("deleted a", "dropped a") : List.of()).got(journal.take());
     }

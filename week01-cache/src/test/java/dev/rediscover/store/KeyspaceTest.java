@@ -33,7 +33,19 @@ class KeyspaceTest {
   /// GET: the value, or null if there is no such key.
   private String get(String key) {
     var into = new Slice();
-    return keyspace.get(slice(key), into) ? text(into) : null;
+    byte[] unset = into.array();
+    if (!keyspace.get(slice(key), into)) {
+      return null;
+    }
+    int handle = keyspace.record(slice(key));
+    if (into.array() == unset && handle != Dict.NONE && keyspace.dict().valueLength(handle) > 0) {
+      rule("assigning a parameter (into = ...) changes nothing for the caller, so pass the "
+              + "caller's slice on: string(handle, into)")
+          .did("GET " + key + ", for which Keyspace.get returned true")
+          .expect("into points at the value")
+          .got("into is still empty");
+    }
+    return text(into);
   }
 
   private void put(String key, String value) {
@@ -66,7 +78,7 @@ class KeyspaceTest {
           .expect(value)
           .got(get("a"));
     }
-    rule("overwriting a key does not add a record").expect(1).got(keyspace.size());
+    rule("overwriting a key does not add an entry").expect(1).got(keyspace.size());
   }
 
   @Test
@@ -205,7 +217,9 @@ class KeyspaceTest {
       keyspace.append(slice("log"), slice(piece));
       put("other:" + i, piece);
     }
-    var check = rule("a growing string keeps its bytes when it moves to a larger cell");
+    var check =
+        rule(
+            "a growing string keeps its bytes when resizeValue moves it, so fetch its slice after the resize");
     check.did("3000 times: APPEND log, SET another key", "GET log");
     check.expect(expected.length(), "bytes").got(get("log").length());
     check.expect(expected.toString()).got(get("log"));
@@ -225,52 +239,6 @@ class KeyspaceTest {
         .did("5000 times: APPEND log, 100 bytes, which is half a megabyte in the end")
         .expectThat("less than 8 MiB allocated", Long.class, bytes -> bytes < 8 << 20)
         .got(threads.getCurrentThreadAllocatedBytes() - before, "bytes allocated");
-  }
-
-  @Test
-  void setRange_insideAndBehind_overwritesAndFillsWithZeros() {
-    Object[][] cases = {
-      {"Hello World", 6L, "Redis", "Hello Redis"},
-      {"Hello", 1L, "u", "Hullo"},
-      {"Hello", 4L, "y Joe", "Helly Joe"},
-      {"Hi", 5L, "!", "Hi\0\0\0!"},
-      {"", 2L, "x", "\0\0x"},
-      {null, 3L, "abc", "\0\0\0abc"},
-      {"Hello", 2L, "", "Hello"},
-      {"Hello", 99L, "", "Hello"},
-      {"Hello", Long.MAX_VALUE, "", "Hello"},
-      {null, 7L, "", null},
-      {null, Long.MAX_VALUE, "", null},
-    };
-    for (Object[] c : cases) {
-      keyspace.delete(slice("s"));
-      if (c[0] != null) {
-        put("s", (String) c[0]);
-      }
-      var check =
-          rule(
-              ((String) c[2]).isEmpty()
-                  ? "SETRANGE with an empty value changes nothing, whatever its offset"
-                  : "SETRANGE overwrites from its offset and pads a gap with zero bytes");
-      check.did(c[0] == null ? "s does not exist" : "SET s " + c[0]);
-      check.did("SETRANGE s " + c[1] + " \"" + c[2] + "\"");
-      int length = keyspace.setRange(slice("s"), (Long) c[1], slice((String) c[2]));
-      check
-          .expect(c[3] == null ? 0 : ((String) c[3]).length(), "the new length in bytes")
-          .got(length);
-      check.did("GET s").expect(c[3]).got(get("s"));
-    }
-  }
-
-  @Test
-  void setRange_afterAShorterValue_showsNothingOfTheOldOne() {
-    put("s", "x".repeat(60));
-    put("s", "y".repeat(40));
-    keyspace.setRange(slice("s"), 50, slice("z"));
-    rule("SETRANGE pads a gap with zero bytes")
-        .did("SET s, 60 times x", "SET s, 40 times y", "SETRANGE s 50 z", "GET s")
-        .expect("y".repeat(40) + "\0".repeat(10) + "z")
-        .got(get("s"));
   }
 
   @Test

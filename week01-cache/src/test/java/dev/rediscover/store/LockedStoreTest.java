@@ -25,6 +25,12 @@ class LockedStoreTest extends StoreContract {
   }
 
   @Test
+  @Step(1)
+  void get_ofOneKey_returnsOnlyItsValue() {
+    checkGetOfOneKey();
+  }
+
+  @Test
   void anyCall_theLockIsTaken_waits() {
     checkWaitForTheLock(List.of(Act.values()));
   }

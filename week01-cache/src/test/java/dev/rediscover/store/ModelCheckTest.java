@@ -232,7 +232,9 @@ class ModelCheckTest {
             .minimizeFailedScenario(false)
             .addGuarantee(
                 ManagedStrategyGuaranteeKt.forClasses(
-                        Keyspace.class.getName(), SipHash.class.getName())
+                        Keyspace.class.getName(),
+                        KeyspaceBase.class.getName(),
+                        SipHash.class.getName())
                     .allMethods()
                     .treatAsAtomic());
     Arrays.stream(scenarios).forEach(options::addCustomScenario);

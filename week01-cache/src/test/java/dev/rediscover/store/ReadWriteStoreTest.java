@@ -20,6 +20,11 @@ class ReadWriteStoreTest extends StoreContract {
   }
 
   @Test
+  void get_ofOneKey_returnsOnlyItsValue() {
+    checkGetOfOneKey();
+  }
+
+  @Test
   void aWriter_anyoneElseInside_waits() {
     for (Act first : Act.values()) {
       for (Act second : Act.values()) {

@@ -26,6 +26,17 @@ abstract class StoreContract {
   /// An empty store.
   abstract Store newStore();
 
+  void checkGetOfOneKey() {
+    Store store = newStore();
+    store.set(KEY, bytes("red"));
+    byte[] value = store.get(KEY);
+    rule("get returns a copy of the value, made with toBytes(); a slice's array() also holds "
+            + "other keys and values")
+        .did("SET n red", "GET n")
+        .expect("3 bytes")
+        .got(value == null ? "null" : value.length + " bytes");
+  }
+
   @Test
   void everyCall_byOneThread_neverWaitsForItself() {
     for (Act act : Act.values()) {

@@ -16,7 +16,7 @@ final class Tables {
 
   /// What [Dict#checkInvariants()] looks at.
   static final String AGREE =
-      "every record is in exactly one chain, that of its bucket, and the counters match";
+      "every entry is in exactly one chain, that of its bucket, and every unlinked entry has been freed";
 
   private Tables() {}
 
@@ -50,7 +50,7 @@ final class Tables {
 
   static void remove(Dict dict, String key) {
     int handle = dict.find(slice(key));
-    rule("find returns the record of an inserted key")
+    rule("find returns the entry of an inserted key")
         .did("remove " + key)
         .expectThat("its handle, which is not 0", Integer.class, found -> found != Dict.NONE)
         .got(handle);

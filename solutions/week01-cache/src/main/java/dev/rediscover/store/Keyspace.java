@@ -1,99 +1,16 @@
 package dev.rediscover.store;
 
 import dev.rediscover.bytes.Numbers;
-import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.KeyspaceListener.Removal;
-import java.security.SecureRandom;
 import java.util.OptionalLong;
 
-/// One numbered database: what SET, GET, DEL and their relatives do to a [Dict].
+/// The string commands of one database. A command that throws [StoreException] changes nothing.
 ///
-/// Every question about a key goes through [#find(Slice)] or [#peek(Slice)], so that a dead key is
-/// dead on every path and a used one counts as used. Every change goes through one place each
-/// (insert, write, remove), so that deadlines, eviction, listeners and memory stay in step.
-///
-/// Callers see keys, values and handles, never where bytes lie. A slice that a method fills is
-/// valid until the next change; to that change it may still be given.
-///
-/// You write the way to a key, [#find(Slice)] and [#peek(Slice)], then what GET, SET, DEL, INCRBY,
-/// APPEND and SETRANGE do, and [#remove(int, Removal)] (1.4). Your code can use these inherited
-/// members:
-///
-/// - `dict`, the hash table
-/// - the hooks `expiry` ([Expiry]), `eviction` ([Eviction]) and `listener` ([KeyspaceListener])
-/// - `stringBytesMax`, the length limit of a string
-/// - `dropObject(handle)`, which releases a record's value if that is an object, such as a list
-///
-/// Thread: engine.
-/// Invariant: a record has a deadline or an eviction entry only as long as it is live.
-///
-/// Exercise 1.4.
-public final class Keyspace extends AbstractKeyspace {
-  /// The handle of no key.
-  public static final int NONE = Dict.NONE;
-
-  private final Slice removedKey = new Slice();
-  private final byte[] digits = new byte[Numbers.MAX_DIGITS];
-
-  /// A keyspace over a table that nobody else uses. Nothing dies and nothing is evicted until
-  /// something is plugged in.
-  public Keyspace(Dict dict) {
-    super(dict);
-  }
-
-  /// A keyspace by itself: own memory, own secret seed.
-  public static Keyspace standalone() {
-    SecureRandom secret = new SecureRandom();
-    return new Keyspace(
-        new Dict(new ByteArena(), new SipHash(secret.nextLong(), secret.nextLong()), 0));
-  }
-
-  /// How many keys there are, dead ones that nobody has met yet included.
-  public int size() {
-    return dict.size();
-  }
-
-  /// Exercise 1.4: looks up a key like [#peek(Slice)], and reports a hit to the eviction policy as
-  /// an access.
-  ///
-  /// @return the handle of a live key, or [#NONE]
-  public int find(Slice key) {
-    // exercise 1.4 begin: return the live key's handle and count an access
-    int handle = peek(key);
-    if (handle != NONE) {
-      eviction.touched(handle);
-    }
-    return handle;
-    // exercise 1.4 end
-  }
-
-  /// Exercise 1.4: looks up a key without counting an access. An expired key is treated as missing,
-  /// and is removed unless [Expiry#keepsTheDead()].
-  ///
-  /// @return the handle of a live key, or [#NONE]
-  public int peek(Slice key) {
-    // exercise 1.4 begin: return the live key's handle, or NONE
-    int handle = dict.find(key);
-    if (handle == NONE || !expiry.isDead(handle)) {
-      return handle;
-    }
-    if (!expiry.keepsTheDead()) {
-      remove(handle, Removal.EXPIRED);
-    }
-    return NONE;
-    // exercise 1.4 end
-  }
-
-  /// Whether there is such a key.
-  public boolean exists(Slice key) {
-    return peek(key) != NONE;
-  }
-
-  /// Exercise 1.4: GET. Points `into` at the key's string and counts an access.
-  ///
-  /// @return whether the key exists
-  /// @throws StoreException if the key holds another type
+/// It inherits `find(key)`, `peek(key)`, `exists(key)`, `string(handle, into)`,
+/// `remove(handle, why)`, `requireLength(length)` and the fields `dict`, `expiry` and `listener`.
+public final class Keyspace extends KeyspaceBase {
+  /// Exercise 1.4: GET. Points `into` at the key's string, and returns whether the key exists.
   public boolean get(Slice key, Slice into) {
     // exercise 1.4 begin: point into at the value; return whether the key exists
     int handle = find(key);
@@ -105,21 +22,7 @@ public final class Keyspace extends AbstractKeyspace {
     // exercise 1.4 end
   }
 
-  /// Points `into` at the string of a record.
-  ///
-  /// @return `into`
-  /// @throws StoreException if it does not hold a string
-  public Slice string(int handle, Slice into) {
-    if (objects.get(handle) != null) {
-      throw StoreException.wrongType();
-    }
-    return dict.value(handle, into);
-  }
-
-  /// Exercise 1.4: SET. Replaces a value of any type, clears the TTL and notifies the listener.
-  ///
-  /// @return the key's handle
-  /// @throws StoreException if the string is too long, in which case nothing changes
+  /// Exercise 1.4: SET. Replaces a value of any type, clears the TTL and returns the handle.
   public int put(Slice key, Slice value) {
     // exercise 1.4 begin: store the string and clear the TTL
     int handle = write(find(key), key, value);
@@ -129,39 +32,7 @@ public final class Keyspace extends AbstractKeyspace {
     // exercise 1.4 end
   }
 
-  /// Exercise 1.4: SET KEEPTTL. Like [#put(Slice, Slice)], but keeps the TTL.
-  ///
-  /// @return the key's handle
-  /// @throws StoreException if the string is too long, in which case nothing changes
-  public int putKeepingDeadline(Slice key, Slice value) {
-    // exercise 1.4 begin: store the string and keep the TTL
-    int handle = write(find(key), key, value);
-    listener.changed(key);
-    return handle;
-    // exercise 1.4 end
-  }
-
-  /// Exercise 1.4: stores a string in an existing or a new record. Keeps the TTL and does not call
-  /// `listener.changed`.
-  ///
-  /// @param handle the key's record, or [#NONE] to create one
-  /// @return the key's handle
-  /// @throws StoreException if the string is too long, in which case nothing changes
-  private int write(int handle, Slice key, Slice value) {
-    // exercise 1.4 begin: store the string in an existing or a new record
-    requireLength(value.length());
-    if (handle == NONE) {
-      return insert(key, value);
-    }
-    dropObject(handle);
-    dict.setValue(handle, value);
-    return handle;
-    // exercise 1.4 end
-  }
-
-  /// Exercise 1.4: SET with NX or XX. Checking the condition does not count as an access.
-  ///
-  /// @return whether the value was set
+  /// Exercise 1.4: SET with NX or XX. Returns whether the value was set.
   public boolean set(Slice key, Slice value, SetCondition condition) {
     // exercise 1.4 begin: set the key if the condition holds
     boolean allowed =
@@ -177,9 +48,7 @@ public final class Keyspace extends AbstractKeyspace {
     // exercise 1.4 end
   }
 
-  /// Exercise 1.4: DEL. Does not count as an access.
-  ///
-  /// @return whether the key existed
+  /// Exercise 1.4: DEL. Removes the key as [Removal#DELETED], and returns whether it existed.
   public boolean delete(Slice key) {
     // exercise 1.4 begin: delete the key; return whether it existed
     int handle = peek(key);
@@ -191,25 +60,8 @@ public final class Keyspace extends AbstractKeyspace {
     // exercise 1.4 end
   }
 
-  /// Exercise 1.4: removes a record with its TTL, eviction state and object. Notifies the listener
-  /// and then the eviction policy while the record still exists.
-  public void remove(int handle, Removal why) {
-    changing(handle);
-    index.removed(handle);
-    // exercise 1.4 begin: notify the hooks and remove the record
-    listener.removed(dict.key(handle, removedKey), why);
-    eviction.removed(handle);
-    expiry.clear(handle);
-    dropObject(handle);
-    dict.remove(handle);
-    // exercise 1.4 end
-  }
-
-  /// Exercise 1.4: INCRBY. Treats a missing key as 0 and keeps the TTL.
-  ///
-  /// @return the new value
-  /// @throws StoreException if the value is not an integer or the sum overflows, in which case
-  ///     nothing changes
+  /// Exercise 1.4: INCRBY. Treats a missing key as 0, keeps the TTL and returns the sum.
+  /// [Numbers#parseLong(Slice)] returns an empty [OptionalLong] for a non-numeric value.
   public long incrBy(Slice key, long delta) {
     // exercise 1.4 begin: add delta to the stored integer and return the sum
     int handle = find(key);
@@ -228,93 +80,36 @@ public final class Keyspace extends AbstractKeyspace {
     // exercise 1.4 end
   }
 
-  /// Exercise 1.4: APPEND. Creates a missing key and keeps the TTL.
-  ///
-  /// @return the new length in bytes
-  /// @throws StoreException if the key holds another type or the result is too long, in which case
-  ///     nothing changes
+  /// Exercise 1.4: APPEND. Creates a missing key, keeps the TTL and returns the new length.
   public int append(Slice key, Slice suffix) {
     // exercise 1.4 begin: append the suffix and return the new length
     int handle = find(key);
     int length = handle == NONE ? 0 : string(handle, new Slice()).length();
-    return writeAt(length, handle, key, suffix);
-    // exercise 1.4 end
-  }
-
-  /// Exercise 1.4: SETRANGE. Overwrites the string from `offset`, pads a gap with zero bytes and
-  /// keeps the TTL. A missing key counts as the empty string, but empty `bytes` change and create
-  /// nothing.
-  ///
-  /// Every write must call [Dict#resizeValue(int, int)], even if the length is unchanged, because
-  /// that marks the string as modified in place.
-  ///
-  /// @param offset in bytes, at least 0
-  /// @return the string's length in bytes
-  /// @throws StoreException if the key holds another type or the result is too long, in which case
-  ///     nothing changes
-  public int setRange(Slice key, long offset, Slice bytes) {
-    // exercise 1.4 begin: overwrite part of the string and return its length
-    int handle = find(key);
-    int length = handle == NONE ? 0 : string(handle, new Slice()).length();
-    return bytes.isEmpty() ? length : writeAt(offset, handle, key, bytes);
-    // exercise 1.4 end
-  }
-
-  // solution 1.4 begin
-  private int writeAt(long offset, int handle, Slice key, Slice bytes) {
-    // Not offset + length: that sum may be too large for a long.
-    if (offset > stringBytesMax - bytes.length()) {
-      throw StoreException.tooLong();
+    requireLength((long) length + suffix.length());
+    if (handle == NONE) {
+      handle = insert(key, new Slice());
     }
-    int record = handle == NONE ? insert(key, new Slice()) : handle;
-    int end = (int) offset + bytes.length();
-    int length = Math.max(end, dict.valueLength(record));
-    dict.resizeValue(record, length);
-    Slice value = dict.value(record, new Slice());
-    bytes.copyTo(value.array(), value.offset() + (int) offset);
+    dict.resizeValue(handle, length + suffix.length());
+    Slice value = string(handle, new Slice());
+    suffix.copyTo(value.array(), value.offset() + length);
     listener.changed(key);
-    return length;
+    return value.length();
+    // exercise 1.4 end
   }
 
-  // solution 1.4 end
+  // The rest of this file is given.
 
-  /// Creates a record for a missing key, reports it as added and returns its handle.
+  public Keyspace(Dict dict) {
+    super(dict);
+  }
+
+  /// Stores a string in the key's entry, or in a new one if `handle` is NONE. Returns the handle.
+  private int write(int handle, Slice key, Slice value) {
+    return writeStringRecord(handle, key, value);
+  }
+
+  /// Creates an entry for a missing key, without checking the length. Returns its handle.
   private int insert(Slice key, Slice value) {
-    // A replica hides a dead key but keeps its record: it must go before the key is written anew.
-    int hidden = expiry.keepsTheDead() ? dict.find(key) : NONE;
-    if (hidden != NONE) {
-      remove(hidden, Removal.EXPIRED);
-    }
-    int handle = dict.add(key, value);
-    eviction.added(handle);
-    index.added(handle);
-    listener.added(key);
-    return handle;
-  }
-
-  private void requireLength(int length) {
-    if (length > stringBytesMax) {
-      throw StoreException.tooLong();
-    }
-  }
-
-  /// MOVE: moves a record's value and TTL to a key of `target`, which it overwrites.
-  public void move(int handle, Keyspace target, Slice key) {
-    moveTo(handle, target, key);
-  }
-
-  /// COPY: copies a record's value and TTL to a key of `target`, and returns the copy's handle.
-  public int copy(int handle, Keyspace target, Slice key) {
-    return copyTo(handle, target, key);
-  }
-
-  /// Takes over the limits and the listener of a keyspace that is being discarded.
-  public void replace(Keyspace old) {
-    takeOverFrom(old);
-  }
-
-  @Override
-  int writeArrivingValue(Slice key, Slice value) {
-    return write(find(key), key, value);
+    return insertStringRecord(key, value);
   }
 }

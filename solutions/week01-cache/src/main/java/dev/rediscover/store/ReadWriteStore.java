@@ -1,28 +1,11 @@
 package dev.rediscover.store;
 
 import dev.rediscover.bytes.Slice;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/// A keyspace behind a read-write lock: many may read at once, whoever changes something is alone.
-///
-/// That is right only while a read changes nothing. With deadlines a GET removes the dead key that it
-/// meets, and with eviction it moves the key to the young end of a list: then reads are writes, and
-/// two of them at once tear the structures apart. So such a keyspace is refused.
-///
-/// Thread: any.
-/// Invariant: the keyspace is changed by the one thread that holds the write lock, and read by those
-/// that hold either; nothing that points into it leaves a method.
-///
-/// Exercise 1.5.
-public final class ReadWriteStore implements Store {
-  private final ReadWriteLock lock = new ReentrantReadWriteLock();
-  private final Lock readLock = lock.readLock();
-  private final Lock writeLock = lock.writeLock();
+/// A keyspace behind the inherited `readLock` and `writeLock`. No [Slice] may outlive its lock.
+public final class ReadWriteStore extends ReadWriteStoreBase {
   private final Keyspace keyspace;
 
-  /// @param keyspace used by this store alone from now on
   /// @throws IllegalArgumentException if reading it changes it: deadlines or eviction are plugged in
   public ReadWriteStore(Keyspace keyspace) {
     if (keyspace.expiry() != Expiry.NEVER || keyspace.eviction() != Eviction.NONE) {
@@ -45,19 +28,6 @@ public final class ReadWriteStore implements Store {
     // exercise 1.5 end
   }
 
-  /// Exercise 1.5: SET. Stores the value atomically.
-  @Override
-  public void set(byte[] key, byte[] value) {
-    // exercise 1.5 begin: atomically store the value
-    writeLock.lock();
-    try {
-      keyspace.put(Slice.of(key), Slice.of(value));
-    } finally {
-      writeLock.unlock();
-    }
-    // exercise 1.5 end
-  }
-
   /// Exercise 1.5: SETNX. Checks for the key and sets it in one atomic step.
   @Override
   public boolean setIfAbsent(byte[] key, byte[] value) {
@@ -65,61 +35,6 @@ public final class ReadWriteStore implements Store {
     writeLock.lock();
     try {
       return keyspace.set(Slice.of(key), Slice.of(value), SetCondition.IF_ABSENT);
-    } finally {
-      writeLock.unlock();
-    }
-    // exercise 1.5 end
-  }
-
-  /// Exercise 1.5: GETSET. Atomically stores the value and returns a copy of the old one, or null.
-  @Override
-  public byte[] getSet(byte[] key, byte[] value) {
-    // exercise 1.5 begin: atomically replace the value and return the old one
-    writeLock.lock();
-    try {
-      Slice old = new Slice();
-      byte[] before = keyspace.get(Slice.of(key), old) ? old.toBytes() : null;
-      keyspace.put(Slice.of(key), Slice.of(value));
-      return before;
-    } finally {
-      writeLock.unlock();
-    }
-    // exercise 1.5 end
-  }
-
-  /// Exercise 1.5: INCRBY. Adds atomically and returns the sum.
-  @Override
-  public long incrBy(byte[] key, long delta) {
-    // exercise 1.5 begin: atomically add delta and return the sum
-    writeLock.lock();
-    try {
-      return keyspace.incrBy(Slice.of(key), delta);
-    } finally {
-      writeLock.unlock();
-    }
-    // exercise 1.5 end
-  }
-
-  /// Exercise 1.5: APPEND. Appends atomically and returns the new length.
-  @Override
-  public int append(byte[] key, byte[] suffix) {
-    // exercise 1.5 begin: atomically append and return the new length
-    writeLock.lock();
-    try {
-      return keyspace.append(Slice.of(key), Slice.of(suffix));
-    } finally {
-      writeLock.unlock();
-    }
-    // exercise 1.5 end
-  }
-
-  /// Exercise 1.5: DEL. Deletes atomically and returns whether the key existed.
-  @Override
-  public boolean delete(byte[] key) {
-    // exercise 1.5 begin: atomically delete the key
-    writeLock.lock();
-    try {
-      return keyspace.delete(Slice.of(key));
     } finally {
       writeLock.unlock();
     }
@@ -137,5 +52,10 @@ public final class ReadWriteStore implements Store {
       readLock.unlock();
     }
     // exercise 1.5 end
+  }
+
+  @Override
+  Keyspace guardedKeyspace() {
+    return keyspace;
   }
 }

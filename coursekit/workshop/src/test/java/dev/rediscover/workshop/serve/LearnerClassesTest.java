@@ -152,15 +152,36 @@ class LearnerClassesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "\\boldBuckets\\b, previous, uses Dict.oldBuckets",
     "\\btableOf\\b, arrayOf, 'or finish exercise 1.2'",
-    "int moved;, int moved, 'week01-cache does not compile: Dict.java'"
+    "return buckets;, return buckets, 'week01-cache does not compile: Dict.java'"
   })
   void codeThatCannotRun_isRefusedWithItsName(String regex, String replacement, String message)
       throws IOException {
     var copy = new LearnerCopy(root, 1, "1.1"::equals);
     copy.edit("store/Dict", regex, replacement);
     assertThatThrownBy(copy::build).isInstanceOf(ServerError.class).hasMessageContaining(message);
+  }
+
+  @Test
+  void renamedFieldThatTheReferenceUses_isRefusedWithItsName() throws IOException {
+    var copy = new LearnerCopy(root, 1, "1.1"::equals);
+    copy.edit("net/LineReader", "\\bsearched\\b", "scanned");
+    assertThatThrownBy(copy::build)
+        .isInstanceOf(ServerError.class)
+        .hasMessageContaining("uses LineReader.searched");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "public Keyspace\\(, public int peek(Slice key) { return NONE; } $0, 1.1, :1",
+    "public Keyspace\\(, public int peek(Slice key) { return NONE; } $0, 1.4, :0",
+    "return writeStringRecord.*, return NONE;, 1.1, :1"
+  })
+  void ownVersionOfAGivenMethod_runsOnlyIfItsExerciseIsFinished(
+      String regex, String code, String solved, String reply) throws Exception {
+    var copy = new LearnerCopy(root, 1, solved::equals);
+    copy.edit("store/Keyspace", regex, code);
+    assertThat(ask(copy, "SET k 1", "EXISTS k")).endsWith(reply);
   }
 
   @Test
