@@ -95,13 +95,6 @@ class LockedStoreTest extends StoreContract {
 
   @Test
   @Step(1)
-  void basicCalls_byTwoThreads_excludeEachOther() {
-    checkWaitForTheLock(STEP_1);
-    checkMutualExclusion(STEP_1);
-  }
-
-  @Test
-  @Step(1)
   void basicCalls_returningOrThrowing_releaseTheLock() {
     Keyspace keyspace = Keyspace.standalone();
     LockedStore store = new LockedStore(keyspace);
@@ -123,6 +116,13 @@ class LockedStoreTest extends StoreContract {
           });
       check.expect(0, "holds on the lock").got(lock.getHoldCount());
     }
+  }
+
+  @Test
+  @Step(1)
+  void basicCalls_byTwoThreads_excludeEachOther() {
+    checkWaitForTheLock(STEP_1);
+    checkMutualExclusion(STEP_1);
   }
 
   @Test
