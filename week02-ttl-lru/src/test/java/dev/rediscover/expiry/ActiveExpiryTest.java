@@ -139,11 +139,11 @@ class ActiveExpiryTest {
     db.deadlines.keepTheDead(true);
     db.clock.advance(101);
 
-    rule("a replica does not remove expired keys itself")
-        .did("replica", "100 expired keys", "one sweep")
+    rule("while keepsTheDead() is true, a sweep removes nothing")
+        .did("keepTheDead(true)", "100 expired keys", "one sweep")
         .expect(0)
         .got(expiry.sweep(FakeNanos.forEver()));
-    rule("a replica keeps the records of expired keys").expect(100).got(db.keyspace.size());
+    rule("while keepsTheDead() is true, expired keys stay").expect(100).got(db.keyspace.size());
   }
 
   @Test

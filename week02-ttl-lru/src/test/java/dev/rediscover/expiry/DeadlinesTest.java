@@ -8,6 +8,7 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.lessons.SmallTests;
+import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.SetCondition;
@@ -17,6 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 @Exercise(value = "2.1", points = 3)
+@Step(1)
 @SmallTests
 class DeadlinesTest {
   private final MortalKeys db = new MortalKeys();
@@ -303,13 +305,11 @@ class DeadlinesTest {
     db.deadlines.keepTheDead(true);
     db.clock.advance(101);
 
-    rule("a replica hides an expired key")
-        .did("replica", "SET grape … PX 100", "clock +101 ms", "GET grape")
+    rule("isDead does not depend on keepsTheDead()")
+        .did("keepTheDead(true)", "SET grape … PX 100", "clock +101 ms", "GET grape")
         .expect(null)
         .got(db.get("grape"));
-    rule("a replica keeps an expired key until the primary deletes it")
-        .expect(List.of())
-        .got(db.removals);
+    rule("while keepsTheDead() is true, an expired key stays").expect(List.of()).got(db.removals);
   }
 
   @Test

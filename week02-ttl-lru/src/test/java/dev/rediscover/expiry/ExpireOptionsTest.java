@@ -5,12 +5,14 @@ import static dev.rediscover.lessons.Check.rule;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SmallTests;
+import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Expiry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Exercise("2.1")
+@Step(2)
 @SmallTests
 class ExpireOptionsTest {
   @ParameterizedTest

@@ -5,11 +5,13 @@ import static dev.rediscover.lessons.Check.rule;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.lessons.SmallTests;
+import dev.rediscover.lessons.Step;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Exercise("2.1")
+@Step(2)
 @SmallTests
 class ExpireTimeTest {
   private static final long NOW = ManualClock.START;

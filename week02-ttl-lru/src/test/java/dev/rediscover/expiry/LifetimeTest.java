@@ -6,6 +6,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.expiry.Lifetime.Outcome;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Eviction;
 import dev.rediscover.store.Keyspace;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Exercise("2.1")
+@Step(3)
 class LifetimeTest {
   private static final long NOW = ManualClock.START;
   private static final Slice GRAPE = Slice.of("grape");
@@ -115,18 +117,18 @@ class LifetimeTest {
     db.deadlines.keepTheDead(true);
     db.set("grape");
 
-    rule("a replica stores a past deadline instead of deleting the key")
-        .did("replica", "SET grape …", "PEXPIREAT grape -1")
+    rule("while keepsTheDead() is true, a past deadline is stored and deletes nothing")
+        .did("keepTheDead(true)", "SET grape …", "PEXPIREAT grape -1")
         .expect(Outcome.DEADLINE_SET)
         .got(limit(-1, "NONE"));
-    rule("a replica keeps the record of an expired key").expect(List.of()).got(db.removals);
-    rule("a replica hides an expired key").expect(null).got(db.get("grape"));
+    rule("while keepsTheDead() is true, an expired key stays").expect(List.of()).got(db.removals);
+    rule("an expired key is hidden even if it stays").expect(null).got(db.get("grape"));
 
     for (long deadline : new long[] {-5, NOW - 5}) {
       int handle = db.set("grape");
       limit(deadline, "NONE");
-      rule("a replica stores a past deadline unchanged, but raises a negative one to 0")
-          .did("replica", "SET grape …", "PEXPIREAT grape " + deadline)
+      rule("a past deadline is stored unchanged, but a negative one is raised to 0")
+          .did("keepTheDead(true)", "SET grape …", "PEXPIREAT grape " + deadline)
           .expect(Math.max(0, deadline))
           .got(db.deadlines.deadlineMillis(handle));
     }

@@ -356,8 +356,8 @@ class TimingWheelTest {
     db.deadlines.keepTheDead(true);
     db.clock.advance(1_000);
 
-    rule("a replica does not remove expired keys itself")
-        .did("replica", "100 expired keys", "sweep")
+    rule("while keepsTheDead() is true, a sweep removes nothing")
+        .did("keepTheDead(true)", "100 expired keys", "sweep")
         .expect(0)
         .got(sweep());
   }

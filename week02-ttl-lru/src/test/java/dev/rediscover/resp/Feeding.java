@@ -1,6 +1,9 @@
 package dev.rediscover.resp;
 
+import static dev.rediscover.lessons.Check.rule;
+
 import dev.rediscover.lessons.Show;
+import dev.rediscover.lessons.StarterField;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,7 +85,22 @@ final class Feeding {
       from = to;
     }
     feeding.piece(bytes, from, bytes.length);
+    feeding.checkNotSwallowed(bytes);
     return new Parsed(feeding.commands, feeding.error);
+  }
+
+  /// Explains why a command was consumed without a result.
+  private void checkNotSwallowed(byte[] bytes) {
+    if (commands.isEmpty()
+        && error == null
+        && reader.pendingBytes() == 0
+        && text(bytes).matches("(?s)(\\*[1-9]\r|[A-Z]).*")) {
+      rule("fill the words that you were given, with words.add or InlineCommand.split; "
+              + "assigning the parameter (words = ...) changes nothing for the caller")
+          .did("feed " + Show.show(bytes))
+          .expect("a command's arguments in words")
+          .got("your method returned true, but words is empty");
+    }
   }
 
   private void piece(byte[] bytes, int from, int to) {
@@ -109,9 +127,28 @@ final class Feeding {
   static List<String> texts(Words words) {
     var texts = new ArrayList<String>();
     for (int i = 0; i < words.count(); i++) {
-      texts.add(text(words.word(i).toBytes()));
+      texts.add(word(words, i));
     }
     return texts;
+  }
+
+  /// An argument outside the input fails after the parser has returned, so a stack trace would not
+  /// show the learner's code.
+  private static String word(Words words, int i) {
+    try {
+      return text(words.word(i).toBytes());
+    } catch (IndexOutOfBoundsException outside) {
+      boolean isLocated =
+          StarterField.of(words, "array").orElseThrow().get() instanceof byte[] array
+              && array.length > 0;
+      rule(isLocated
+              ? "words.add takes an offset from start and a length, once all those bytes are there"
+              : "readArray must call words.locate(array, start) before it returns true")
+          .did("next(words) returned true", "words.word(" + i + ")")
+          .expect("an argument")
+          .got(isLocated ? "a range outside the input" : "words.locate was never called");
+      throw outside;
+    }
   }
 
   /// The bytes of a command.

@@ -10,11 +10,11 @@ import java.util.Locale;
 public final class ParserLab {
   private static final List<String> READS =
       List.of(
-          "PING\r\nSET k \"a",
-          " b\"\r\n",
           "*2\r\n$3",
           "\r\nGE",
           "T\r\n$1\r\nk\r\n",
+          "PING\r\nSET k \"a",
+          " b\"\r\n",
           "*1\r\n$4294967297\r\n");
 
   private ParserLab() {}

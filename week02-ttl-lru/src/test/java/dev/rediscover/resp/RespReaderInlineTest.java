@@ -11,8 +11,6 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Commands that a person types.
 @Exercise("2.8")
-@Step(1)
+@Step(2)
 @SmallTests
 class RespReaderInlineTest {
   @Test
@@ -39,7 +37,6 @@ class RespReaderInlineTest {
   }
 
   @Test
-  @Step(2)
   void next_linesAndArraysMixed_givesAll() {
     String bytes = "PING\r\n" + frame("ECHO", "a") + "\r\nECHO b\n" + frame("PING");
     rule("the first byte of each command selects the array or the inline format")
@@ -113,7 +110,7 @@ class RespReaderInlineTest {
   void release_aLineAndAHalf_keepsTheHalf() {
     String bytes = "PING\r\nECHO abc\r\nPING\r\n";
     for (int at = 1; at < bytes.length(); at++) {
-      rule("release copies a partial line, because the caller reuses its buffer")
+      rule("a partial line is resumed in the next read, and looked is 0 again after each line")
           .did(
               "feed " + Show.show(bytes.substring(0, at)), "feed " + Show.show(bytes.substring(at)))
           .expect(parsed(List.of(List.of("PING"), List.of("ECHO", "abc"), List.of("PING"))))
@@ -145,56 +142,6 @@ class RespReaderInlineTest {
     }
   }
 
-  /// Feeds a buffer that holds exactly `input`, overwrites it after `release`, and returns the commands.
-  private static List<List<String>> read(RespReader reader, String input) {
-    byte[] buffer = Feeding.latin1(input);
-    var commands = new ArrayList<List<String>>();
-    var words = new Words();
-    reader.feed(buffer, 0, buffer.length);
-    while (reader.next(words)) {
-      commands.add(Feeding.texts(words));
-    }
-    reader.release();
-    Arrays.fill(buffer, (byte) '#');
-    return commands;
-  }
-
-  @Test
-  void release_aPartialLineAtEitherEndOfTheBuffer_copiesIt() {
-    for (String first : List.of("ECHO a", "PING\nECHO a")) {
-      var reader = new RespReader(RespLimits.DEFAULT);
-      read(reader, first);
-      rule("release copies borrowed bytes, wherever they are in the buffer")
-          .did(
-              "feed a whole buffer, " + Show.show(first),
-              "release",
-              "overwrite the buffer",
-              "feed \"b\\n\"")
-          .expect(List.of(List.of("ECHO", "ab")))
-          .got(read(reader, "b\n"));
-    }
-  }
-
-  @Test
-  void release_afterCompleteLines_keepsOnlyTheRest() {
-    var reader = new RespReader(RespLimits.DEFAULT);
-    read(reader, "PING\n".repeat(10_000) + "PI");
-    var check = rule("release discards consumed bytes even if a partial command always remains");
-    check.expectThat("at most 16 KiB kept", Integer.class, kept -> kept <= 16 << 10);
-    check.did("feed 10,000 PINGs and half of another", "release").got(reader.keptBytes());
-    for (int i = 0; i < 10_000; i++) {
-      read(reader, "NG\nPI");
-    }
-    check.did("10,000 times: feed \"NG\\nPI\", release").got(reader.keptBytes());
-    for (String last : List.of("NG\n", "PING\n")) {
-      read(reader, last);
-      rule("release drops the reader's array when no bytes are pending")
-          .did("feed " + Show.show(last) + ", which ends a line", "release")
-          .expect(0)
-          .got(reader.keptBytes(), "bytes kept");
-    }
-  }
-
   @Test
   void next_completeLines_areNotCopied() {
     byte[] bytes = Feeding.latin1(("GET " + "k".repeat(1_000) + "\r\n").repeat(100));
@@ -213,42 +160,6 @@ class RespReaderInlineTest {
         .did("feed 100 GETs of a 1,000-byte key, twice; the second time counts")
         .expectThat("less than 16 KiB allocated", Long.class, allocated -> allocated < 16 << 10)
         .got(Allocation.of(batch), "bytes allocated");
-  }
-
-  /// Sets the indexes as the array parser of step 2 would. Returns false if a solution keeps them
-  /// in fields of its own, in which case step 2 checks the rule.
-  private static boolean position(Object reader, int start, int at) {
-    if (reader instanceof AbstractRespReader state && state.end >= at) {
-      state.start = start;
-      state.at = at;
-      return true;
-    }
-    return false;
-  }
-
-  @Test
-  void release_aPartlyParsedCommand_shiftsAtWithItsBytes() {
-    byte[] bytes = Feeding.latin1("0123456789");
-    for (int kept : new int[] {0, 1}) {
-      for (int start : new int[] {0, 3}) {
-        for (int at : new int[] {3, 7, 10}) {
-          var reader = new RespReader(RespLimits.DEFAULT);
-          reader.feed(bytes, 0, kept);
-          reader.release();
-          reader.feed(bytes, kept, bytes.length);
-          if (position(reader, start, at)) {
-            reader.release();
-            var check = rule("release keeps the bytes from start to end and shifts at to match");
-            check.did(
-                kept == 0 ? "a borrowed array" : "a private array",
-                "start = " + start + ", at = " + at + ", end = 10",
-                "release");
-            check.expect(10 - start, "end - start").got(reader.pendingBytes());
-            check.expect(10 - at, "end - at").got(reader.uncutBytes());
-          }
-        }
-      }
-    }
   }
 
   @Test

@@ -191,7 +191,6 @@ class RespReaderLimitsTest {
   }
 
   @Test
-  @Step(1)
   void next_theLongestInlineLine_isACommand() {
     String word = "x".repeat((64 << 10) - 1);
     rule("a line with 64 KiB before its \\n is accepted")

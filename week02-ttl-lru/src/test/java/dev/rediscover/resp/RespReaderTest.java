@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Commands out of bytes: whole, in pieces, one behind the other.
 @Exercise(value = "2.8", points = 5)
-@Step(2)
+@Step(1)
 @SmallTests
 class RespReaderTest {
   private static final String SET = frame("SET", "key", "value");
@@ -109,6 +109,7 @@ class RespReaderTest {
   }
 
   @Test
+  @Step(2)
   void next_commandsWithoutWords_arePassedOver() {
     // As an int, -4294967295 is 1.
     List<String> empties =
@@ -122,6 +123,7 @@ class RespReaderTest {
   }
 
   @Test
+  @Step(2)
   void next_aThousandEmptyCommands_leaveNothingBehind() {
     var random = new Random(Cohort.seed("2.8/dice", 7));
     var bytes = new StringBuilder();
@@ -136,6 +138,7 @@ class RespReaderTest {
   }
 
   @Test
+  @Step(2)
   void next_manyWordsFilledBeforeRelease_allHold() {
     var reader = new RespReader(RespLimits.DEFAULT);
     String first = frame("SET", "a", "1");
@@ -157,6 +160,7 @@ class RespReaderTest {
   }
 
   @Test
+  @Step(2)
   void release_twoReadersWithOneBuffer_keepTheirOwnBytes() {
     for (String before : List.of("", "PING\r\n")) {
       String one = before + frame("SET", "one", "1111111111");
@@ -242,13 +246,13 @@ class RespReaderTest {
     rule("parsing resumes where it stopped and never restarts a partial command")
         .did("feed a command of a million arguments byte by byte")
         .expect(List.of(true, count, "x"))
-        .got(List.of(whole, words.count(), whole ? words.word(count - 1).toString() : "nothing"));
+        .got(List.of(whole, words.count(), whole ? texts(words).getLast() : "nothing"));
   }
 
   @LargeTest
   @Test
   @Timeout(10)
-  @Step(1)
+  @Step(2)
   void next_aLineOfMegabytesByteByByte_isLookedThroughOnce() {
     var limits = new RespLimits(8 << 20, 1, 1, 16 << 20, false);
     var reader = new RespReader(limits);
@@ -277,6 +281,7 @@ class RespReaderTest {
   }
 
   @Test
+  @Step(2)
   void next_commandsOfEveryDay_allocatesNothing() {
     byte[] bytes = latin1(frame("SET", "key:000000000001", "x".repeat(32)).repeat(64) + "PING\r\n");
     var reader = new RespReader(RespLimits.DEFAULT);

@@ -286,7 +286,7 @@ class RespWriterTest {
         }
         var check =
             rule("read array and size after room, which may send the buffer and reset size to 0")
-                .did("a writer that sends full buffers, as in the server")
+                .did("a writer whose room(n) sends a full buffer and resets size")
                 .did(used + " times raw(\".\")", code)
                 .expect(used + " dots, " + reply);
         write.accept(writer);

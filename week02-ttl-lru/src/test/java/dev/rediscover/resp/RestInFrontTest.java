@@ -23,7 +23,7 @@ final class RestInFrontTest {
     List<String> expected = List.of("[SET, k, value]", "[PING]", "[GET, k]");
     for (int first = 0; first <= BYTES.length; first++) {
       for (int second = first; second <= BYTES.length; second++) {
-        rule("between reads, the server moves a partial command and adjusts only start, at and end")
+        rule("between reads, given code moves a partial command and adjusts only start, at and end")
             .did("SET k value, PING and GET k, cut at bytes " + first + " and " + second)
             .expect(expected)
             .got(read(first, second));
@@ -46,18 +46,10 @@ final class RestInFrontTest {
       assertThat(reader.keptBytes()).as("bytes of its own while some are lent").isZero();
       var words = new Words();
       while (reader.next(words)) {
-        commands.add(texts(words));
+        commands.add(Feeding.texts(words).toString());
       }
       reader.release();
     }
     return commands;
-  }
-
-  private static String texts(Words words) {
-    var texts = new ArrayList<String>();
-    for (int i = 0; i < words.count(); i++) {
-      texts.add(words.word(i).toString());
-    }
-    return texts.toString();
   }
 }

@@ -1,96 +1,29 @@
 package dev.rediscover.eviction;
 
 import dev.rediscover.store.Keyspace;
-import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/// Evicts the record that was not used for longest: a doubly linked list through the records, the
-/// newest use first.
-///
-/// ```
-///   newest                                 oldest
-///   +----+   older   +----+   older   +----+
-///   | h7 | --------> | h2 | --------> | h5 |  --> NONE       each use moves a record to the front:
-///   |    | <-------- |    | <-------- |    |                 four links to mend, no search
-///   +----+   newer   +----+   newer   +----+
-/// ```
-///
-/// The links are two ints in the record, so there is no node to allocate and none to find.
+/// Exercise 2.4: a doubly linked list of all records, from the most to the least recently used.
 ///
 /// Your code can use these inherited members:
 ///
-/// - `newest` and `oldest`, the handles at the two ends of the list, or `NONE`
-/// - `records`, which holds each record's stamp and links
-/// - `keyspace` and the clock `nowMillis`
-///
-/// Thread: engine.
-/// Invariant: every record of the keyspace is on the list exactly once.
-///
-/// Exercise 2.4.
-public final class ExactLru extends AbstractExactLru implements RankedEviction {
+/// - `newest` and `oldest`, the handles at the head and the tail, or `NONE` if the list is empty
+/// - `links.newer(handle)` and `links.older(handle)`, a record's neighbors, or `NONE` at the ends
+/// - `links.setNewer(handle, neighbor)` and `links.setOlder(handle, neighbor)`
+/// - `links.stamp(handle)`, which stores the current time as the record's last access
+/// - `keyspace.expiry().isDead(handle)`, which returns whether the record has expired
+public final class ExactLru extends ExactLruBase implements RankedEviction {
   private static final int NONE = Keyspace.NONE;
-  private static final int DEAD_LOOKED_FOR = 5;
-
-  /// An empty list. Plug it in once, and not again after another one.
-  ///
-  /// @param keyspace whose records have [Evictions#SPARE_INTS] spare ints
-  public ExactLru(Keyspace keyspace, LongSupplier nowMillis) {
-    super(keyspace, nowMillis);
-  }
-
-  /// The record is the newest. One that has an LRU stamp already, from a policy before this one,
-  /// keeps it.
-  @Override
-  public void added(int handle) {
-    if (!Stamps.isLru(records.get(handle, Stamps.STAMP))) {
-      Stamps.touch(records, handle, nowMillis.getAsLong());
-    }
-    pushFirst(handle);
-  }
-
-  /// Exercise 2.4: updates the record's access stamp and makes it the most recently used, in O(1)
-  /// time.
-  @Override
-  public void touched(int handle) {
-    // exercise 2.4 begin: make the record the most recently used
-    Stamps.touch(records, handle, nowMillis.getAsLong());
-    if (handle != newest) {
-      unlink(handle);
-      pushFirst(handle);
-    }
-    // exercise 2.4 end
-  }
-
-  @Override
-  public void removed(int handle) {
-    unlink(handle);
-  }
-
-  /// Exercise 2.4: returns an expired record among the five least recently used if there is one,
-  /// and otherwise the least recently used record, or NONE. Does not modify the list.
-  @Override
-  public int victim() {
-    // exercise 2.4 begin: return the record to evict, or NONE
-    int at = oldest;
-    for (int looked = 0; at != NONE && looked < DEAD_LOOKED_FOR; looked++) {
-      if (keyspace.expiry().isDead(at)) {
-        return at;
-      }
-      at = records.get(at, Stamps.NEWER);
-    }
-    return oldest;
-    // exercise 2.4 end
-  }
 
   /// Exercise 2.4: inserts a record that is not on the list at the head.
   private void pushFirst(int handle) {
-    // exercise 2.4 begin: insert the record at the head of the list
-    records.set(handle, Stamps.NEWER, NONE);
-    records.set(handle, Stamps.OLDER, newest);
+    // exercise 2.4 begin: insert the record at the head
+    links.setNewer(handle, NONE);
+    links.setOlder(handle, newest);
     if (newest == NONE) {
       oldest = handle;
     } else {
-      records.set(newest, Stamps.NEWER, handle);
+      links.setNewer(newest, handle);
     }
     newest = handle;
     // exercise 2.4 end
@@ -98,70 +31,62 @@ public final class ExactLru extends AbstractExactLru implements RankedEviction {
 
   /// Exercise 2.4: removes a record from any position in the list, in O(1) time.
   private void unlink(int handle) {
-    // exercise 2.4 begin: remove the record from the list
-    int newer = records.get(handle, Stamps.NEWER);
-    int older = records.get(handle, Stamps.OLDER);
+    // exercise 2.4 begin: take the record out of the list
+    int newer = links.newer(handle);
+    int older = links.older(handle);
     if (newer == NONE) {
       newest = older;
     } else {
-      records.set(newer, Stamps.OLDER, older);
+      links.setOlder(newer, older);
     }
     if (older == NONE) {
       oldest = newer;
     } else {
-      records.set(older, Stamps.NEWER, newer);
+      links.setNewer(older, newer);
     }
     // exercise 2.4 end
   }
 
+  /// Exercise 2.4: stamps the record and makes it the most recently used, in O(1) time.
   @Override
-  public long rank(int handle) {
-    return Stamps.rankOfUse(keyspace, handle, idleUnits(handle));
+  public void touched(int handle) {
+    // exercise 2.4 begin: make the record the newest
+    links.stamp(handle);
+    if (handle != newest) {
+      unlink(handle);
+      pushFirst(handle);
+    }
+    // exercise 2.4 end
   }
 
-  /// The newest record, or [Keyspace#NONE].
-  public int newest() {
-    return newest;
-  }
-
-  /// The record used just before this one, or [Keyspace#NONE].
-  public int older(int handle) {
-    return records.get(handle, Stamps.OLDER);
-  }
-
-  /// Checks what must always be true; for tests.
-  ///
-  /// @throws AssertionError if it is not
-  public void checkInvariants() {
-    int seen = 0;
-    int before = NONE;
-    for (int at = newest; at != NONE; at = older(at)) {
-      check(keyspace.isRecord(at), "record %d is on the list but free", at);
-      int newer = records.get(at, Stamps.NEWER);
-      if (newer != before) {
-        throw new AssertionError(newerLink(at, before, newer));
+  /// Exercise 2.4: returns an expired record among the five least recently used if there is one,
+  /// and otherwise the least recently used record, or NONE. Does not modify the list.
+  @Override
+  public int victim() {
+    // exercise 2.4 begin: choose the record to evict
+    int at = oldest;
+    for (int looked = 0; at != NONE && looked < DEAD_LOOKED_FOR; looked++) {
+      if (keyspace.expiry().isDead(at)) {
+        return at;
       }
-      before = at;
-      seen++;
-      check(seen <= keyspace.size(), "the list has a cycle, or holds removed records");
+      at = links.newer(at);
     }
-    check(before == oldest, "the list ends with record %d, oldest is %d", before, oldest);
-    check(seen == keyspace.size(), "%d records of %d are on the list", seen, keyspace.size());
+    return oldest;
+    // exercise 2.4 end
   }
 
-  /// What is wrong with a record's link to the one used after it.
-  private static String newerLink(int at, int before, int newer) {
-    String place =
-        before == NONE
-            ? String.format(Locale.ROOT, "record %d is the newest", at)
-            : String.format(Locale.ROOT, "record %d is the one used before record %d", at, before);
-    String link = newer == NONE ? "to no record" : "to record " + newer;
-    return place + ", but its NEWER link points " + link;
+  @Override
+  public void added(int handle) {
+    links.stampIfNew(handle);
+    pushFirst(handle);
   }
 
-  private static void check(boolean holds, String message, Object... arguments) {
-    if (!holds) {
-      throw new AssertionError(String.format(Locale.ROOT, message, arguments));
-    }
+  @Override
+  public void removed(int handle) {
+    unlink(handle);
+  }
+
+  public ExactLru(Keyspace keyspace, LongSupplier nowMillis) {
+    super(keyspace, nowMillis);
   }
 }

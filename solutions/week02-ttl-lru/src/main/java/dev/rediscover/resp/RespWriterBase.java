@@ -1,0 +1,242 @@
+package dev.rediscover.resp;
+
+import dev.rediscover.bytes.Numbers;
+import dev.rediscover.bytes.Slice;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The given part of [RespWriter]: the other reply types, and access to the buffer.
+///
+/// A client speaks protocol 2 until it says `HELLO 3`. Callers say what they mean, `map` or
+/// `bool`, and the writer spells it for the protocol in force:
+///
+/// | | protocol 2 | protocol 3 |
+/// |---|---|---|
+/// | nothing | `$-1` or `*-1` | `_` |
+/// | map of 2 pairs | `*4` | `%2` |
+/// | set, push | `*2` | `~2`, `>2` |
+/// | true | `:1` | `#t` |
+/// | 1.5 | `$3 1.5` | `,1.5` |
+/// | big number | `$3 123` | `(123` |
+/// | verbatim text | `$2 hi` | `=6 txt:hi` |
+///
+/// An array, map, set or push is a head with a count; the elements are the replies that follow, so
+/// nesting costs nothing.
+///
+/// Thread: any one at a time.
+/// Invariant: `0 <= size <= array.length`; between commands the bytes are whole replies.
+@NullMarked
+public abstract class RespWriterBase extends AbstractRespWriter {
+  /// A buffer larger than this is given back by [#clear()], unless the maker says otherwise.
+  public static final int KEPT_BYTES_MAX = 64 << 10;
+
+  static final int FIRST_BYTES = 256;
+  static final int BYTES_MAX = Integer.MAX_VALUE - 8;
+
+  /// Room for any head: a type, the longest number, CRLF.
+  static final int HEAD_BYTES_MAX = 1 + Numbers.MAX_DIGITS + 2;
+
+  static final byte[] OK = ascii("+OK\r\n");
+  static final byte[] NIL_2 = ascii("$-1\r\n");
+  static final byte[] NIL_ARRAY_2 = ascii("*-1\r\n");
+  static final byte[] NIL_3 = ascii("_\r\n");
+  static final byte[] TRUE_3 = ascii("#t\r\n");
+  static final byte[] FALSE_3 = ascii("#f\r\n");
+
+  int protocol = 2;
+
+  /// An empty writer of protocol 2 whose array stays small if it has an overflow.
+  ///
+  /// @param keptBytesMax the largest buffer that [#clear()] keeps; at half of it the array overflows
+  /// @param overflow where the replies go that have no room in the array
+  RespWriterBase(int keptBytesMax, @Nullable Overflow overflow) {
+    super(keptBytesMax, overflow);
+  }
+
+  /// Writes a type byte, a decimal number and `\r\n`.
+  abstract void writeHeadOfReply(char type, long number);
+
+  /// Writes a type byte, the text with spaces in place of line breaks, and `\r\n`.
+  abstract void writeLineOfReply(char type, String text, Charset charset);
+
+  /// Discards all replies.
+  public abstract void clear();
+
+  /// The protocol in force: 2 or 3.
+  public int protocol() {
+    return protocol;
+  }
+
+  /// Speaks `version` from the next reply on.
+  ///
+  /// @throws IllegalArgumentException if it is neither 2 nor 3
+  public void protocol(int version) {
+    if (version != 2 && version != 3) {
+      throw new IllegalArgumentException("no such protocol: " + version);
+    }
+    protocol = version;
+  }
+
+  /// `+OK`.
+  public void ok() {
+    raw(OK, 0, OK.length);
+  }
+
+  /// A short text that is no data: `+PONG`. As in [#error(String)] it can't hold a line break.
+  public void simple(String text) {
+    line('+', text);
+  }
+
+  /// An error: a code in capitals, a blank, the text, without the `-` before it.
+  public void error(String line) {
+    line('-', line);
+  }
+
+  /// The client's mistake.
+  public void error(RespError mistake) {
+    line('-', mistake.getMessage());
+  }
+
+  /// What to say before the connection is closed; nothing for a silent one.
+  public void error(ProtocolException malformed) {
+    if (!malformed.isSilent()) {
+      // It may quote a byte of the client's, which need not be UTF-8.
+      writeLineOfReply('-', malformed.getMessage(), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  /// A whole number: `:42`.
+  public void integer(long number) {
+    writeHeadOfReply(':', number);
+  }
+
+  /// Writes a binary-safe bulk string.
+  public abstract void bulk(Slice bytes);
+
+  /// As [#bulk(Slice)].
+  public void bulk(byte[] bytes) {
+    writeHeadOfReply('$', bytes.length);
+    raw(bytes, 0, bytes.length);
+    writeCrlfOfReply();
+  }
+
+  /// A text, as UTF-8.
+  public void bulk(String text) {
+    bulk(Slice.of(text));
+  }
+
+  /// No array where one could have been.
+  public void nilArray() {
+    byte[] nil = protocol == 2 ? NIL_ARRAY_2 : NIL_3;
+    raw(nil, 0, nil.length);
+  }
+
+  /// The head of an array; `count` replies follow.
+  public void array(int count) {
+    writeHeadOfReply('*', count);
+  }
+
+  /// The head of a set; `count` replies follow.
+  public void set(int count) {
+    writeHeadOfReply(protocol == 2 ? '*' : '~', count);
+  }
+
+  /// The head of a message that nobody asked for; `count` replies follow.
+  public void push(int count) {
+    writeHeadOfReply(protocol == 2 ? '*' : '>', count);
+  }
+
+  /// The head of notes on the reply that follows them; `pairs` times a key and a value come between.
+  ///
+  /// @throws IllegalStateException in protocol 2, which has none: leave them out there
+  public void attribute(int pairs) {
+    if (protocol == 2) {
+      throw new IllegalStateException("protocol 2 has no attributes");
+    }
+    writeHeadOfReply('|', pairs);
+  }
+
+  /// A real number with 17 digits where it needs them: 3.1 is `3.1000000000000001`. Also `inf`,
+  /// `-inf`, `nan`.
+  public void real(double number) {
+    scalar(',', DoubleText.of(number));
+  }
+
+  /// A whole number of any size, in decimal digits.
+  public void bigNumber(String digits) {
+    scalar('(', digits);
+  }
+
+  /// A text for people, to be shown as it is.
+  ///
+  /// @param format three letters: `txt` or `mkd`
+  public void verbatim(String format, Slice text) {
+    if (protocol == 2) {
+      bulk(text);
+      return;
+    }
+    writeHeadOfReply('=', format.length() + 1L + text.length());
+    byte[] prefix = ascii(format + ":");
+    raw(prefix, 0, prefix.length);
+    raw(text.array(), text.offset(), text.offset() + text.length());
+    writeCrlfOfReply();
+  }
+
+  /// How many bytes are waiting in [#array()]; without an overflow, all.
+  public int size() {
+    return size;
+  }
+
+  /// The buffer: the first [#size()] bytes of it are the replies, or those behind the overflow. It holds
+  /// until the next write.
+  public byte[] array() {
+    return array;
+  }
+
+  /// A copy of the replies, if there is no overflow.
+  public byte[] bytes() {
+    return Arrays.copyOf(array, size);
+  }
+
+  /// Sends the replies, if there is no overflow, and forgets them.
+  public void drainTo(OutputStream out) throws IOException {
+    out.write(array, 0, size);
+    clear();
+  }
+
+  // These helpers take a CharSequence, so that a solution may still declare a private version with
+  // a String, as the starters up to 1.4.0 did.
+
+  final void scalar(char type, CharSequence text) {
+    if (protocol == 2) {
+      bulk(text.toString());
+    } else {
+      line(type, text);
+    }
+  }
+
+  final void line(char type, CharSequence text) {
+    writeLineOfReply(type, text.toString(), StandardCharsets.UTF_8);
+  }
+
+  /// A text may hold bytes of a client's that are no UTF-8: see [Slice#toString()].
+  static byte[] bytes(CharSequence characters, Charset charset) {
+    String text = characters.toString();
+    return charset == StandardCharsets.UTF_8 ? Slice.of(text).array() : text.getBytes(charset);
+  }
+
+  final void writeCrlfOfReply() {
+    room(2);
+    array[size++] = '\r';
+    array[size++] = '\n';
+  }
+
+  static byte[] ascii(CharSequence text) {
+    return text.toString().getBytes(StandardCharsets.US_ASCII);
+  }
+}
