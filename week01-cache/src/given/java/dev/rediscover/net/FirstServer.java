@@ -109,6 +109,7 @@ public final class FirstServer implements AutoCloseable {
     int port = LabPorts.choose(arguments);
     FirstServer server = start(store, port, Throwable::printStackTrace);
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-    System.out.println("Talk to it: ./course lab connect " + server.port() + "   (Ctrl-C ends it)");
+    System.out.println("Press Ctrl-C to stop the server.");
+    System.out.println("Talk to it: ./course lab connect " + server.port());
   }
 }

@@ -84,6 +84,7 @@ public final class LineServer implements AutoCloseable {
         locked ? new LockedStore(Keyspace.standalone()) : StripedStore.withStripes(STRIPES);
     LineServer server = start(store, port, CLIENTS_MAX, Throwable::printStackTrace);
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-    System.out.println("Talk to it: ./course lab connect " + server.port() + "   (Ctrl-C ends it)");
+    System.out.println("Press Ctrl-C to stop the server.");
+    System.out.println("Talk to it: ./course lab connect " + server.port());
   }
 }

@@ -83,6 +83,7 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
   /// @return `into`
   /// @throws StoreException if it does not hold a string
   public Slice string(int handle, Slice into) {
+    requireKey(handle);
     if (objects.get(handle) != null) {
       throw StoreException.wrongType();
     }
@@ -119,6 +120,7 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
   /// and then the eviction policy while the record still exists.
   @Override
   public void remove(int handle, Removal why) {
+    requireKey(handle);
     changing(handle);
     index.removed(handle);
     listener.removed(dict.key(handle, removedKey), why);
@@ -172,6 +174,13 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
     index.added(handle);
     listener.added(key);
     return handle;
+  }
+
+  private static void requireKey(int handle) {
+    if (handle == NONE) {
+      throw new IllegalArgumentException(
+          "the handle is NONE, so the key is missing: check for that case first");
+    }
   }
 
   /// Throws if a string of this length would exceed the limit.
