@@ -55,12 +55,62 @@ public abstract class DictBase extends AbstractDict {
 
   long cellBytes;
 
-  final DictEntries entries;
+  final DictEntries entries = new DictEntries();
 
   DictBase(ByteArena arena, SipHash hash, int spareInts, int bucketsMin, int bucketsMax) {
     super(arena, hash, spareInts, bucketsMin, bucketsMax);
     this.buckets = new int[bucketsMin];
-    this.entries = new DictEntries(this);
+  }
+
+  /// The entries of this table, as linked list nodes that are identified by handles. Each entry is a
+  /// record in [Records] and a [Cell] in the arena.
+  final class DictEntries {
+    /// Creates an entry with the key's hash and copies of the key and value. It is in no chain yet.
+    ///
+    /// @return its handle
+    int create(Slice key, Slice value) {
+      int cell = newCell(key, value.length(), 0);
+      Cell.setValue(arena, cell, value);
+      int handle = records.allocate();
+      records.set(handle, HASH, hashOf(key));
+      records.set(handle, CELL, cell);
+      return handle;
+    }
+
+    /// Frees an entry, which the caller must have unlinked from its chain.
+    void free(int handle) {
+      freeCell(cellOf(handle));
+      records.free(handle);
+    }
+
+    /// Returns the stored hash of the entry's key.
+    int hash(int handle) {
+      return records.get(handle, HASH);
+    }
+
+    /// Returns whether the entry's key has the same bytes as `key`.
+    boolean hasKey(int handle, Slice key) {
+      return Cell.hasKey(arena, cellOf(handle), key);
+    }
+
+    /// Returns the handle of the next entry in the chain, or `NONE`.
+    int next(int handle) {
+      return records.get(handle, CHAIN);
+    }
+
+    /// Makes `next`, which may be `NONE`, the entry's successor.
+    void setNext(int handle, int next) {
+      records.set(handle, CHAIN, next);
+    }
+
+    private int cellOf(int handle) {
+      int cell = records.get(handle, CELL);
+      if (cell == ByteArena.NOWHERE) {
+        throw new IllegalArgumentException(
+            "handle " + handle + " is not an entry: it is NONE, or its entry has been freed");
+      }
+      return cell;
+    }
   }
 
   /// How many keys there are.
@@ -192,11 +242,6 @@ public abstract class DictBase extends AbstractDict {
         visitor.accept(handle);
       }
     }
-  }
-
-  /// An empty table with the same arena and seed.
-  public Dict sibling(int spareInts) {
-    return new Dict(arena, hash, spareInts);
   }
 
   /// Whether a handle names a record now.

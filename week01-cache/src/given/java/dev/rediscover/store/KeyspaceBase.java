@@ -1,10 +1,8 @@
 package dev.rediscover.store;
 
 import dev.rediscover.bytes.Numbers;
-import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.KeyspaceListener.Removal;
-import java.security.SecureRandom;
 import org.jspecify.annotations.NullMarked;
 
 /// The given half of [Keyspace]: lookup, writing and removal of a record, KEEPTTL and SETRANGE.
@@ -31,13 +29,6 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
 
   KeyspaceBase(Dict dict) {
     super(dict);
-  }
-
-  /// A keyspace by itself: own memory, own secret seed.
-  public static Keyspace standalone() {
-    SecureRandom secret = new SecureRandom();
-    return new Keyspace(
-        new Dict(new ByteArena(), new SipHash(secret.nextLong(), secret.nextLong()), 0));
   }
 
   /// How many keys there are, dead ones that nobody has met yet included.
@@ -190,28 +181,8 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
     }
   }
 
-  /// MOVE: moves a record's value and TTL to a key of `target`, which it overwrites.
-  public void move(int handle, Keyspace target, Slice key) {
-    moveTo(handle, asBase(target), key);
-  }
-
-  /// COPY: copies a record's value and TTL to a key of `target`, and returns the copy's handle.
-  public int copy(int handle, Keyspace target, Slice key) {
-    return copyTo(handle, asBase(target), key);
-  }
-
-  /// Takes over the limits and the listener of a keyspace that is being discarded.
-  public void replace(Keyspace old) {
-    takeOverFrom(asBase(old));
-  }
-
   @Override
   int writeArrivingValue(Slice key, Slice value) {
     return writeStringRecord(find(key), key, value);
-  }
-
-  /// Lets this file compile next to a `Keyspace.java` of release 1, which has no superclass.
-  private static AbstractKeyspace asBase(Object keyspace) {
-    return (AbstractKeyspace) keyspace;
   }
 }

@@ -68,6 +68,11 @@ public class Dict extends DictBase {
     return new Dict(arena, hash, 0, bucketCount, bucketCount);
   }
 
+  /// An empty table with the same arena and seed.
+  public Dict sibling(int spareInts) {
+    return new Dict(arena, hash, spareInts);
+  }
+
   private void stepBeforeChange() {
     if (bucketsMin != bucketsMax && !isExpecting()) {
       rehash(1);

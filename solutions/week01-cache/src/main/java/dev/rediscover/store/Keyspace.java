@@ -1,8 +1,10 @@
 package dev.rediscover.store;
 
 import dev.rediscover.bytes.Numbers;
+import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.KeyspaceListener.Removal;
+import java.security.SecureRandom;
 import java.util.OptionalLong;
 
 /// The string commands of one database. A command that throws [StoreException] changes nothing.
@@ -111,5 +113,27 @@ public final class Keyspace extends KeyspaceBase {
   /// Creates an entry for a missing key, without checking the length. Returns its handle.
   private int insert(Slice key, Slice value) {
     return insertStringRecord(key, value);
+  }
+
+  /// A keyspace by itself: own memory, own secret seed.
+  public static Keyspace standalone() {
+    SecureRandom secret = new SecureRandom();
+    return new Keyspace(
+        new Dict(new ByteArena(), new SipHash(secret.nextLong(), secret.nextLong()), 0));
+  }
+
+  /// MOVE: moves a record's value and TTL to a key of `target`, which it overwrites.
+  public void move(int handle, Keyspace target, Slice key) {
+    moveTo(handle, target, key);
+  }
+
+  /// COPY: copies a record's value and TTL to a key of `target`, and returns the copy's handle.
+  public int copy(int handle, Keyspace target, Slice key) {
+    return copyTo(handle, target, key);
+  }
+
+  /// Takes over the limits and the listener of a keyspace that is being discarded.
+  public void replace(Keyspace old) {
+    takeOverFrom(old);
   }
 }
