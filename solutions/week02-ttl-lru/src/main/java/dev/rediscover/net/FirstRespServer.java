@@ -122,7 +122,7 @@ public final class FirstRespServer implements AutoCloseable {
     int port = LabPorts.choose(arguments);
     FirstRespServer server = start(port, Throwable::printStackTrace);
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-    System.out.println(
-        "Talk to it: ./course lab connect " + server.port() + " PING   (Ctrl-C ends it)");
+    System.out.println("Press Ctrl-C to stop the server.");
+    System.out.println("Talk to it: ./course lab connect " + server.port() + " PING");
   }
 }

@@ -81,7 +81,8 @@ public final class RespServer implements AutoCloseable {
         new SingleNode(System::currentTimeMillis, memoryMaxBytes, EvictionPolicy.ALLKEYS_LRU);
     RespServer server = start(node, port, CLIENTS_MAX, Throwable::printStackTrace);
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-    System.out.println("Talk to it: ./course lab connect " + server.port() + "   (Ctrl-C ends it)");
+    System.out.println("Press Ctrl-C to stop the server.");
+    System.out.println("Talk to it: ./course lab connect " + server.port());
     while (true) {
       Thread.sleep(TICK);
       node.tick();
