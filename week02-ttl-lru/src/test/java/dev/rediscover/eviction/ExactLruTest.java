@@ -39,6 +39,7 @@ class ExactLruTest {
         .expect("a")
         .got(victim());
     rule("the list runs from most to least recently used")
+        .did("SET a", "SET b", "SET c", "follow the older links from newest")
         .expect(List.of("c", "b", "a"))
         .got(order());
   }
@@ -54,7 +55,10 @@ class ExactLruTest {
         .did("SET a", "SET b", "SET c", "GET a")
         .expect(List.of("a", "c", "b"))
         .got(order());
-    rule("the tail of the list is the least recently used key").expect("b").got(victim());
+    rule("unlinking the tail makes its newer neighbor the oldest record")
+        .did("SET a", "SET b", "SET c", "GET a", "victim()")
+        .expect("b")
+        .got(victim());
   }
 
   @Test
