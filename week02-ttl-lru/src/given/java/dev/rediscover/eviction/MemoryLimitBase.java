@@ -106,7 +106,7 @@ public abstract class MemoryLimitBase {
     return maxBytes;
   }
 
-  /// Sets the limit. Nothing is evicted until somebody asks for room.
+  /// Sets the limit. Nothing is evicted until a caller asks for room.
   ///
   /// @param bytes 0 for none
   public void setMaxBytes(long bytes) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /// ```
 ///
 /// A command that is not whole yet is never read again from its start: `at`, `wordsLeft`,
-/// `wordLength` and `looked` say where to go on. Whole commands are cut from the lent bytes without a
+/// `wordLength` and `looked` say where to resume. Whole commands are cut from the lent bytes without a
 /// copy; only a rest is copied, and the copy grows with the bytes that come, never with what a count
 /// or a length promises. A connection with nothing on the way keeps no bytes.
 ///
@@ -47,7 +47,7 @@ public abstract class RespReaderBase extends AbstractRespReader {
   /// The length of the word to come has not been read yet.
   static final int UNKNOWN = -1;
 
-  /// More than any limit: what is no number fails the check of a limit, with the error it deserves.
+  /// More than any limit: a malformed number fails the limit check, with the same error.
   static final long NO_NUMBER = Long.MAX_VALUE;
 
   RespLimits limits;

@@ -39,19 +39,19 @@ public abstract class DeadlinesBase implements Expiry {
 
   DeadlinesBase() {}
 
-  /// Plugs in who hears of deadlines: it is told of those that are there already.
+  /// Installs the listener, and notifies it of the existing deadlines.
   public void plugIn(DeadlineListener hearer) {
     listener = hearer;
     forEach(handle -> hearer.scheduled(handle, deadlines.get(handle)));
   }
 
-  /// Hides dead records but lets nobody remove them, as a replica must; or not, as a primary.
+  /// Pauses or resumes removal. A replica hides expired records but does not remove them.
   public void keepTheDead(boolean keep) {
     keepsTheDead = keep;
   }
 
-  /// Takes nobody for dead, as whoever repeats a log or a primary's commands must: these say of each
-  /// key when it goes, and until then they go on changing it.
+  /// Turns expiration off while a log or a primary's commands are replayed, because those delete
+  /// each expired key explicitly.
   public void showTheDead(boolean show) {
     showsTheDead = show;
   }
@@ -76,7 +76,7 @@ public abstract class DeadlinesBase implements Expiry {
     return size;
   }
 
-  /// From a sample, evenly spread over the list, whose order means nothing. The dead don't count.
+  /// Estimated from a sample that is spread evenly over the list, without expired records.
   @Override
   public long meanTtlMillis() {
     int step = Math.max(1, size / SAMPLE);

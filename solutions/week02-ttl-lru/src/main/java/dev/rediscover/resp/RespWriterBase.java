@@ -146,7 +146,7 @@ public abstract class RespWriterBase extends AbstractRespWriter {
     writeHeadOfReply(protocol == 2 ? '*' : '~', count);
   }
 
-  /// The head of a message that nobody asked for; `count` replies follow.
+  /// The head of an out-of-band message; `count` replies follow.
   public void push(int count) {
     writeHeadOfReply(protocol == 2 ? '*' : '>', count);
   }
