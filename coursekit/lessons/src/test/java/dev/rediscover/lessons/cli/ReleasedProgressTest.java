@@ -87,8 +87,11 @@ class ReleasedProgressTest {
   }
 
   private void checkExercises() {
+    // Step 2.8.1 is now the array parser, which the clone's code shows to be unwritten.
     assertThat(run("board week2"))
-        .contains("[x] 2.7 ", "[ ] 2.8 ", "[x] 2.8.1 ", "[ ] 2.8.2 ", "[x] 2.33 ", "next: 2.8.2 ");
+        .contains("[x] 2.7 ", "[ ] 2.8 ", "[ ] 2.8.2 ", "[x] 2.33 ")
+        .contains(hasCode() ? "[ ] 2.8.1 " : "[x] 2.8.1 ")
+        .contains(hasCode() ? "next: 2.8.1 " : "next: 2.8.2 ");
     assertThat(run("board exercises")).contains("[x] lru-cache ", "[ ] skip-list ");
     Path week = root.resolve("week02-ttl-lru");
     assertThat(Progress.read(week).points()).isEqualTo(31);
