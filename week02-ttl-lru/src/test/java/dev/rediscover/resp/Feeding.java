@@ -14,6 +14,8 @@ import java.util.List;
 /// Each piece lies in a buffer of its own that is overwritten with `#` once the reader has released
 /// it: a reader that keeps to itself what was only lent shows it.
 final class Feeding {
+  private static final String PLAIN_ARRAYS = "(\\*\\d+\r\n(\\$\\d+\r\n\\w*\r\n)++)++";
+
   private final RespReader reader;
   private final List<List<String>> commands = new ArrayList<>();
   private String error;
@@ -119,9 +121,25 @@ final class Feeding {
         throw new AssertionError("a second error: " + malformed.getMessage(), malformed);
       }
       error = malformed.getMessage();
+    } catch (UnsupportedOperationException unwritten) {
+      checkNotTakenForInline(bytes, unwritten);
+      throw unwritten;
     }
     reader.release();
     Arrays.fill(buffer, (byte) '#');
+  }
+
+  /// Bytes that a wrong array parser leaves over reach the placeholder of step 2, which would make
+  /// step 1 look unwritten.
+  private static void checkNotTakenForInline(byte[] bytes, Exception unwritten) {
+    if (unwritten.getStackTrace()[0].getMethodName().equals("readInline")
+        && text(bytes).matches(PLAIN_ARRAYS)) {
+      rule("readArray returns true only when at is past the whole command; check that number gets "
+              + "only the digits, and that at skips each \\r\\n")
+          .did("feed " + Show.show(bytes))
+          .expect("every byte parsed as part of an array")
+          .got("bytes left over, which were passed to readInline");
+    }
   }
 
   static List<String> texts(Words words) {
@@ -142,7 +160,8 @@ final class Feeding {
           StarterField.of(words, "array").orElseThrow().get() instanceof byte[] array
               && array.length > 0;
       rule(isLocated
-              ? "words.add takes an offset from start and a length, once all those bytes are there"
+              ? "words.add takes an offset from start and a length that has arrived; check also "
+                  + "that number gets only the digits, and that at skips each \\r\\n"
               : "readArray must call words.locate(array, start) before it returns true")
           .did("next(words) returned true", "words.word(" + i + ")")
           .expect("an argument")
