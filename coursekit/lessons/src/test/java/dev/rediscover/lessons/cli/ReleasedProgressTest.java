@@ -141,7 +141,8 @@ class ReleasedProgressTest {
 
   @Test
   void hintsContinueAfterTheLastOneShown() throws IOException {
-    String continued = run("hint 2.8.2");
+    // Only the released clone gets a note about its pass of the former step 2.8.1.
+    String continued = run("hint 2.8.2").replaceFirst("(?s)stale: 2\\.8\\.1 .*", "");
 
     root = root.resolve("fresh");
     CoursePages.copyTo(root);
