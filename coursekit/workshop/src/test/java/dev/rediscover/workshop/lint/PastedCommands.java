@@ -74,7 +74,8 @@ final class PastedCommands {
     List<String> lines = source.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      if (PRINTED.matcher(line).find() && !line.matches("\\s*//.*|.*(\\[(flags|[A-Z]{2}|--)|\\{port}).*")) {
+      if (PRINTED.matcher(line).find()
+          && !line.matches("\\s*//.*|.*(\\[(flags|[A-Z]{2}|--)|\\{port}).*")) {
         Matcher command = PRINTED.matcher(line.replaceAll("\" \\+ [^\"]+ \\+ \"", "VALUE"));
         while (command.find()) {
           faults.addAll(faults(i + 1, command.group(1).replace("\\\"", "\""), false));

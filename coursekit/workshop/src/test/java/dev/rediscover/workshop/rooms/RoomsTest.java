@@ -144,7 +144,8 @@ class RoomsTest {
           "raftnode");
 
   /// The wrappers around the plain store, whose subject is the lock: `LockedStore`, `StripedStore`.
-  private static final String LOCKING_WRAPPER = "dev\\.rediscover\\.store\\.\\w+Store(Base)?(\\$.*)?";
+  private static final String LOCKING_WRAPPER =
+      "dev\\.rediscover\\.store\\.\\w+Store(Base)?(\\$.*)?";
 
   private static final Set<String> FREE_TO_DEPEND =
       Set.of(
