@@ -209,6 +209,10 @@ abstract class StoreContract {
         .did(THREADS + " threads, each " + ROUNDS + " times GETSET n, each time another value")
         .expect(0, "values that were returned twice")
         .got(twice.get());
+    rule("the value of the last GETSET stays in the store")
+        .did("GETSET n by several threads", "GET n")
+        .expect(false, "a GETSET has already returned this value")
+        .got(handedOn.contains(text(store.get(KEY))));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.source.Graft;
+import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.source.SourceMembers.Member;
 import dev.rediscover.lessons.worker.JobResult;
@@ -41,6 +42,7 @@ class SplitStarterTest {
   private final Course course = Course.at(CourseCopy.ORIGINAL);
   private final TestShell history = new TestShell(CourseCopy.ORIGINAL);
   private final Workbench bench = new Workbench(course, 1, 120);
+  private final MemoryCompiler compiler = new MemoryCompiler();
 
   /// Several releases have the same files, which need only one run.
   private final Set<Map<String, String>> passed = new HashSet<>();
@@ -117,6 +119,10 @@ class SplitStarterTest {
       checkPasses(week, "never updated", sources);
       for (Work work : Work.values()) {
         if (work != Work.REINDENTED || mayReindent) {
+          ofWeek.forEach(file -> sources.put(file.path(), Texts.read(file.in(clone, work))));
+          assertThat(compiler.compile(sources, MemoryCompiler.ownClasspath()).error())
+              .as(work + ", directly after the update")
+              .isEmpty();
           ofWeek.forEach(file -> sources.put(file.path(), file.finished(work, clone)));
           checkPasses(week, work.name(), sources);
         }
