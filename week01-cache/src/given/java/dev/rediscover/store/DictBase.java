@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// Earlier versions of `Dict.java` declare these members themselves and extend [AbstractDict], so
 /// the two base classes cannot be merged.
 ///
-/// Thread: engine. [Dict#find(Slice)] and the other questions change nothing, so many threads may ask
-/// at once while none changes.
+/// Thread: engine. [Dict#find(Slice)] and the other questions change nothing, so many threads may
+/// ask at once while none changes.
 /// Invariant: a record is in exactly one chain: that of its hash in the new buckets, or in the old
 /// ones if that old bucket was not moved yet.
 @NullMarked
@@ -62,8 +62,8 @@ public abstract class DictBase extends AbstractDict {
     this.buckets = new int[bucketsMin];
   }
 
-  /// The entries of this table, as linked list nodes that are identified by handles. Each entry is a
-  /// record in [Records] and a [Cell] in the arena.
+  /// The entries of this table, as linked list nodes that are identified by handles. Each entry is
+  /// a record in [Records] and a [Cell] in the arena.
   final class DictEntries {
     /// Creates an entry with the key's hash and copies of the key and value. It is in no chain yet.
     ///
@@ -285,6 +285,7 @@ public abstract class DictBase extends AbstractDict {
     return seen;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the learner's class path.
   private static void check(boolean holds, String message, Object... arguments) {
     if (!holds) {
       throw new AssertionError(String.format(Locale.ROOT, message, arguments));

@@ -5,12 +5,13 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The given half of [ReadWriteStore]: its locks, and the five methods that always write.
 ///
 /// Thread: any.
-/// Invariant: the keyspace is changed by the one thread that holds the write lock, and read by those
-/// that hold either; nothing that points into it leaves a method.
+/// Invariant: the keyspace is changed by the one thread that holds the write lock, and read by
+/// those that hold either; nothing that points into it leaves a method.
 @NullMarked
 public abstract class ReadWriteStoreBase implements Store {
   final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -34,7 +35,7 @@ public abstract class ReadWriteStoreBase implements Store {
 
   /// GETSET. Atomically stores the value and returns a copy of the old one, or null.
   @Override
-  public byte[] getSet(byte[] key, byte[] value) {
+  public byte @Nullable [] getSet(byte[] key, byte[] value) {
     writeLock.lock();
     try {
       Slice old = new Slice();

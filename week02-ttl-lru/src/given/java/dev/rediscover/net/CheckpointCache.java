@@ -25,6 +25,7 @@ import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.StoreException;
 import java.security.SecureRandom;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.NullMarked;
 
@@ -107,7 +108,7 @@ final class CheckpointCache {
       }
     } catch (RespError | StoreException | ExpiryException e) {
       reply.rollback(mark);
-      reply.error(e.getMessage());
+      reply.error(Objects.requireNonNull(e.getMessage()));
     }
     return !nameAndArity.equals("QUIT/1");
   }

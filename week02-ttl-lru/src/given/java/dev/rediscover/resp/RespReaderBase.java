@@ -16,8 +16,8 @@ import org.jspecify.annotations.NullMarked;
 /// reader.release();                      // keeps a copy of the rest: the buffer is yours again
 /// ```
 ///
-/// Several [Words] may be filled before the first is run: all hold until [#release()]. (Not before a
-/// client has authenticated: AUTH changes the limits for the command behind it.)
+/// Several [Words] may be filled before the first is run: all hold until [#release()]. (Not before
+/// a client has authenticated: AUTH changes the limits for the command behind it.)
 ///
 /// ```
 /// array   … used … * 3 ␍␊ $ 3 ␍␊ S E T ␍␊ $ 3 ␍␊ k e      wordsLeft 2, wordLength 3
@@ -25,14 +25,14 @@ import org.jspecify.annotations.NullMarked;
 /// ```
 ///
 /// A command that is not whole yet is never read again from its start: `at`, `wordsLeft`,
-/// `wordLength` and `looked` say where to resume. Whole commands are cut from the lent bytes without a
-/// copy; only a rest is copied, and the copy grows with the bytes that come, never with what a count
-/// or a length promises. A connection with nothing on the way keeps no bytes.
+/// `wordLength` and `looked` say where to resume. Whole commands are cut from the lent bytes
+/// without a copy; only a rest is copied, and the copy grows with the bytes that come, never with
+/// what a count or a length promises. A connection with nothing on the way keeps no bytes.
 ///
 /// What it takes and what it refuses is what Redis does (`processInputBuffer` in `networking.c`),
-/// down to the CRLFs: behind a `\r` it wants one byte and behind a word two, and looks at neither. It
-/// differs in one thing: a NUL is a byte like any other, where Redis stops looking for the end of the
-/// line.
+/// down to the CRLFs: behind a `\r` it wants one byte and behind a word two, and looks at neither.
+/// It differs in one thing: a NUL is a byte like any other, where Redis stops looking for the end
+/// of the line.
 ///
 /// Thread: any one at a time.
 /// Invariant: `start <= at <= end`; `wordsLeft > 0` only inside a command; no bytes lent between
@@ -97,8 +97,8 @@ public abstract class RespReaderBase extends AbstractRespReader {
   ///
   /// @param words where its words go; what they held is forgotten
   /// @return false if there is none before more bytes come
-  /// @throws ProtocolException if it is malformed or too large; nothing is read after that, whatever
-  ///     is fed
+  /// @throws ProtocolException if it is malformed or too large; nothing is read after that,
+  ///     whatever is fed
   public boolean next(Words words) {
     words.clear();
     if (unfinished != null) {

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,8 @@ public abstract class RespWriterBase extends AbstractRespWriter {
 
   /// An empty writer of protocol 2 whose array stays small if it has an overflow.
   ///
-  /// @param keptBytesMax the largest buffer that [#clear()] keeps; at half of it the array overflows
+  /// @param keptBytesMax the largest buffer that [#clear()] keeps; at half of it the array
+  ///     overflows
   /// @param overflow where the replies go that have no room in the array
   RespWriterBase(int keptBytesMax, @Nullable Overflow overflow) {
     super(keptBytesMax, overflow);
@@ -99,14 +101,15 @@ public abstract class RespWriterBase extends AbstractRespWriter {
 
   /// The client's mistake.
   public void error(RespError mistake) {
-    line('-', mistake.getMessage());
+    line('-', Objects.requireNonNull(mistake.getMessage()));
   }
 
   /// What to say before the connection is closed; nothing for a silent one.
   public void error(ProtocolException malformed) {
     if (!malformed.isSilent()) {
       // It may quote a byte of the client's, which need not be UTF-8.
-      writeLineOfReply('-', malformed.getMessage(), StandardCharsets.ISO_8859_1);
+      writeLineOfReply(
+          '-', Objects.requireNonNull(malformed.getMessage()), StandardCharsets.ISO_8859_1);
     }
   }
 
@@ -151,7 +154,8 @@ public abstract class RespWriterBase extends AbstractRespWriter {
     writeHeadOfReply(protocol == 2 ? '*' : '>', count);
   }
 
-  /// The head of notes on the reply that follows them; `pairs` times a key and a value come between.
+  /// The head of notes on the reply that follows them; `pairs` times a key and a value come
+  /// between.
   ///
   /// @throws IllegalStateException in protocol 2, which has none: leave them out there
   public void attribute(int pairs) {
@@ -192,8 +196,8 @@ public abstract class RespWriterBase extends AbstractRespWriter {
     return size;
   }
 
-  /// The buffer: the first [#size()] bytes of it are the replies, or those behind the overflow. It holds
-  /// until the next write.
+  /// The buffer: the first [#size()] bytes of it are the replies, or those behind the overflow. It
+  /// holds until the next write.
   public byte[] array() {
     return array;
   }
@@ -227,7 +231,7 @@ public abstract class RespWriterBase extends AbstractRespWriter {
   /// A text may hold bytes of a client's that are no UTF-8: see [Slice#toString()].
   static byte[] bytes(CharSequence characters, Charset charset) {
     String text = characters.toString();
-    return charset == StandardCharsets.UTF_8 ? Slice.of(text).array() : text.getBytes(charset);
+    return charset.equals(StandardCharsets.UTF_8) ? Slice.of(text).array() : text.getBytes(charset);
   }
 
   final void writeCrlfOfReply() {

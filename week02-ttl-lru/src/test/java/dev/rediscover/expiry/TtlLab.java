@@ -3,7 +3,8 @@ package dev.rediscover.expiry;
 import dev.rediscover.bytes.Slice;
 import java.util.Locale;
 
-/// Runs the steps of exercise 2.1 on a manual clock, up to the first method that is not written yet.
+/// Runs the steps of exercise 2.1 on a manual clock, up to the first method that is not written
+/// yet.
 public final class TtlLab {
   private TtlLab() {}
 

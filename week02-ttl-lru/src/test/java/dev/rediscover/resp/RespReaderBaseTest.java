@@ -26,7 +26,8 @@ class RespReaderBaseTest {
     }
   }
 
-  /// Feeds a buffer that holds exactly `input`, overwrites it after `release`, and returns the commands.
+  /// Feeds a buffer that holds exactly `input`, overwrites it after `release`, and returns the
+  /// commands.
   private static List<List<String>> read(LineReader reader, String input) {
     byte[] buffer = Feeding.latin1(input);
     var commands = new ArrayList<List<String>>();

@@ -69,6 +69,7 @@ public abstract class ExactLruBase extends AbstractExactLru {
     return place + ", but its newer link points " + link;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the learner's class path.
   private static void check(boolean holds, String message, Object... arguments) {
     if (!holds) {
       throw new AssertionError(String.format(Locale.ROOT, message, arguments));

@@ -48,7 +48,8 @@ class CiStepsTest {
     "coursekit/slow-tests.txt, java",
     "week02-ttl-lru/week2/README.md, learner-tools grader week02",
     "week01-cache/src/main/java/FirstStore.java, java learner-tools grader week01",
-    "$fingerprints/*/week03* $fingerprints/question/hunts/week03.zip, java learner-tools grader week03",
+    "$fingerprints/*/week03*, java learner-tools grader week03",
+    "$fingerprints/question/hunts/week03.zip, java learner-tools grader week03",
     "exercises/src/main/java/Glob.java, java learner-tools grader drills",
     "exercises/system-design/src/main/java/Feed.java, java learner-tools grader designs",
     "exercises/project/src/main/java/Main.java, java learner-tools grader project",
@@ -79,7 +80,8 @@ class CiStepsTest {
   void smallChangeRerunsFewSlowTests(String files, int percent) throws Exception {
     List<String> stepOfEachTest =
         query(
-            "find * -name target -prune -o -type f -print >\"$files\"; slow_tests \"$files\" | assign_tests | cut -d' ' -f1");
+            "find * -name target -prune -o -type f -print >\"$files\";"
+                + " slow_tests \"$files\" | assign_tests | cut -d' ' -f1");
     long all = stepOfEachTest.stream().filter(stepsThatRead("pom.xml")::contains).count();
 
     assertThat(stepOfEachTest.stream().filter(stepsThatRead(files)::contains).count())

@@ -30,7 +30,8 @@ class PublicApiTest {
     return Stream.concat(removed, required).sorted().toList();
   }
 
-  /// A member or a supertype may move to a superclass, where the compiler and the JVM still find it.
+  /// A member or a supertype may move to a superclass, where the compiler and the JVM still find
+  /// it.
   private static boolean isOffered(String line, Set<String> current) {
     if (current.contains(line)) {
       return true;

@@ -18,7 +18,8 @@ final class SolvedClone {
     }
   }
 
-  /// What every released updater says about the starters whose given code has moved to a base class.
+  /// What every released updater says about the starters whose given code has moved to a base
+  /// class.
   private static final String SPLIT_STARTER =
       " *! ((Keyspace\\.\\w+|ReadWriteStore\\.\\w+|RespReader\\.release) has a new signature"
           + "|Keyspace\\.write was changed by both).*";

@@ -14,8 +14,9 @@ final class PastedCommands {
 
   private static final Pattern COMMAND =
       Pattern.compile(
-          "(\\w+=\\S+ )*((\\.|\\.ci|bin|benchmark|deploy|distribution)/[\\w/-]+|redis-[a-z-]+|mvn|git"
-              + "|java|jcmd|keytool|docker|curl|openssl|python3?|pip|node(?= -)|npm|cargo|sudo|export) .*");
+          "(\\w+=\\S+ )*((\\.|\\.ci|bin|benchmark|deploy|distribution)/[\\w/-]+|redis-[a-z-]+"
+              + "|mvn|git|java|jcmd|keytool|docker|curl|openssl|python3?|pip|node(?= -)"
+              + "|npm|cargo|sudo|export) .*");
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
   private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"(\\\\.|[^\"\\\\])*+\"");
   private static final Pattern PRINTED =
