@@ -52,10 +52,16 @@ step learner-tools course
   paths '!week*/src/test' "!$fingerprints/tests/week*"
   tests coursekit/{testkit,lessons,raft,simulator} workshop/serve
 
-# Also the authors' tools, and those tests of the learner's tools that read the weeks' tests.
+# Also those tests of the learner's tools that read the weeks' tests.
+authoring=(ci course format hunt lesson mutant pit proof starter variant)
+step authoring course
+  paths "${course[@]}" coursekit/{testkit,lessons} 'coursekit/workshop/src/*/resources'
+  paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java' .ci .github/workflows
+  tests "${authoring[@]/#/workshop/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
+
 step grader course
-  paths "${course[@]}" coursekit '!coursekit/slow-tests.txt' .ci .github/workflows
-  tests coursekit/workshop CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
+  paths "${course[@]}" coursekit/{workshop,alike,grading.yaml}
+  tests coursekit/workshop
 
 step term-and-update journeys
   paths '*'

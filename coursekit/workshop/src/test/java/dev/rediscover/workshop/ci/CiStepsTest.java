@@ -46,14 +46,14 @@ class CiStepsTest {
   @CsvSource({
     "docs/*.md README.md, ''",
     "coursekit/slow-tests.txt, java",
-    "week02-ttl-lru/week2/README.md, learner-tools grader week02",
-    "week01-cache/src/main/java/FirstStore.java, java learner-tools grader week01",
-    "$fingerprints/*/week03*, java learner-tools grader week03",
-    "$fingerprints/question/hunts/week03.zip, java learner-tools grader week03",
-    "exercises/src/main/java/Glob.java, java learner-tools grader drills",
-    "exercises/system-design/src/main/java/Feed.java, java learner-tools grader designs",
-    "exercises/project/src/main/java/Main.java, java learner-tools grader project",
-    "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, java grader"
+    "week02-ttl-lru/week2/README.md, learner-tools authoring grader week02",
+    "week01-cache/src/main/java/FirstStore.java, java learner-tools authoring grader week01",
+    "$fingerprints/*/week03*, java learner-tools authoring grader week03",
+    "$fingerprints/question/hunts/week03.zip, java learner-tools authoring grader week03",
+    "exercises/src/main/java/Glob.java, java learner-tools authoring grader drills",
+    "exercises/system-design/src/Feed.java, java learner-tools authoring grader designs",
+    "exercises/project/src/main/java/Main.java, java learner-tools authoring grader project",
+    "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, java authoring grader"
   })
   void fileIsAnInputOfItsOwnSteps(String files, String steps) throws Exception {
     List<String> all = stepsThatRead(files);

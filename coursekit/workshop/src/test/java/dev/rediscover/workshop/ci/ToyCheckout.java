@@ -30,6 +30,7 @@ final class ToyCheckout {
           Map.entry("a/HintTest.java", "coursekit/lessons"),
           Map.entry("a/LintTest.java", "coursekit/workshop"),
           Map.entry("a/SlowTestListTest.java", "coursekit/workshop"),
+          Map.entry("a/workshop/hunt/HuntsTest.java", "coursekit/workshop"),
           Map.entry("a/BookTest.java", "coursekit/workshop"),
           Map.entry("a/GradeTest.java", "coursekit/workshop"),
           Map.entry("a/TermTest.java", "coursekit/workshop"),
