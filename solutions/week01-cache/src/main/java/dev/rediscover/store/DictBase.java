@@ -126,7 +126,7 @@ public abstract class DictBase extends AbstractDict {
 
   /// What of [#usedBytes()] holds no bytes of keys or values: buckets and records.
   public long overheadBytes() {
-    long bucketCount = buckets.length + (oldBuckets == null ? 0 : oldBuckets.length);
+    long bucketCount = (long) buckets.length + (oldBuckets == null ? 0 : oldBuckets.length);
     return bucketCount * Integer.BYTES + (long) size() * records.recordBytes();
   }
 
@@ -268,6 +268,7 @@ public abstract class DictBase extends AbstractDict {
         bytes[0] == cellBytes, "the cells take %d bytes, but cellBytes is %d", bytes[0], cellBytes);
   }
 
+  @SuppressWarnings("ReferenceEquality") // It must be the same array.
   private int countChains(int[] table, int from) {
     int seen = 0;
     for (int bucket = from; bucket < table.length; bucket++) {
