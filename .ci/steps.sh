@@ -16,7 +16,7 @@ workshop=coursekit/workshop/src/main/java/dev/rediscover/workshop
 base=(
   '*pom.xml' .mvn .ci/run '.ci/*.sh' '!.ci/steps.sh' .gitattributes .gitignore LICENSE
   coursekit/{testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
-  'solutions/week*'
+  'solutions/week*' coursekit/{class-points,released-points,retired-exercises}.txt
 )
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
 # The course proof is the part of the workshop that does not grade.
@@ -55,7 +55,7 @@ step learner-tools course
 # Also those tests of the learner's tools that read the weeks' tests.
 authoring=(ci course format hunt lesson mutant pit proof starter variant)
 step authoring course
-  paths "${course[@]}" coursekit/{testkit,lessons} 'coursekit/workshop/src/*/resources'
+  paths "${course[@]}" coursekit/{testkit,lessons,survivors.md} 'coursekit/workshop/src/*/resources'
   paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java' .ci .github/workflows
   tests "${authoring[@]/#/workshop/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
 
