@@ -283,7 +283,7 @@ public final class ByteArena {
 
   private byte[] ownArray(int address) {
     if (address == NOWHERE) {
-      throw new IllegalArgumentException("address 0 is no cell");
+      throw new IllegalArgumentException("address 0: this table has no entry with that handle");
     }
     return ownArrays.get(-address);
   }

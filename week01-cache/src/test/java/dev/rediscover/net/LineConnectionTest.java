@@ -1,10 +1,13 @@
 package dev.rediscover.net;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
+import dev.rediscover.lessons.StarterField;
 import dev.rediscover.lessons.Step;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,12 +16,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Exercise("1.7")
 @Step(2)
 @SmallTests
+@SeeHint(3)
 class LineConnectionTest {
   private final MapStore store = new MapStore();
   private final Output output = new Output();
@@ -41,21 +46,23 @@ class LineConnectionTest {
   }
 
   private String run(Pieces pieces) throws IOException {
-    new LineConnection(store, pieces, output).run();
+    var connection = new LineConnection(store, pieces, output);
+    connection.run();
     String replies = output.toString(StandardCharsets.ISO_8859_1);
+    explainUnflushed(connection);
     output.reset();
     return replies;
   }
 
   private void replies(String reply, String line) throws IOException {
-    rule("the reply matches Redis byte for byte")
+    rule(ruleOf(line) + ", byte for byte as in Redis")
         .did(line)
         .expect(reply)
         .got(run(Pieces.of(line + "\r\n")));
   }
 
-  @LargeTest
   @Test
+  @SeeHint(4)
   void stringCommands_known_answerAsRedisDoes() throws IOException {
     replies("$-1\r\n", "GET k");
     replies("+OK\r\n", "SET k hello");
@@ -74,6 +81,7 @@ class LineConnectionTest {
   }
 
   @Test
+  @SeeHint(4)
   void anyBytes_asKeyAndValue_comeBackAsTheyWere() throws IOException {
     // None of these is UTF-8.
     String odd = "\u00ff\u00fe\u0000\u00c3";
@@ -90,6 +98,7 @@ class LineConnectionTest {
   }
 
   @Test
+  @SeeHint(4)
   void keyCommands_known_answerAsRedisDoes() throws IOException {
     replies("+OK\r\n", "SET a 1");
     replies("+OK\r\n", "SET b 1");
@@ -100,6 +109,7 @@ class LineConnectionTest {
   }
 
   @Test
+  @SeeHint(4)
   void otherCommands_known_answerAsRedisDoes() throws IOException {
     replies("+PONG\r\n", "PING");
     replies("+PONG\r\n", "pInG");
@@ -109,6 +119,31 @@ class LineConnectionTest {
   }
 
   @Test
+  void manyLinesInOneRead_areAnsweredInOrderInOneWrite() throws IOException {
+    String replies = run(Pieces.of("SET k 1\r\nINCR k\r\nGET k\r\nPING\r\nGET none\r\n"));
+    rule("each line gets one reply, in order: after each fill, LineConnection.run "
+            + "calls next until it returns false")
+        .did("five lines in one read")
+        .expect("+OK\r\n:2\r\n$1\r\n2\r\n+PONG\r\n$-1\r\n")
+        .got(replies);
+    rule("the replies to all lines of one read are sent in one write")
+        .did("five lines in one read")
+        .expect(List.of(replies.length()), "bytes of each write")
+        .got(output.writes);
+  }
+
+  @Test
+  void quit_linesBehindIt_areNotRun() throws IOException {
+    rule("QUIT gets the reply OK, which is flushed, and nothing after QUIT is read "
+            + "or executed")
+        .did("SET a 1, QUIT, SET a 2 in one read", "SET a 3 in another one")
+        .expect("+OK\r\n+OK\r\n")
+        .got(run(Pieces.of("SET a 1\r\nQUIT\r\nSET a 2\r\n", "SET a 3\r\n")));
+    replies("$1\r\n1\r\n", "GET a");
+  }
+
+  @Test
+  @SeeHint(4)
   void badCommands_answerWithTheErrorAndGoOn() throws IOException {
     replies("-ERR wrong number of arguments for 'get' command\r\n", "GET");
     replies("-ERR wrong number of arguments for 'ping' command\r\n", "PING a b");
@@ -125,13 +160,15 @@ class LineConnectionTest {
         .did("SET fresh v maybe", "GET fresh")
         .expect("-ERR syntax error\r\n$-1\r\n")
         .got(run(Pieces.of("SET fresh v maybe\r\n", "GET fresh\r\n")));
-    rule("the connection stays open after a command error")
+    rule("LineConnection.run keeps reading until fill returns false, even after a "
+            + "command error")
         .did("GET", "PING, in the same connection")
         .expect("-ERR wrong number of arguments for 'get' command\r\n+PONG\r\n")
         .got(run(Pieces.of("GET\r\n", "PING\r\n")));
   }
 
   @Test
+  @SeeHint(4)
   void everyCommand_ofOneKey_isOneCallOfTheStore() throws IOException {
     for (String line :
         List.of(
@@ -162,34 +199,12 @@ class LineConnectionTest {
   }
 
   @Test
-  void manyLinesInOneRead_areAnsweredInOrderInOneWrite() throws IOException {
-    String replies = run(Pieces.of("SET k 1\r\nINCR k\r\nGET k\r\nPING\r\nGET none\r\n"));
-    rule("each line gets one reply, in order")
-        .did("five lines in one read")
-        .expect("+OK\r\n:2\r\n$1\r\n2\r\n+PONG\r\n$-1\r\n")
-        .got(replies);
-    rule("the replies to all lines of one read are sent in one write")
-        .did("five lines in one read")
-        .expect(List.of(replies.length()), "bytes of each write")
-        .got(output.writes);
-  }
-
-  @Test
   void eachRead_isAnsweredBeforeTheNext() throws IOException {
     run(Pieces.of("PING\r\nPI", "NG\r\nPING", "\r\n"));
     rule("pending replies are flushed before the next read")
         .did("read \"PING\\r\\nPI\"", "read \"NG\\r\\nPING\"", "read \"\\r\\n\"")
         .expect(List.of(7, 7, 7), "bytes of each write: a +PONG for each read that ended a line")
         .got(output.writes);
-  }
-
-  @Test
-  void quit_linesBehindIt_areNotRun() throws IOException {
-    rule("nothing after QUIT is read or executed")
-        .did("SET a 1, QUIT, SET a 2 in one read", "SET a 3 in another one")
-        .expect("+OK\r\n+OK\r\n")
-        .got(run(Pieces.of("SET a 1\r\nQUIT\r\nSET a 2\r\n", "SET a 3\r\n")));
-    replies("$1\r\n1\r\n", "GET a");
   }
 
   @Test
@@ -214,6 +229,7 @@ class LineConnectionTest {
   }
 
   @Test
+  @SeeHint(4)
   void set_withSeveralExtraArguments_isASyntaxError() throws IOException {
     rule("SET with extra arguments is a syntax error and changes nothing")
         .did("SET k v a b", "GET k")
@@ -235,6 +251,7 @@ class LineConnectionTest {
   }
 
   @Test
+  @SeeHint(4)
   void commands_withZeroExtremeOrRepeatedArguments_followTheSameRules() throws IOException {
     for (long delta : new long[] {0, Long.MIN_VALUE, Long.MAX_VALUE}) {
       replies(":" + delta + "\r\n", "INCRBY n " + delta);
@@ -283,5 +300,43 @@ class LineConnectionTest {
         .did("300 DELs, an invalid GET and a PING in one read")
         .expect(1, "write")
         .got(output.writes.size());
+  }
+
+  private void explainUnflushed(LineConnection connection) throws IOException {
+    if (StarterField.of(connection, "replies").map(StarterField::get).orElse(null)
+        instanceof Replies buffered) {
+      int bytes = output.size();
+      int writes = output.writes.size();
+      buffered.flush();
+      output.writes.subList(writes, output.writes.size()).clear();
+      if (output.size() > bytes) {
+        lookAt(
+            "LineConnection.run returned with a reply still buffered: call "
+                + "replies.flush() after each read's lines, and also after QUIT or an "
+                + "oversized line");
+      }
+    }
+  }
+
+  private static String ruleOf(String line) {
+    String name = line.strip().split(" ", 2)[0].toUpperCase(Locale.ROOT);
+    String reply =
+        switch (name) {
+          case "PING" -> "the status PONG, or its argument as a bulk";
+          case "ECHO" -> "words.get(1) as a bulk";
+          case "GET" -> "a bulk of the bytes that were stored under words.get(1), or bulk(null)";
+          case "SET" -> "the status OK, or only an error if it has more than three words";
+          case "SETNX" -> "the number 1 if setIfAbsent set the key, and otherwise 0";
+          case "GETSET" -> "the old value as a bulk";
+          case "INCR" -> "the number that incrBy returns for a delta of 1";
+          case "INCRBY" -> "the sum as a long, or notAnInteger() if Numbers.parseLong is empty";
+          case "APPEND" -> "the new length as a number";
+          case "DEL" -> "the number of keys deleted, of all words after the first";
+          case "EXISTS" -> "the number of words after the first that name a key";
+          case "DBSIZE" -> "the number of keys";
+          case "QUIT" -> "the status OK";
+          default -> "an error";
+        };
+    return name + " gets one reply: " + reply;
   }
 }

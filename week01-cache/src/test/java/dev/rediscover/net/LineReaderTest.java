@@ -6,6 +6,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Exercise(value = "1.7", points = 3)
 @Step(1)
 @SmallTests
+@SeeHint(2)
 class LineReaderTest {
   private static final String THREE_LINES = "SET a 1\r\nGET a\nPING\r\n";
   private static final List<String> THREE = List.of("SET a 1", "GET a", "PING");
@@ -49,6 +51,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void next_anyCutInTwo_givesTheSameLines() throws IOException {
     for (int cut = 1; cut < THREE_LINES.length(); cut++) {
       String first = THREE_LINES.substring(0, cut);
@@ -61,6 +64,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void next_byteByByte_givesTheSameLines() throws IOException {
     rule("the lines are the same however the bytes are split across reads")
         .did("read " + show(THREE_LINES) + ", one byte a read")
@@ -70,6 +74,7 @@ class LineReaderTest {
 
   @LargeTest
   @Test
+  @SeeHint(1)
   void next_manyLinesInRandomPieces_givesTheSameLines() throws IOException {
     for (int seed = 0; seed < 50; seed++) {
       Random random = new Random(Cohort.seed("1.7/pieces", seed));
@@ -109,6 +114,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void next_aLongLineInPieces_comesWhole() throws IOException {
     StringBuilder digits = new StringBuilder();
     for (int i = 0; i < 2_000; i++) {
@@ -162,6 +168,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void fill_endlessLine_keepsNoMoreThanTheLimit() {
     Endless endless = new Endless();
     rule("an endless line is rejected as soon as it exceeds the limit")
@@ -199,6 +206,7 @@ class LineReaderTest {
 
   @LargeTest
   @Test
+  @SeeHint(1)
   void next_manyShortLines_needNoMoreThanALinesRoom() throws IOException {
     LineReader reader = new LineReader(100);
     WholeReads in = new WholeReads("PING\r\n".repeat(100_000));
@@ -289,11 +297,11 @@ class LineReaderTest {
   }
 
   private static List<String> lines(int lineBytesMax, InputStream in) throws IOException {
-    LineReader reader = new LineReader(lineBytesMax);
+    var reader = new WatchedReader(lineBytesMax, in);
     byte[] unset = new byte[0];
     Slice line = Slice.of(unset);
     List<String> lines = new ArrayList<>();
-    while (reader.fill(in)) {
+    while (reader.fill()) {
       while (reader.next(line)) {
         lines.add(new String(line.toBytes(), StandardCharsets.ISO_8859_1));
       }
@@ -313,6 +321,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void fill_withMoreInputToCome_readsOnce() throws IOException {
     Pieces in = Pieces.of("PI", "NG\n");
     var check = rule("fill reads once, because a second read could block");
@@ -324,6 +333,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void fill_aFullBuffer_compactsItOrDoublesItUpToTheLimit() throws IOException {
     rule("the buffer grows only if compacting it frees nothing")
         .did("limit 20,000 bytes", "2,000 times PING")
@@ -353,6 +363,7 @@ class LineReaderTest {
   }
 
   @Test
+  @SeeHint(1)
   void fill_withMoreInputAvailable_stillReadsOnce() throws IOException {
     var in =
         new ByteArrayInputStream(new byte[30]) {

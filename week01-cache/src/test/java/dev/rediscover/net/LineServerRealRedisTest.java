@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.Wire;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The same lines to ours and to a real Redis: every reply must be the same, byte for byte.
 @Exercise("1.7")
 @Step(2)
+@SeeHint(4)
 class LineServerRealRedisTest {
   @RegisterExtension static final RealRedis REDIS = new RealRedis();
 

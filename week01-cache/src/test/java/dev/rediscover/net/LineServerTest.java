@@ -3,6 +3,7 @@ package dev.rediscover.net;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Exercise("1.7")
 @Step(2)
 @Timeout(20)
+@SeeHint(3)
 class LineServerTest {
   private static final int CLIENTS_MAX = 3;
 

@@ -1,10 +1,12 @@
 package dev.rediscover.store;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.lessons.Show.show;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.StarterField;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,14 @@ import java.util.regex.Pattern;
 final class CheckedSteps {
   /// Enough for several resizes. A check walks the whole table, so later writes go unchecked.
   private static final int STEPS_MAX = 70;
+
+  private static final String START =
+      "Dict.rehash: starting a resize saves buckets in oldBuckets, then allocates "
+          + "the new array, and resets moved to 0";
+  private static final String MIGRATE =
+      "Dict.rehash: a migration reads each next before it relinks the entry with "
+          + "the new array's mask, leaves NONE in the old bucket, advances moved, and "
+          + "drops oldBuckets only after the last bucket";
 
   private static final Pattern PLAIN = Pattern.compile("[!-~]{1,40}");
 
@@ -58,7 +68,9 @@ final class CheckedSteps {
     try {
       check.holds(dict::checkInvariants);
     } catch (CheckFailed broken) {
+      explainTableOf(dict);
       checkRehashStep(dict);
+      lookAt(dutyOf(method));
       throw broken;
     }
     writes.add(write);
@@ -81,12 +93,53 @@ final class CheckedSteps {
     if (twin.isRehashing() || dict.isRehashing() || twin.bucketCount() != dict.bucketCount()) {
       String step = twin.isRehashing() ? "migrates a bucket" : "starts a resize";
       names.add(names.removeLast() + ", whose rehash step " + step);
+      String duty = twin.isRehashing() ? MIGRATE : START;
       twin.rehash(1);
-      invariantsAfter("rehash").holds(twin::checkInvariants);
+      try {
+        invariantsAfter("rehash").holds(twin::checkInvariants);
+      } catch (CheckFailed broken) {
+        lookAt(duty);
+        throw broken;
+      }
     }
   }
 
   private Check invariantsAfter(String method) {
     return rule("after Dict." + method + ", " + Tables.AGREE).did(names.toArray(String[]::new));
+  }
+
+  private static String dutyOf(String method) {
+    return switch (method) {
+      case "insert" ->
+          "Dict.insert: the new entry's next takes the old head of the key's bucket, "
+              + "and only then the bucket takes the new handle";
+      case "remove" ->
+          "Dict.remove: the bucket, or else the predecessor, takes the entry's next, "
+              + "and only then the entry is freed, in both cases";
+      default -> MIGRATE;
+    };
+  }
+
+  /// A wrong `tableOf` makes a correct write or rehash step look broken.
+  private static void explainTableOf(Dict dict) {
+    if (field(dict, "oldBuckets") instanceof int[] old
+        && field(dict, "moved") instanceof Integer moved) {
+      for (int hash = -old.length; hash < 2 * old.length; hash++) {
+        int bucket = Math.floorMod(hash, old.length);
+        if (dict.bucketArrayHolding(hash) != (bucket < moved ? field(dict, "buckets") : old)) {
+          lookAt(
+              "Dict.tableOf chose the wrong array for old bucket "
+                  + bucket
+                  + " with moved = "
+                  + moved
+                  + ": a key is in buckets only if its index in the old array is strictly below "
+                  + "moved");
+        }
+      }
+    }
+  }
+
+  private static Object field(Dict dict, String name) {
+    return StarterField.of(dict, name).map(StarterField::get).orElse(null);
   }
 }

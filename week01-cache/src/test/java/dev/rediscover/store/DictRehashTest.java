@@ -10,6 +10,7 @@ import static dev.rediscover.store.Tables.remove;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.Locale;
 import java.util.Random;
@@ -18,11 +19,13 @@ import org.junit.jupiter.api.Test;
 /// A table that grows and shrinks bit by bit.
 @Exercise(value = "1.2", points = 4)
 @SmallTests
+@SeeHint(2)
 class DictRehashTest {
   /// One bucket that is moved, and ten empty ones that are passed over.
   private static final int BUCKETS_A_STEP = 11;
 
   @Test
+  @SeeHint(3)
   void insert_manyKeys_growsTheTable() {
     Dict dict = growing();
     fill(dict, 0, 10_000);
@@ -39,6 +42,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(1)
   void insert_theKeyThatIsTooMany_beginsAndMovesNothing() {
     Dict dict = growing();
     fill(dict, 0, 1000);
@@ -55,6 +59,7 @@ class DictRehashTest {
 
   @LargeTest
   @Test
+  @SeeHint(3)
   void insert_whileTheTableGrows_movesAFewBucketsEachTime() {
     Dict dict = growing();
     for (int i = 0; i < 20_000; i++) {
@@ -77,6 +82,7 @@ class DictRehashTest {
 
   @LargeTest
   @Test
+  @SeeHint(3)
   void find_atEveryMomentOfGrowing_findsEveryKey() {
     Dict dict = growing();
     for (int i = 0; i < 600; i++) {
@@ -92,6 +98,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(3)
   void remove_anyKeyWhileTheTableGrows_leavesTheOthers() {
     for (int inserted = 65; inserted < 100; inserted++) {
       Dict dict = growing();
@@ -165,6 +172,7 @@ class DictRehashTest {
 
   @LargeTest
   @Test
+  @SeeHint(3)
   void rehash_overManyEmptyBuckets_takesSmallSteps() {
     Dict dict = growing();
     fill(dict, 0, 40_000);
@@ -212,6 +220,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(1)
   void rehash_whenNobodyChangesAnything_finishes() {
     Dict dict = growing();
     fill(dict, 0, 1025);
@@ -238,6 +247,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(3)
   void handles_whileTheTableGrowsAndShrinks_nameTheSameKeys() {
     var random = new Random(7);
     Dict dict = growing();
@@ -256,6 +266,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(3)
   void clear_whileTheTableGrows_startsAnew() {
     Dict dict = growing();
     long empty = dict.usedBytes();
@@ -275,7 +286,8 @@ class DictRehashTest {
     for (int i = 0; i < 10_000 && Tables.rehash(dict, 100); i++) {
       // There is more to do.
     }
-    rule("a rehash eventually finishes")
+    rule("a rehash eventually finishes: each step advances moved, and the last one "
+            + "sets oldBuckets to null")
         .did("rehash(100), up to 10000 times")
         .expect(0, "no old bucket is left")
         .got(dict.bucketsLeft());
@@ -292,6 +304,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(1)
   void rehash_withZeroSteps_reportsWhetherGrowthIsDue() {
     for (int keys = 0; keys <= 4; keys++) {
       Dict dict = growing();
@@ -304,6 +317,7 @@ class DictRehashTest {
   }
 
   @Test
+  @SeeHint(1)
   void rehash_untilItReturnsFalse_shrinksAnEmptyTableToBucketsMin() {
     for (int keys = 20; keys <= 300; keys += 7) {
       Dict dict = growing();

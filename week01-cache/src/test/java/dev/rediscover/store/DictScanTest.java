@@ -1,5 +1,6 @@
 package dev.rediscover.store;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.store.Tables.drain;
 import static dev.rediscover.store.Tables.fill;
@@ -14,6 +15,7 @@ import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /// Going through a table that changes meanwhile.
 @Exercise(value = "1.3", points = 3)
 @SmallTests
+@SeeHint(3)
 class DictScanTest {
   /// Far more calls than any of these tables has buckets.
   private static final int CALLS_MAX = 100_000;
@@ -42,15 +45,17 @@ class DictScanTest {
     List<String> shown = new ArrayList<>();
     long cursor = 0;
     for (int calls = 1; calls <= CALLS_MAX; calls++) {
+      long from = cursor;
       cursor = dict.scan(cursor, handle -> shown.add(text(dict.key(handle, new Slice()))));
+      explainCursor(dict, from, cursor);
       if (cursor == 0) {
         return shown;
       }
       between.accept(calls);
     }
     check
-        .expect("cursor 0, at the latest after as many calls as the table has buckets")
-        .got("another cursor after " + CALLS_MAX + " calls");
+        .expect(0L, "the cursor, after at most one call per bucket")
+        .got(cursor, "after " + CALLS_MAX + " calls");
     return shown;
   }
 
@@ -66,21 +71,23 @@ class DictScanTest {
     return keys;
   }
 
-  /// Those of the keys that were not shown.
+  /// The first few keys that the scan did not return.
   private static List<String> missing(Set<String> keys, List<String> shown) {
     Set<String> rest = new HashSet<>(keys);
     shown.forEach(rest::remove);
     List<String> sorted = new ArrayList<>(rest);
     Collections.sort(sorted);
-    return sorted;
+    return sorted.subList(0, Math.min(5, sorted.size()));
   }
 
   @Test
+  @SeeHint(2)
   void scan_anEmptyTable_showsNothing() {
     rule("a scan of an empty table returns no keys").expect(List.of()).got(scan(growing()));
   }
 
   @Test
+  @SeeHint(1)
   void scan_aTableAtRest_showsEachKeyOnce() {
     for (int size : new int[] {1, 3, 4, 10, 100, 5000}) {
       Dict dict = growing();
@@ -90,7 +97,8 @@ class DictScanTest {
       }
       List<String> shown = scan(dict);
       var check =
-          rule("a scan of an unchanging table returns each key exactly once")
+          rule("scan visits every entry in the chain of the cursor's bucket before it "
+                  + "advances, so a full scan returns each key exactly once")
               .did("insert " + size + " keys");
       check.did("scan until cursor 0").expect(List.of(), "no key is missing");
       check.got(missing(keys(0, size), shown));
@@ -124,6 +132,9 @@ class DictScanTest {
 
   @Test
   void scan_halfwayThroughAChangeOfSize_showsEachKeyOnce() {
+    lookAt(
+        "Dict.scan during a rehash: visit the small array's bucket once, then each "
+            + "of its expansions, advancing with the large array's mask");
     for (int steps = 0; steps < 1024; steps += 31) {
       Dict dict = growing();
       fill(dict, 0, 1000);
@@ -246,6 +257,7 @@ class DictScanTest {
   }
 
   @Test
+  @SeeHint(2)
   void scan_aCursorThatNobodyGaveOut_isTakenAllTheSame() {
     Dict dict = growing();
     fill(dict, 0, 100);
@@ -266,6 +278,7 @@ class DictScanTest {
   }
 
   @Test
+  @SeeHint(2)
   void scan_ofEightBuckets_returnsTheCursorsInReverseBinaryOrder() {
     Dict dict = Tables.fixed(8);
     long[] order = {0, 4, 2, 6, 1, 5, 3, 7, 0};
@@ -280,6 +293,9 @@ class DictScanTest {
 
   @Test
   void scan_duringAShrink_returnsEachKeyOnce() {
+    lookAt(
+        "Dict.scan: during a shrink, oldBuckets is the large array, and a bucket "
+            + "can have more than two expansions");
     Dict dict = growing();
     fill(dict, 0, 200);
     rehash(dict, 1_000);
@@ -322,6 +338,22 @@ class DictScanTest {
             .expect(lengths.stream().sorted().toList(), "the length of each visited key's array")
             .got(lengths);
       }
+    }
+  }
+
+  private static void explainCursor(Dict dict, long from, long returned) {
+    long next = Long.reverse(Long.reverse(from | -dict.bucketCount()) + 1);
+    if (!dict.isRehashing() && returned != next && (returned != 0 || dict.size() > 0)) {
+      lookAt(
+          "Dict.scan: with "
+              + dict.bucketCount()
+              + " buckets, cursor "
+              + from
+              + " is followed by "
+              + next
+              + ", not "
+              + returned
+              + "; set the bits above the mask, reverse, add 1 and reverse again");
     }
   }
 }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.StarterField;
 import java.io.IOException;
@@ -27,8 +28,10 @@ import org.junit.jupiter.api.Test;
 /// A table with a fixed number of buckets: find, insert, remove.
 @Exercise(value = "1.1", points = 3)
 @SmallTests
+@SeeHint(3)
 class DictTest {
   @Test
+  @SeeHint(1)
   void find_inAnEmptyTable_findsNothing() {
     rule("find returns NONE for a missing key")
         .did("find apple")
@@ -37,6 +40,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(1)
   void insert_oneKey_isFoundWithItsValue() {
     Dict dict = fixed(4);
     int handle = insert(dict, "apple", "red");
@@ -52,6 +56,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(1)
   void find_equalBytesInAnotherArray_findsTheRecord() {
     Dict dict = fixed(4);
     int handle = insert(dict, "apple", "red");
@@ -75,6 +80,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(1)
   void find_aPrefixOrALongerKey_findsNothing() {
     Dict dict = fixed(1);
     insert(dict, "apple", "red");
@@ -87,6 +93,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(1)
   void find_theSameTextOfOtherBytes_findsNothing() {
     // Neither is UTF-8: decoded, both are one replacement character.
     Dict dict = fixed(1);
@@ -99,6 +106,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(1)
   void find_twoKeysOfEqualHash_tellsThemApart() {
     String[] keys = Tables.twoKeysOfOneHash();
     Dict dict = fixed(4);
@@ -122,6 +130,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(1)
   void insert_manyKeysIntoOneBucket_findsEach() {
     Dict dict = fixed(1);
     Tables.fill(dict, 0, 100);
@@ -146,6 +155,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(2)
   void insert_anyKey_goesToTheBucketThatItsLowBitsName() throws ReflectiveOperationException {
     Dict dict = fixed(8);
     Tables.fill(dict, 0, 100);
@@ -164,6 +174,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(2)
   void bucketIndex_comesFromTheLengthOfTheArrayInUse() throws IOException {
     String rule = "compute the mask from the length of the array that tableOf returns";
     var dict = new Dict(new ByteArena(), Tables.HASH, 0);
@@ -202,6 +213,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(4)
   void remove_anyPlaceInAChain_keepsTheOthers() {
     for (String gone : new String[] {"a", "b", "c", "d"}) {
       Dict dict = fixed(1);
@@ -223,6 +235,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(4)
   void remove_allKeys_givesEveryByteBack() {
     var arena = new ByteArena();
     Dict dict = CheckedSteps.newTable(() -> Dict.ofFixedSize(arena, Tables.HASH, 8));
@@ -236,6 +249,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(4)
   void remove_thenInsert_usesTheSameRecordsAgain() {
     Dict dict = fixed(8);
     for (int round = 0; round < 20; round++) {
@@ -270,6 +284,7 @@ class DictTest {
   }
 
   @Test
+  @SeeHint(2)
   void insert_keysThatAreOneForStringHashCode_areSpreadOverTheBuckets() {
     // "Aa" and "BB" have the same String.hashCode, and so has every text made of them.
     Dict dict = fixed(4096);

@@ -1,5 +1,6 @@
 package dev.rediscover.store;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.store.Tables.slice;
 
@@ -27,7 +28,11 @@ abstract class KeyspaceFixture {
   }
 
   int put(String key, String value) {
-    return keyspace.put(slice(key), slice(value));
+    int handle = keyspace.put(slice(key), slice(value));
+    if (handle != keyspace.record(slice(key))) {
+      lookAt("Keyspace.put must return the handle that write returns, but it returned " + handle);
+    }
+    return handle;
   }
 
   void heard(String did, String... lines) {

@@ -6,6 +6,7 @@ import static dev.rediscover.store.Tables.slice;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @Exercise("1.4")
 @Step(4)
 @SmallTests
+@SeeHint(5)
 class KeyspaceSeamsTest extends KeyspaceFixture {
   @Test
   @Step(2)
@@ -46,6 +48,18 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
+  void put_aNewAndAnExistingKey_notifiesTheHooksAndReturnsTheHandle() {
+    var check = rule("put returns the handle of the key's entry");
+    int created = put("a", "1");
+    heard("SET a 1, a new key", "added a", "changed a");
+    check.did("SET a 1").expect(keyspace.peek(slice("a"))).got(created);
+    check.did("SET a 2").expect(created).got(put("a", "2"));
+    heard("SET a 2, an existing key", "touched a", "changed a");
+  }
+
+  @Test
+  @Step(1)
   void get_andExists_tellOfAUseOrNot() {
     put("a", "1");
     journal.take();
@@ -59,6 +73,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void delete_tellsTheListener_andEvictionWhileTheRecordIsThere() {
     put("a", "1");
     journal.take();
@@ -327,17 +342,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
-  void put_aNewAndAnExistingKey_notifiesTheHooksAndReturnsTheHandle() {
-    var check = rule("put returns the handle of the key's entry");
-    int created = put("a", "1");
-    heard("SET a 1, a new key", "added a", "changed a");
-    check.did("SET a 1").expect(keyspace.peek(slice("a"))).got(created);
-    check.did("SET a 2").expect(created).got(put("a", "2"));
-    heard("SET a 2, an existing key", "touched a", "changed a");
-  }
-
-  @Test
-  @Step(1)
+  @SeeHint(1)
   void put_overAKeyWithATtl_clearsItBeforeNotifying() {
     putWithDeadline();
     writes("SET clears the TTL", "SET a 8", () -> put("a", "8"), "8, no TTL");
@@ -345,6 +350,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void put_duringASnapshot_letsItSaveTheOldTtl() {
     expectSnapshotOfOldState(
         "put calls write before it clears the TTL", "SET a 8", () -> put("a", "8"));
@@ -352,6 +358,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void getAndPut_onAList_getFailsAndPutReplacesIt() {
     keyspace.put(slice("a"), new Fakes.Thing(1_000_000));
     fails("GET a", StoreException.wrongType(), () -> keyspace.get(slice("a"), new Slice()));
@@ -364,6 +371,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void put_tooLongOverAnExistingKey_changesNothing() {
     keyspace.limitStrings(2);
     putWithDeadline();
@@ -374,6 +382,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void set_withACondition_clearsTheTtlOnlyIfItSets() {
     for (SetCondition condition : SetCondition.values()) {
       putWithDeadline();
@@ -387,6 +396,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void setAndDelete_ofAnExpiredKey_treatItAsMissing() {
     String rule = "every command treats an expired key as missing";
     putExpired();
@@ -406,6 +416,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_ofAnyKey_reportsOneChangeAndAtMostOneAccess() {
     keyspace.incrBy(slice("a"), 0);
     heard("INCRBY a 0, a new key", "added a", "changed a");
@@ -420,6 +431,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_ofAKeyWithATtl_keepsIt() {
     putWithDeadline();
     writes(
@@ -431,6 +443,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_thatFails_changesAndReportsNothing() {
     Callable<Long> increment = () -> keyspace.incrBy(slice("a"), 1);
     put("a", Long.toString(Long.MAX_VALUE));
@@ -445,6 +458,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
   }
 
   @Test
+  @SeeHint(3)
   void appendAndSetRange_ofAnyKey_notifyOnceAfterTheWrite() {
     keyspace.append(slice("b"), slice("x"));
     heard("APPEND b x, a new key", "added b", "changed b");
@@ -494,6 +508,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void setWithOptions_anEmptyOrUnchangedValue_isStillAWrite() {
     overwrites(" KEEPTTL", true, value -> keyspace.putKeepingDeadline(slice("a"), value));
     overwrites(" XX", false, value -> keyspace.set(slice("a"), value, SetCondition.IF_PRESENT));
@@ -502,6 +517,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void setAndDelete_inEveryState_dependOnlyOnWhetherTheKeyIsLive() {
     deadlines.keepsTheDead = true;
     keyspace.limitStrings(2);
@@ -528,6 +544,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_zeroAndExtremeDeltas_followTheSameRules() {
     for (long delta : new long[] {0, -1, -7, Long.MIN_VALUE, Long.MAX_VALUE}) {
       String command = "INCRBY a " + delta;
@@ -552,6 +569,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
   }
 
   @Test
+  @SeeHint(3)
   void appendAndSetRange_thatWriteAllOrNoNewBytes_areStillWritesInPlace() {
     keyspace.limitStrings(2);
     String[][] cases = {

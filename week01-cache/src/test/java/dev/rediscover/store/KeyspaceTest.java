@@ -1,5 +1,6 @@
 package dev.rediscover.store;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.store.SetCondition.ALWAYS;
 import static dev.rediscover.store.SetCondition.IF_ABSENT;
@@ -11,6 +12,7 @@ import com.sun.management.ThreadMXBean;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
 import java.lang.management.ManagementFactory;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @Exercise(value = "1.4", points = 4)
 @Step(4)
 @SmallTests
+@SeeHint(3)
 class KeyspaceTest {
   private static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
   private static final String OVERFLOW = "ERR increment or decrement would overflow";
@@ -54,6 +57,7 @@ class KeyspaceTest {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void get_whatWasPut_findsIt() {
     rule("a missing key has no value").did("GET a").expect(null).got(get("a"));
     put("a", "1");
@@ -68,6 +72,7 @@ class KeyspaceTest {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void put_overAnOldValue_replacesAllOfIt() {
     for (String value :
         new String[] {"a longer value than the first", "x", "", "y".repeat(100_000)}) {
@@ -83,6 +88,21 @@ class KeyspaceTest {
 
   @Test
   @Step(2)
+  @SeeHint(4)
+  void delete_aKey_isTrueOnce() {
+    put("a", "1");
+    put("b", "2");
+    var check = rule("DEL removes the key and returns whether it existed");
+    check.did("SET a 1", "SET b 2", "DEL a").expect(true).got(keyspace.delete(slice("a")));
+    check.did("GET a").expect(null).got(get("a"));
+    check.did("EXISTS a").expect(false).got(keyspace.exists(slice("a")));
+    check.did("DEL a").expect(false).got(keyspace.delete(slice("a")));
+    check.did("GET b").expect("2").got(get("b"));
+  }
+
+  @Test
+  @Step(2)
+  @SeeHint(4)
   void set_withACondition_asksForTheKeyFirst() {
     check(null, IF_PRESENT, false, null);
     check(null, IF_ABSENT, true, "new");
@@ -97,27 +117,19 @@ class KeyspaceTest {
     if (before != null) {
       put("k", before);
     }
-    var check = rule("NX sets only a missing key, and XX only an existing key");
+    var check =
+        rule(
+            "set calls put and returns true for ALWAYS, for IF_ABSENT (NX) on a missing "
+                + "key and for IF_PRESENT (XX) on an existing key; otherwise it only returns "
+                + "false");
     check.did(before == null ? "k does not exist" : "SET k old", "SET k new, " + condition);
     check.expect(isSet, "whether it is set").got(keyspace.set(slice("k"), slice("new"), condition));
     check.did("GET k").expect(after).got(get("k"));
   }
 
   @Test
-  @Step(2)
-  void delete_aKey_isTrueOnce() {
-    put("a", "1");
-    put("b", "2");
-    var check = rule("DEL removes the key and returns whether it existed");
-    check.did("SET a 1", "SET b 2", "DEL a").expect(true).got(keyspace.delete(slice("a")));
-    check.did("GET a").expect(null).got(get("a"));
-    check.did("EXISTS a").expect(false).got(keyspace.exists(slice("a")));
-    check.did("DEL a").expect(false).got(keyspace.delete(slice("a")));
-    check.did("GET b").expect("2").got(get("b"));
-  }
-
-  @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_aNumber_addsToIt() {
     long[][] sums = {
       {0, 5, 5},
@@ -143,7 +155,10 @@ class KeyspaceTest {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_whatIsNoNumber_failsAndChangesNothing() {
+    lookAt(
+        "Keyspace.incrBy: if Numbers.parseLong is empty, throw " + "StoreException.notAnInteger()");
     String[] texts = {
       "",
       "abc",
@@ -174,7 +189,11 @@ class KeyspaceTest {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void incrBy_beyond64Bits_failsAndChangesNothing() {
+    lookAt(
+        "Keyspace.incrBy: before the write, turn the ArithmeticException of "
+            + "Math.addExact into StoreException.overflow()");
     long[][] tooMuch = {
       {Long.MAX_VALUE, 1},
       {Long.MIN_VALUE, -1},
@@ -196,6 +215,10 @@ class KeyspaceTest {
 
   @Test
   void append_toAString_addsBehindIt() {
+    lookAt(
+        "Keyspace.append: insert an empty value if the key is missing, resize it, "
+            + "fetch its slice again, copy the suffix to value.offset() plus the old "
+            + "length, and return the new length");
     var check = rule("APPEND writes after the last byte and creates a missing key");
     check
         .did("a does not exist", "APPEND a \"\"")
@@ -376,6 +399,7 @@ class KeyspaceTest {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void rename_ontoAnotherKey_movesTheValue() {
     put("a", "1");
     put("b", "a longer value, to be replaced");
@@ -408,6 +432,7 @@ class KeyspaceTest {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void put_aNewKeyBeyondTheLimit_failsAndCreatesNothing() {
     keyspace.limitStrings(10);
     var check = rule("write checks the length for a new key too");

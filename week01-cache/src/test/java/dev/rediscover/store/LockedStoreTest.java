@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @Exercise(value = "1.5", points = 2)
 @Step(2)
+@SeeHint(1)
 class LockedStoreTest extends StoreContract {
   private static final List<Act> STEP_1 = List.of(Act.GET, Act.SET, Act.DEL, Act.DBSIZE);
 
@@ -26,6 +28,7 @@ class LockedStoreTest extends StoreContract {
 
   @Test
   @Step(1)
+  @SeeHint(2)
   void get_ofOneKey_returnsOnlyItsValue() {
     checkGetOfOneKey();
   }
@@ -77,6 +80,7 @@ class LockedStoreTest extends StoreContract {
 
   @Test
   @Step(1)
+  @SeeHint(2)
   void getSetDeleteAndSize_byOneThread_answerAsAMap() {
     LockedStore store = newStore();
     var check = rule("get, set, delete and size delegate to the keyspace");

@@ -6,6 +6,7 @@ import static dev.rediscover.store.Act.text;
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -180,6 +181,7 @@ class ModelCheckTest {
   @Test
   @Exercise("1.5")
   @Step(2)
+  @SeeHint(2)
   void lockedStore_everyOrder_isOneOfWholeCalls() throws Exception {
     // An unwritten method must throw here, because Lincheck treats an exception as a result.
     var calls = new Locked();
@@ -197,6 +199,7 @@ class ModelCheckTest {
   @Test
   @Exercise("1.5")
   @Step(3)
+  @SeeHint(2)
   void readWriteStore_everyOrder_isOneOfWholeCalls() throws Exception {
     check(
         new ReadWrite(),
@@ -259,6 +262,7 @@ class ModelCheckTest {
   @Test
   @Exercise("1.5")
   @Step(1)
+  @SeeHint(2)
   void lockedStore_basicCalls_areLinearizable() throws Exception {
     check(
         new Locked(),

@@ -3,11 +3,13 @@ package dev.rediscover.store;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import org.junit.jupiter.api.Test;
 
 @Exercise("1.5")
 @Step(3)
+@SeeHint(1)
 class ReadWriteStoreTest extends StoreContract {
   @Override
   Store newStore() {
@@ -20,11 +22,13 @@ class ReadWriteStoreTest extends StoreContract {
   }
 
   @Test
+  @SeeHint(2)
   void get_ofOneKey_returnsOnlyItsValue() {
     checkGetOfOneKey();
   }
 
   @Test
+  @SeeHint(3)
   void aWriter_anyoneElseInside_waits() {
     for (Act first : Act.values()) {
       for (Act second : Act.values()) {
@@ -42,6 +46,7 @@ class ReadWriteStoreTest extends StoreContract {
   }
 
   @Test
+  @SeeHint(3)
   void aReader_anotherReaderInside_goesAhead() {
     for (Act second : Act.values()) {
       if (second.onlyReads()) {

@@ -30,8 +30,11 @@ abstract class StoreContract {
     Store store = newStore();
     store.set(KEY, bytes("red"));
     byte[] value = store.get(KEY);
-    rule("get returns a copy of the value, made with toBytes(); a slice's array() also holds "
-            + "other keys and values")
+    rule(value != null && value.length > 3
+            ? "get returns a copy of the value, made with toBytes(); a slice's array() also holds "
+                + "other keys and values"
+            : "set passes the key and the value to keyspace.put, and get copies the slice "
+                + "that keyspace.get has filled; if yours do, test 1.4 again")
         .did("SET n red", "GET n")
         .expect("3 bytes")
         .got(value == null ? "null" : value.length + " bytes");
@@ -71,7 +74,9 @@ abstract class StoreContract {
       byte[] key = bytes("k" + random.nextInt(40));
       Act act = Act.values()[random.nextInt(Act.values().length)];
       String number = "" + random.nextInt(1_000);
-      rule("on a single thread, a store behaves like a map")
+      rule("each method returns what its keyspace call returns, as a map would; "
+              + "setIfAbsent uses IF_ABSENT, and getSet copies the old value before it "
+              + "stores the new one")
           .did("step " + step + " of seed 1", act + " " + text(key) + " " + number)
           .expect(onMap(model, act, text(key), number))
           .got(onStore(store, act, key, number));

@@ -31,8 +31,8 @@ public final class Lifetime {
   private Lifetime() {}
 
   /// Exercise 2.1: EXPIRE and its variants. If the options allow it, sets the key's deadline, or
-  /// deletes the key if the deadline is not in the future. A replica never deletes: it stores the
-  /// deadline, clamped to at least 0. Counts as an access.
+  /// deletes the key if the deadline is not in the future. While removal is paused, it stores the
+  /// deadline instead, clamped to at least 0. Counts as an access.
   ///
   /// @param deadlineMillis Unix time in milliseconds, of either sign
   /// @param options already validated

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import net.jqwik.api.Provide;
 
 /// The list against Java's own `LinkedHashMap` in the order of access.
 @Exercise("2.4")
+@SeeHint(2)
 class ExactLruProperties {
   private enum Kind {
     SET,

@@ -1,11 +1,13 @@
 package dev.rediscover.eviction;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
@@ -20,7 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Exercise(value = "2.4", points = 2)
 @SmallTests
+@SeeHint(2)
 class ExactLruTest {
+  private static final String TOUCHED = "touched (unlink, then pushFirst)";
+
   private final Cache cache = new Cache();
   private final ExactLru lru = new ExactLru(cache.keyspace, cache.clock);
 
@@ -29,10 +34,11 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(3)
   void victim_noUse_isTheFirstInserted() {
-    cache.set("a");
-    cache.set("b");
-    cache.set("c");
+    set("a");
+    set("b");
+    set("c");
 
     rule("the victim is the least recently used key")
         .did("SET a", "SET b", "SET c")
@@ -46,10 +52,10 @@ class ExactLruTest {
 
   @Test
   void get_ofTheOldest_makesItTheNewest() {
-    cache.set("a");
-    cache.set("b");
-    cache.set("c");
-    cache.get("a");
+    set("a");
+    set("b");
+    set("c");
+    get("a");
 
     rule("a read moves the key to the head of the list")
         .did("SET a", "SET b", "SET c", "GET a")
@@ -63,10 +69,10 @@ class ExactLruTest {
 
   @Test
   void get_ofTheMiddleOne_makesItTheNewest() {
-    cache.set("a");
-    cache.set("b");
-    cache.set("c");
-    cache.get("b");
+    set("a");
+    set("b");
+    set("c");
+    get("b");
 
     rule("a read moves a key from the middle of the list to the head")
         .did("SET a", "SET b", "SET c", "GET b")
@@ -76,10 +82,10 @@ class ExactLruTest {
 
   @Test
   void get_ofTheNewest_changesNothing() {
-    cache.set("a");
-    cache.set("b");
-    cache.get("b");
-    cache.get("b");
+    set("a");
+    set("b");
+    get("b");
+    get("b");
 
     rule("an access to the head leaves the order unchanged")
         .did("SET a", "SET b", "GET b", "GET b")
@@ -88,10 +94,11 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(3)
   void set_overAnOldValue_makesItTheNewest() {
-    cache.set("a");
-    cache.set("b");
-    cache.set("a");
+    set("a");
+    set("b");
+    set("a");
 
     rule("an overwrite moves the key to the head of the list")
         .did("SET a", "SET b", "SET a again")
@@ -101,8 +108,8 @@ class ExactLruTest {
 
   @Test
   void exists_changesNothing() {
-    cache.set("a");
-    cache.set("b");
+    set("a");
+    set("b");
     cache.keyspace.exists(Slice.of("a"));
 
     rule("EXISTS, TTL and OBJECT do not count as an access")
@@ -114,10 +121,10 @@ class ExactLruTest {
   @ParameterizedTest
   @ValueSource(strings = {"a", "b", "c"})
   void del_firstMiddleAndLast_mendsTheList(String key) {
-    cache.set("a");
-    cache.set("b");
-    cache.set("c");
-    cache.keyspace.delete(Slice.of(key));
+    set("a");
+    set("b");
+    set("c");
+    delete(key);
     var left = new ArrayList<>(List.of("c", "b", "a"));
     left.remove(key);
 
@@ -125,7 +132,7 @@ class ExactLruTest {
     check.did("SET a", "SET b", "SET c", "DEL " + key).expect(left).got(order());
     check.holds(lru::checkInvariants);
     check.expect(left.getLast(), "the oldest that is left").got(victim());
-    cache.set("d");
+    set("d");
     left.addFirst("d");
     check.did("SET d").expect(left).got(order());
     check.holds(lru::checkInvariants);
@@ -133,20 +140,21 @@ class ExactLruTest {
 
   @Test
   void del_theOnlyKey_leavesAnEmptyList() {
-    cache.set("a");
-    cache.get("a");
-    cache.keyspace.delete(Slice.of("a"));
+    set("a");
+    get("a");
+    delete("a");
     var check = rule("removing the only record resets both newest and oldest");
     check.did("SET a", "GET a", "DEL a").expect(null, "no key is left").got(victim());
     check.holds(lru::checkInvariants);
-    cache.set("b");
+    set("b");
     check.did("SET b").expect("b").got(victim());
     check.holds(lru::checkInvariants);
   }
 
   @Test
+  @SeeHint(4)
   void victim_emptyKeyspace_isNobody() {
-    cache.set("a");
+    set("a");
     cache.keyspace.clear();
 
     rule("an empty keyspace has no victim").did("SET a", "FLUSHDB").expect(null).got(victim());
@@ -154,9 +162,10 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(4)
   void victim_askedTwice_isTheSame() {
-    cache.set("a");
-    cache.set("b");
+    set("a");
+    set("b");
 
     rule("victim() does not modify the list")
         .did("SET a", "SET b", "ask for the victim, twice")
@@ -165,12 +174,14 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(4)
   void victim_aDeadKeyNearTheEnd_goesFirst() {
     cache.set("old");
     cache.set("expired", 100);
     cache.set("new");
 
-    rule("an expired key among the five oldest is chosen before a live key")
+    rule("victim follows the newer links from oldest, and chooses an expired key "
+            + "among the first five before a live key")
         .did("SET old", "SET expired PX 100", "SET new", "1 s later")
         .expect("expired")
         .got(victim());
@@ -178,6 +189,7 @@ class ExactLruTest {
 
   @ParameterizedTest
   @CsvSource({"4, expired", "5, old 0"})
+  @SeeHint(4)
   void victim_aDeadKeyAmongTheOldest_isLookedForAmongFive(int older, String expected) {
     for (int i = 0; i < older; i++) {
       cache.set("old " + i);
@@ -193,9 +205,9 @@ class ExactLruTest {
 
   @Test
   void rename_isOneNewKey() {
-    cache.set("a");
-    cache.set("b");
-    cache.set("c");
+    set("a");
+    set("b");
+    set("c");
     cache.keyspace.rename(Slice.of("a"), Slice.of("b"));
 
     rule("after RENAME only the destination is on the list, at the head")
@@ -206,6 +218,7 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(3)
   void plugIn_keysThatAreThere_areOnTheList() {
     var other = new Cache();
     other.set("a");
@@ -223,12 +236,13 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(3)
   void plugIn_recordsWithTheLinksOfAnEarlierList_overwritesBoth() {
-    cache.set("a");
-    cache.set("b");
-    cache.set("c");
-    cache.get("b");
-    cache.get("a");
+    set("a");
+    set("b");
+    set("c");
+    get("b");
+    get("a");
     var second = new ExactLru(cache.keyspace, cache.clock);
     cache.keyspace.plugIn(second);
 
@@ -238,6 +252,7 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(3)
   void use_afterAnotherPolicy_knowsTheUsesBefore() {
     var cache = new Cache();
     var limit = new MemoryLimit(cache.keyspace::usedBytes, cache.clock, new Random(1));
@@ -273,17 +288,18 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(3)
   void idleSeconds_countFromTheLastUse() {
     int a = cache.set("a");
-    cache.set("b");
-    cache.get("a");
+    set("b");
+    get("a");
     cache.clock.advance(7_000);
 
     rule("OBJECT IDLETIME is the number of seconds since the last access")
         .did("SET a", "GET a", "7 s later")
         .expect(7L)
         .got(lru.idleSeconds(a));
-    cache.get("a");
+    get("a");
     rule("touched updates the stamp even if the record is already the head")
         .did("SET a", "GET a", "7 s later", "GET a")
         .expect(0L)
@@ -338,16 +354,46 @@ class ExactLruTest {
   }
 
   @Test
+  @SeeHint(4)
   void victim_severalExpiredKeys_isTheOldestOfThem() {
     cache.set("a", 100);
     cache.set("b", 100);
     cache.set("c", 100);
-    cache.set("d");
+    set("d");
 
     var check =
         rule(
             "victim() returns the first expired key from the oldest end, and leaves it on the list");
     check.did("SET a, b and c with PX 100", "1 s later, SET d").expect("a").got(victim());
     check.expect(List.of("d", "c", "b", "a"), "the list").got(order());
+  }
+
+  private void set(String key) {
+    boolean isNew = cache.handle(key) == Keyspace.NONE;
+    cache.set(key);
+    explainLinks(isNew ? "pushFirst" : TOUCHED);
+  }
+
+  private void get(String key) {
+    cache.get(key);
+    explainLinks(TOUCHED);
+  }
+
+  private void delete(String key) {
+    cache.keyspace.delete(Slice.of(key));
+    explainLinks("unlink");
+  }
+
+  /// A wrong link often has no effect until a later, correct method follows it.
+  private void explainLinks(String method) {
+    try {
+      lru.checkInvariants();
+    } catch (AssertionError broken) {
+      lookAt(
+          "ExactLru."
+              + method
+              + " must keep both directions and both ends of the list consistent: "
+              + broken.getMessage());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.eviction;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import dev.rediscover.eviction.MemoryLimit.Room;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.List;
 import java.util.Random;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Exercise(value = "2.5", points = 3)
 @SmallTests
+@SeeHint(2)
 class MemoryLimitTest {
   /// With the list of 2.4 under allkeys-lru, the policies below need nothing of 2.6.
   private static final EvictionSettings EXACT = EvictionSettings.DEFAULT.withExactLru(true);
@@ -54,6 +57,7 @@ class MemoryLimitTest {
 
   @LargeTest
   @Test
+  @SeeHint(1)
   void makeRoom_noLimit_isAlwaysEnough() {
     limit.use(EvictionPolicy.ALLKEYS_RANDOM, EXACT);
     cache.set("a");
@@ -67,6 +71,7 @@ class MemoryLimitTest {
   }
 
   @Test
+  @SeeHint(1)
   void makeRoom_exactlyTheLimit_isEnough() {
     limit.use(EvictionPolicy.ALLKEYS_RANDOM, EXACT);
     cache.set("a");
@@ -79,6 +84,13 @@ class MemoryLimitTest {
     rule("nothing is evicted while usage equals the limit").expect(Set.of("a")).got(cache.keys());
     cache.set("b");
     limit.makeRoom();
+    lookAt(
+        cache.keyspace.size() == 0
+            ? "MemoryLimit.makeRoom must read usedBytes.getAsLong() again after each "
+                + "evictOne, which removes only one key"
+            : "nothing was evicted: makeRoom must call evictOne, which must skip "
+                + "databases that offer NONE, accept a victim of any rank, even 0, and remove "
+                + "it");
     rule("eviction stops as soon as usage is at or below the limit")
         .did("SET a", "maxmemory = used memory", "SET b, just as large", "makeRoom()")
         .expect(1)
@@ -87,6 +99,10 @@ class MemoryLimitTest {
 
   @Test
   void makeRoom_aboveTheLimit_evictsUntilItIsNotAbove() {
+    lookAt(
+        "MemoryLimit.evictOne removes the victim from the database that offered it, "
+            + "wraps turn around and returns true; makeRoom repeats it while usage is "
+            + "above the limit");
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     for (int i = 0; i < 9; i++) {
       cache.set("k" + i);
@@ -106,16 +122,18 @@ class MemoryLimitTest {
     rule("the most recently used key is not evicted").expect(true).got(cache.keys().contains("k0"));
     rule("a live victim is removed with the reason EVICTED")
         .holds(() -> assertThat(cache.removals).allMatch(line -> line.endsWith(" EVICTED")));
-    rule("evictions are counted").expect(3L).got(limit.evicted());
+    rule("evictOne increments evicted once for each live victim").expect(3L).got(limit.evicted());
   }
 
   @Test
+  @SeeHint(1)
   void makeRoom_noeviction_saysThereIsNone() {
     cache.set("a");
     cache.set("b", 1_000_000);
     limit.setMaxBytes(1);
 
-    rule("makeRoom returns NONE under noeviction")
+    rule("evictOne returns false if every database offers NONE, and makeRoom then "
+            + "returns Room.NONE")
         .did("maxmemory-policy noeviction", "maxmemory 1", "makeRoom()")
         .expect(Room.NONE)
         .got(limit.makeRoom());
@@ -143,6 +161,7 @@ class MemoryLimitTest {
   }
 
   @Test
+  @SeeHint(1)
   void makeRoom_nothingLeft_saysThereIsNone() {
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     cache.set("a");
@@ -176,7 +195,8 @@ class MemoryLimitTest {
     limitBelowBy(1);
     limit.makeRoom();
 
-    rule("an expired victim is removed with the reason EXPIRED")
+    rule("an expired victim is removed with the reason EXPIRED, so evictOne asks "
+            + "isDead before the removal")
         .did("SET old", "SET expired PX 100", "3 more keys", "usage exceeds the limit by 1 key")
         .expect(List.of("expired EXPIRED"))
         .got(cache.removals);
@@ -250,7 +270,8 @@ class MemoryLimitTest {
     limitBelowBy(40);
     limit.makeRoom();
 
-    rule("when ranks are equal, the keyspaces lose keys in round-robin order")
+    rule("evictOne starts at turn and advances it by one, so keyspaces of equal rank "
+            + "lose keys in round-robin order")
         .did(
             "100 keys in each of two keyspaces",
             "allkeys-random",
@@ -276,6 +297,7 @@ class MemoryLimitTest {
   }
 
   @Test
+  @SeeHint(1)
   void makeRoom_farAboveTheLimit_doesABoundedAmountOfWork() {
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     for (int i = 0; i < 3_000; i++) {
@@ -304,6 +326,7 @@ class MemoryLimitTest {
   }
 
   @Test
+  @SeeHint(1)
   void makeRoom_beforeEachWrite_keepsTheKeyJustWritten() {
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     cache.set("k0");
@@ -403,6 +426,7 @@ class MemoryLimitTest {
   }
 
   @Test
+  @SeeHint(1)
   void makeRoom_afterTheLastAllowedRemoval_checksUsageAgain() {
     for (int left = 1; left <= 2; left++) {
       var db = new Cache(clock);

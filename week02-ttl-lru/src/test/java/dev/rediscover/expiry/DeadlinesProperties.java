@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Expiry;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import net.jqwik.api.Provide;
 /// A keyspace with deadlines against a map that a beginner could write.
 @Exercise("2.1")
 @Step(3)
+@SeeHint(2)
 class DeadlinesProperties {
   private enum Kind {
     SET,

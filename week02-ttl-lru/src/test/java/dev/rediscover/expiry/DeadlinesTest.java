@@ -7,6 +7,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Expiry;
@@ -20,21 +21,24 @@ import org.junit.jupiter.api.Test;
 @Exercise(value = "2.1", points = 3)
 @Step(1)
 @SmallTests
+@SeeHint(2)
 class DeadlinesTest {
   private final MortalKeys db = new MortalKeys();
 
   @Test
+  @SeeHint(4)
   void get_beforeTheDeadline_findsTheValue() {
     db.set("grape", 100);
     db.clock.advance(99);
 
-    rule("a key is live before its deadline")
+    rule("a key is live before its deadline: isDead is true only if now is later")
         .did("SET grape … PX 100", "clock +99 ms", "GET grape")
         .expect("value of grape")
         .got(db.get("grape"));
   }
 
   @Test
+  @SeeHint(4)
   void get_atTheDeadline_stillFindsTheValue() {
     db.set("grape", 100);
     db.clock.advance(100);
@@ -46,6 +50,61 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(1)
+  void setDeadline_again_movesItAndListsItOnce() {
+    int handle = db.set("grape", 100);
+    db.deadlines.setDeadlineMillis(handle, ManualClock.START + 200);
+
+    rule("setting a deadline replaces the previous one")
+        .did("SET grape … PX 100", "PEXPIRE grape 200")
+        .expect(ManualClock.START + 200)
+        .got(db.deadlines.deadlineMillis(handle));
+    rule("setDeadlineMillis appends a record to the list exactly once, when "
+            + "has(handle) is still false")
+        .expect(1)
+        .got(db.deadlines.size());
+  }
+
+  @Test
+  void clear_firstMiddleLastAndOnly_leavesNoGap() {
+    for (int victim = 0; victim < 5; victim++) {
+      var one = new MortalKeys();
+      var handles = new ArrayList<Integer>();
+      for (int i = 0; i < 5; i++) {
+        handles.add(one.set("k" + i, 100));
+      }
+      while (!handles.isEmpty()) {
+        int handle = handles.remove(Math.min(victim, handles.size() - 1));
+        var check =
+            rule("clear moves the last handle into the gap, sets its position to its new "
+                    + "index plus 1, shrinks the list, and then zeroes the vacated element and "
+                    + "the cleared record's position")
+                .did("5 keys with deadlines", "PERSIST one after the other");
+        check.did("clear(" + handle + ") with the list " + listed(one.deadlines));
+        check.expect(true, "it had a deadline").got(one.deadlines.clear(handle));
+        check.did("clear(" + handle + ") again");
+        check.expect(false, "it has none now").got(one.deadlines.clear(handle));
+        check.holds(() -> assertThat(listed(one.deadlines)).hasSameElementsAs(handles));
+        check.holds(one.deadlines::checkInvariants);
+      }
+    }
+  }
+
+  @Test
+  @SeeHint(4)
+  void isDead_noDeadline_never() {
+    int handle = db.set("grape");
+    db.set("fig", 100);
+    db.clock.advance(1L << 50);
+
+    rule("a key without a TTL never expires, so isDead checks has(handle)")
+        .did("SET grape …", "clock + 35,000 years")
+        .expect(false)
+        .got(db.deadlines.isDead(handle));
+  }
+
+  @Test
+  @SeeHint(4)
   void get_afterTheDeadline_findsNothing() {
     db.set("grape", 100);
     db.clock.advance(101);
@@ -57,6 +116,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void get_afterTheDeadline_removesTheKey() {
     db.set("grape", 100);
     db.clock.advance(101);
@@ -71,6 +131,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void isDead_deadlineLongAgo_isDead() {
     int handle = db.set("grape");
     db.deadlines.setDeadlineMillis(handle, 0);
@@ -87,20 +148,9 @@ class DeadlinesTest {
     check.did("clear").expect(true).got(db.deadlines.clear(handle));
   }
 
-  @Test
-  void isDead_noDeadline_never() {
-    int handle = db.set("grape");
-    db.set("fig", 100);
-    db.clock.advance(1L << 50);
-
-    rule("a key without a TTL never expires")
-        .did("SET grape …", "clock + 35,000 years")
-        .expect(false)
-        .got(db.deadlines.isDead(handle));
-  }
-
   @LargeTest
   @Test
+  @SeeHint(4)
   void scan_deadKeys_areNotShown() {
     db.set("apple");
     db.set("grape", 100);
@@ -112,6 +162,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void exists_deadKey_isFalse() {
     db.set("grape", 100);
     db.clock.advance(101);
@@ -161,6 +212,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(1)
   void setKeepingTheDeadline_keepsIt() {
     int handle = db.set("grape", 100);
     db.keyspace.putKeepingDeadline(Slice.of("grape"), Slice.of("new"));
@@ -185,6 +237,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void clockJumps_deadlineStaysWhereItIs() {
     int handle = db.set("grape", 3_600_000);
     var check =
@@ -198,29 +251,6 @@ class DeadlinesTest {
     check.did("clock +2 h and 1 ms").expect(true).got(db.deadlines.isDead(handle));
   }
 
-  @Test
-  void clear_firstMiddleLastAndOnly_leavesNoGap() {
-    for (int victim = 0; victim < 5; victim++) {
-      var one = new MortalKeys();
-      var handles = new ArrayList<Integer>();
-      for (int i = 0; i < 5; i++) {
-        handles.add(one.set("k" + i, 100));
-      }
-      while (!handles.isEmpty()) {
-        int handle = handles.remove(Math.min(victim, handles.size() - 1));
-        var check =
-            rule("the list is dense and holds exactly the records that have a deadline")
-                .did("5 keys with deadlines", "PERSIST one after the other");
-        check.did("clear(" + handle + ") with the list " + listed(one.deadlines));
-        check.expect(true, "it had a deadline").got(one.deadlines.clear(handle));
-        check.did("clear(" + handle + ") again");
-        check.expect(false, "it has none now").got(one.deadlines.clear(handle));
-        check.holds(() -> assertThat(listed(one.deadlines)).hasSameElementsAs(handles));
-        check.holds(one.deadlines::checkInvariants);
-      }
-    }
-  }
-
   private static List<Integer> listed(Deadlines deadlines) {
     var handles = new ArrayList<Integer>();
     for (int index = 0; index < deadlines.size(); index++) {
@@ -230,18 +260,7 @@ class DeadlinesTest {
   }
 
   @Test
-  void setDeadline_again_movesItAndListsItOnce() {
-    int handle = db.set("grape", 100);
-    db.deadlines.setDeadlineMillis(handle, ManualClock.START + 200);
-
-    rule("setting a deadline replaces the previous one")
-        .did("SET grape … PX 100", "PEXPIRE grape 200")
-        .expect(ManualClock.START + 200)
-        .got(db.deadlines.deadlineMillis(handle));
-    rule("a record is on the list once").expect(1).got(db.deadlines.size());
-  }
-
-  @Test
+  @SeeHint(1)
   void bytesAndTheMean_followTheDeadlines() {
     db.setMany("k", 1000, 100);
     rule("the memory of every deadline is counted")
@@ -273,6 +292,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void random_picksEachOfThoseWithADeadline() {
     for (int i = 0; i < 1000; i++) {
       db.set("forever " + i);
@@ -291,6 +311,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void random_noDeadlines_findsNothing() {
     db.set("apple");
 
@@ -300,6 +321,7 @@ class DeadlinesTest {
   }
 
   @Test
+  @SeeHint(4)
   void keepTheDead_deadKey_isHiddenButStays() {
     db.set("grape", 100);
     db.deadlines.keepTheDead(true);

@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Expiry;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Exercise("2.1")
 @Step(2)
 @SmallTests
+@SeeHint(5)
 class ExpireOptionsTest {
   @ParameterizedTest
   @CsvSource({
@@ -44,8 +46,9 @@ class ExpireOptionsTest {
     "XX LT, -1, 699, false",
   })
   void allow_table(String options, long old, long wanted, boolean allowed) {
-    rule("every option must hold; GT and LT treat a key without a TTL as having an "
-            + "infinite one")
+    rule("every option must hold: NX needs no TTL, XX a TTL, GT a strictly later "
+            + "deadline and LT a strictly earlier one; NO_DEADLINE counts as infinitely "
+            + "late")
         .did(
             old == Expiry.NO_DEADLINE ? "the key has no deadline" : "the key's deadline is " + old,
             "PEXPIREAT key " + wanted + " " + options)

@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Exercise("2.1")
 @Step(2)
 @SmallTests
+@SeeHint(3)
 class ExpireTimeTest {
   private static final long NOW = ManualClock.START;
 
@@ -27,7 +29,8 @@ class ExpireTimeTest {
     "AT_SECOND, -5, -5000",
   })
   void deadline_ofEachForm(ExpireTime form, long amount, long expected) {
-    rule("every form of expire time is converted to Unix time in milliseconds")
+    rule("deadlineMillis multiplies the amount, of either sign, by unitMillis, and "
+            + "adds nowMillis only if fromNow is set")
         .did(form + " " + amount, "now " + NOW)
         .expect(expected)
         .got(form.deadlineMillis(amount, NOW, "expire"));

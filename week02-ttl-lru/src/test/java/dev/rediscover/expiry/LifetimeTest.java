@@ -6,6 +6,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.expiry.Lifetime.Outcome;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.store.Eviction;
 import dev.rediscover.store.Keyspace;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Exercise("2.1")
 @Step(3)
+@SeeHint(6)
 class LifetimeTest {
   private static final long NOW = ManualClock.START;
   private static final Slice GRAPE = Slice.of("grape");
@@ -46,11 +48,11 @@ class LifetimeTest {
     db.set("grape");
     db.changes.clear();
 
-    rule("EXPIRE sets the deadline")
+    rule("limit stores a deadline that is after nowMillis, if options.allow returns " + "true")
         .did("SET grape …", "PEXPIREAT grape now+100")
         .expect(Outcome.DEADLINE_SET)
         .got(limit(NOW + 100, "NONE"));
-    rule("PEXPIRETIME returns the deadline")
+    rule("limit stores deadlineMillis unchanged, because it is already an absolute " + "time")
         .expect(NOW + 100)
         .got(Lifetime.deadlineMillis(db.keyspace, GRAPE));
     rule("the deadline is set through the keyspace, which notifies its listener")
@@ -151,7 +153,8 @@ class LifetimeTest {
   void limit_forbiddenAndDue_deletesNothing() {
     db.set("grape");
 
-    rule("the options are checked before anything changes")
+    rule("limit asks options.allow(old deadline, new deadline), in that order, "
+            + "before it changes or deletes anything")
         .did("SET grape …", "EXPIRE grape -1 XX")
         .expect(Outcome.FORBIDDEN)
         .got(limit(NOW - 1000, "XX"));
@@ -207,6 +210,7 @@ class LifetimeTest {
     "-2, -2",
     "9223372036854775807, 9223372036854776",
   })
+  @SeeHint(3)
   void toSeconds_roundsToTheNearest(long millis, long seconds) {
     rule("TTL is PTTL rounded to the nearest second; -1 and -2 are unchanged")
         .did(millis + " ms")

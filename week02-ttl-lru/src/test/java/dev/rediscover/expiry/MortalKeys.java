@@ -1,5 +1,7 @@
 package dev.rediscover.expiry;
 
+import static dev.rediscover.lessons.Check.lookAt;
+
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Cohort;
@@ -51,13 +53,28 @@ final class MortalKeys implements KeyspaceListener {
 
   /// SET.
   int set(String key) {
-    return keyspace.put(Slice.of(key), Slice.of("value of " + key));
+    boolean wasSound = isSmallAndSound();
+    int handle = keyspace.put(Slice.of(key), Slice.of("value of " + key));
+    if (wasSound && !isSound()) {
+      lookAt(
+          "Deadlines.clear, which SET calls, broke the list: it must change nothing "
+              + "for a record without a deadline, and otherwise swap and pop");
+    }
+    return handle;
   }
 
   /// SET … PX.
   int set(String key, long livesMillis) {
     int handle = set(key);
-    keyspace.setDeadlineMillis(handle, clock.getAsLong() + livesMillis);
+    boolean wasSound = isSmallAndSound() && !deadlines.has(handle);
+    long deadline = clock.getAsLong() + livesMillis;
+    keyspace.setDeadlineMillis(handle, deadline);
+    if (wasSound && !(isSound() && deadlines.deadlineMillis(handle) == deadline)) {
+      lookAt(
+          "Deadlines.setDeadlineMillis must store the deadline under the handle, put "
+              + "a new handle at index size of the list, increment size, and make its "
+              + "position that index plus 1");
+    }
     return handle;
   }
 
@@ -83,5 +100,19 @@ final class MortalKeys implements KeyspaceListener {
           keyspace.scan(cursor, handle -> keys.add(keyspace.key(handle, new Slice()).toString()));
     } while (cursor != 0);
     return keys;
+  }
+
+  /// Checking walks the whole list, so a long one goes without advice.
+  private boolean isSmallAndSound() {
+    return deadlines.size() < 8 && isSound();
+  }
+
+  private boolean isSound() {
+    try {
+      deadlines.checkInvariants();
+      return true;
+    } catch (AssertionError | IndexOutOfBoundsException broken) {
+      return false;
+    }
   }
 }

@@ -32,7 +32,8 @@ final class Feeding {
       var words = commands.stream().limit(20).map(Show::show).toList();
       String more = commands.size() > 20 ? " and " + (commands.size() - 20) + " more" : "";
       String end = error == null ? "" : " then the error " + Show.show(error);
-      return commands.size() + " commands " + String.join(" ", words) + more + end;
+      String count = commands.size() + (commands.size() == 1 ? " command " : " commands ");
+      return (count + String.join(" ", words)).strip() + more + end;
     }
   }
 

@@ -8,6 +8,7 @@ import static dev.rediscover.resp.Feeding.parsed;
 import static dev.rediscover.resp.Feeding.whole;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
@@ -20,9 +21,11 @@ import org.junit.jupiter.api.Test;
 @Exercise("2.8")
 @Step(2)
 @SmallTests
+@SeeHint(5)
 class RespReaderInlineTest {
   @Test
   void next_aLine_givesItsWords() {
+    ParserStates.explainInline();
     for (String line : List.of("SET k v\r\n", "SET k v\n", "  SET\tk   v  \r\n", "SET k v\r\r\n")) {
       rule("an inline command is a line of space-separated arguments, terminated by \\n or "
               + "\\r\\n")
@@ -38,6 +41,7 @@ class RespReaderInlineTest {
 
   @Test
   void next_linesAndArraysMixed_givesAll() {
+    ParserStates.explainInline();
     String bytes = "PING\r\n" + frame("ECHO", "a") + "\r\nECHO b\n" + frame("PING");
     rule("the first byte of each command selects the array or the inline format")
         .did("feed " + Show.show(bytes))
@@ -108,6 +112,7 @@ class RespReaderInlineTest {
 
   @Test
   void release_aLineAndAHalf_keepsTheHalf() {
+    ParserStates.explainInline();
     String bytes = "PING\r\nECHO abc\r\nPING\r\n";
     for (int at = 1; at < bytes.length(); at++) {
       rule("a partial line is resumed in the next read, and looked is 0 again after each line")
@@ -119,6 +124,7 @@ class RespReaderInlineTest {
   }
 
   @Test
+  @SeeHint(3)
   void next_linesAroundTheLimit_areMeasuredFromTheirOwnStart() {
     var limits = new RespLimits(8, 10, 100, 1000, false);
     var tooBig = error("too big inline request");

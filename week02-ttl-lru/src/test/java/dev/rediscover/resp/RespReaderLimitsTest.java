@@ -12,6 +12,7 @@ import static dev.rediscover.resp.Feeding.whole;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @Exercise("2.8")
 @Step(2)
 @SmallTests
+@SeeHint(4)
 class RespReaderLimitsTest {
   private static final String COUNT = "invalid multibulk length";
   private static final String LENGTH = "invalid bulk length";
@@ -162,6 +164,7 @@ class RespReaderLimitsTest {
 
   @LargeTest
   @Test
+  @SeeHint(3)
   void next_aLineWithoutEnd_isAnErrorAtOnceBeyondTheLimit() {
     for (var line :
         List.of(
@@ -191,6 +194,7 @@ class RespReaderLimitsTest {
   }
 
   @Test
+  @SeeHint(3)
   void next_theLongestInlineLine_isACommand() {
     String word = "x".repeat((64 << 10) - 1);
     rule("a line with 64 KiB before its \\n is accepted")

@@ -12,6 +12,7 @@ import static dev.rediscover.resp.Feeding.whole;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
@@ -27,12 +28,15 @@ import org.junit.jupiter.api.Timeout;
 @Exercise(value = "2.8", points = 5)
 @Step(1)
 @SmallTests
+@SeeHint(2)
 class RespReaderTest {
   private static final String SET = frame("SET", "key", "value");
 
   @Test
   void next_aWholeCommand_givesItsWords() {
-    rule("a command is an array of bulk strings")
+    ParserStates.explainArrays();
+    rule("readArray parses the count, then each length and argument, and records "
+            + "each argument at its offset from start")
         .did("feed " + Show.show(SET))
         .expect(parsed("SET", "key", "value"))
         .got(whole(SET));
@@ -40,6 +44,7 @@ class RespReaderTest {
 
   @Test
   void next_aCommandInTwoPieces_isTheSameWhereverItIsCut() {
+    ParserStates.explainArrays();
     for (int at = 1; at < SET.length(); at++) {
       rule("a partial command is kept until the rest arrives")
           .did("feed " + Show.show(SET.substring(0, at)), "feed " + Show.show(SET.substring(at)))
@@ -50,6 +55,7 @@ class RespReaderTest {
 
   @Test
   void next_aCommandByteByByte_isTheSame() {
+    ParserStates.explainArrays();
     rule("a partial command is kept until the rest arrives")
         .did("feed " + Show.show(SET) + " in " + SET.length() + " pieces of one byte")
         .expect(parsed("SET", "key", "value"))
@@ -110,7 +116,9 @@ class RespReaderTest {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void next_commandsWithoutWords_arePassedOver() {
+    ParserStates.explainInline();
     // As an int, -4294967295 is 1.
     List<String> empties =
         List.of("*0\r\n", "*-1\r\n", "*-4294967295\r\n", "*-9223372036854775808\r\n", "\r\n", "\n");
@@ -124,7 +132,9 @@ class RespReaderTest {
 
   @Test
   @Step(2)
+  @SeeHint(5)
   void next_aThousandEmptyCommands_leaveNothingBehind() {
+    ParserStates.explainInline();
     var random = new Random(Cohort.seed("2.8/dice", 7));
     var bytes = new StringBuilder();
     for (int i = 0; i < 1000; i++) {
@@ -140,6 +150,7 @@ class RespReaderTest {
   @Test
   @Step(2)
   void next_manyWordsFilledBeforeRelease_allHold() {
+    ParserStates.explainInline();
     var reader = new RespReader(RespLimits.DEFAULT);
     String first = frame("SET", "a", "1");
     byte[] part = latin1(first.substring(0, 9));
@@ -162,6 +173,7 @@ class RespReaderTest {
   @Test
   @Step(2)
   void release_twoReadersWithOneBuffer_keepTheirOwnBytes() {
+    ParserStates.explainInline();
     for (String before : List.of("", "PING\r\n")) {
       String one = before + frame("SET", "one", "1111111111");
       String two = before + frame("SET", "two", "2222222222");
@@ -253,6 +265,7 @@ class RespReaderTest {
   @Test
   @Timeout(10)
   @Step(2)
+  @SeeHint(3)
   void next_aLineOfMegabytesByteByByte_isLookedThroughOnce() {
     var limits = new RespLimits(8 << 20, 1, 1, 16 << 20, false);
     var reader = new RespReader(limits);

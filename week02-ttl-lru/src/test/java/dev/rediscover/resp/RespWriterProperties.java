@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import net.jqwik.api.Provide;
 
 /// What is written is what a client reads.
 @Exercise("2.7")
+@SeeHint(1)
 class RespWriterProperties {
   @Provide
   Arbitrary<RespValue> values() {

@@ -1,11 +1,13 @@
 package dev.rediscover.resp;
 
+import static dev.rediscover.lessons.Check.lookAt;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.resp.Feeding.text;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Replies as bytes, for both protocols.
 @Exercise(value = "2.7", points = 3)
 @SmallTests
+@SeeHint(1)
 class RespWriterTest {
   /// What is written, as code, and what must come in each protocol.
   private record Row(String code, Consumer<RespWriter> write, String two, String three) {
@@ -26,6 +29,7 @@ class RespWriterTest {
   }
 
   private static void holds(String rule, List<Row> rows) {
+    explainGrow();
     for (Row row : rows) {
       rule(rule).did("RESP2", row.code).expect(row.two).got(written(2, row.write));
       rule(rule).did("RESP3", row.code).expect(row.three).got(written(3, row.write));
@@ -40,16 +44,19 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(2)
   void simple_aWord_isALine() {
     holds(
-        "a simple string is +, the text and \\r\\n",
+        "line makes room, and writes the type byte, the text and \\r\\n, advancing "
+            + "size past each",
         List.of(new Row("simple(\"PONG\")", writer -> writer.simple("PONG"), "+PONG\r\n")));
   }
 
   @Test
   void integer_anyLong_isItsDigits() {
     holds(
-        "an integer is :, its digits and \\r\\n",
+        "head makes room, and writes the type byte, the digits and \\r\\n; "
+            + "Numbers.write returns the new size",
         List.of(
             new Row("integer(0)", writer -> writer.integer(0), ":0\r\n"),
             new Row("integer(9)", writer -> writer.integer(9), ":9\r\n"),
@@ -69,7 +76,8 @@ class RespWriterTest {
   void bulk_bytesOfAllKinds_areSentAsTheyAre() {
     Slice inside = Slice.of(Feeding.latin1("..a\r\n\0\u00ff.."), 2, 5);
     holds(
-        "a bulk string is $, the byte count, \\r\\n, the unmodified bytes and \\r\\n",
+        "bulk writes $, the byte count, \\r\\n, the slice's bytes from offset() up "
+            + "to offset() + length(), and \\r\\n",
         List.of(
             new Row("bulk(\"hello\")", writer -> writer.bulk(Slice.of("hello")), "$5\r\nhello\r\n"),
             new Row("bulk(\"\")", writer -> writer.bulk(Slice.of("")), "$0\r\n\r\n"),
@@ -87,6 +95,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(2)
   void error_manyLettersOfTwoBytes_haveRoom() {
     holds(
         "room is reserved for the encoded bytes, which may outnumber the characters",
@@ -143,7 +152,8 @@ class RespWriterTest {
   @Test
   void scalars_ofProtocol3_areBulkStringsOrIntegersInProtocol2() {
     holds(
-        "RESP3 scalar types fall back to integers or bulk strings in RESP2",
+        "bool writes :1 or :0 in RESP2, and #t or #f in RESP3; the other scalars "
+            + "fall back to bulk strings",
         List.of(
             new Row("bool(true)", writer -> writer.bool(true), ":1\r\n", "#t\r\n"),
             new Row("bool(false)", writer -> writer.bool(false), ":0\r\n", "#f\r\n"),
@@ -191,6 +201,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(2)
   void error_aLineBreakInTheText_isABlank() {
     holds(
         "each \\r and \\n in a one-line reply is replaced by a space, to prevent reply "
@@ -210,6 +221,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(2)
   void error_aByteOfTheClients_isSentAsItCame() {
     holds(
         "line encodes non-ASCII text with the charset that it is given",
@@ -221,6 +233,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(3)
   void write_moreThanAnArrayHolds_isRefused() {
     var writer = new RespWriter();
     writer.ok();
@@ -238,6 +251,7 @@ class RespWriterTest {
 
   @Test
   void write_moreThanTheArrayIsFor_overflows() {
+    explainGrow();
     var overflow = new Elsewhere();
     var writer = new RespWriter(2000, overflow);
     for (int i = 0; i < 500; i++) {
@@ -267,6 +281,7 @@ class RespWriterTest {
 
   @Test
   void write_whenRoomEmptiesTheArray_continuesAtTheNewSize() {
+    explainGrow();
     Map<String, Consumer<RespWriter>> writes = new LinkedHashMap<>();
     writes.put("integer(1234)", writer -> writer.integer(1234));
     writes.put("bulk(40 times x)", writer -> writer.bulk(Slice.of("x".repeat(40))));
@@ -365,6 +380,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(4)
   void rollback_inTheMiddleOfAReply_leavesNoHalf() {
     var writer = new RespWriter();
     writer.ok();
@@ -382,6 +398,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(4)
   void rollback_toNoMark_isRefused() {
     var writer = new RespWriter();
     writer.ok();
@@ -401,6 +418,7 @@ class RespWriterTest {
 
   @LargeTest
   @Test
+  @SeeHint(3)
   void write_manyReplies_copiesEachAFewTimes() {
     var writer = new RespWriter();
     long allocated =
@@ -420,7 +438,9 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(3)
   void write_oneValueOfMegabytes_makesRoomForIt() {
+    explainGrow();
     var writer = new RespWriter();
     writer.bulk(Slice.of(new byte[3 << 20]));
     rule("grow allocates at least the needed size, even if doubling is not enough")
@@ -430,6 +450,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(4)
   void clear_afterUse_keepsASmallBufferAndNoLargeOne() {
     var writer = new RespWriter();
     writer.ok();
@@ -461,6 +482,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(2)
   void write_repliesOfEveryDay_allocatesNothing() {
     var writer = new RespWriter();
     Slice value = Slice.of("x".repeat(32));
@@ -489,6 +511,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(4)
   void clear_aBufferOfExactlyKeptBytesMax_keepsIt() {
     var probe = new RespWriter();
     probe.ok();
@@ -506,6 +529,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(4)
   void rollback_withNothingWrittenSinceTheMark_changesNothing() {
     var writer = new RespWriter();
     var check =
@@ -519,6 +543,7 @@ class RespWriterTest {
   }
 
   @Test
+  @SeeHint(3)
   void grow_aPartlyFilledArray_atLeastDoublesIt() {
     var writer = new RespWriter();
     writer.ok();
@@ -533,6 +558,7 @@ class RespWriterTest {
 
   @Test
   void write_atEveryFillLevel_makesEnoughRoom() {
+    explainGrow();
     var rows =
         List.of(
             new Row(
@@ -559,6 +585,22 @@ class RespWriterTest {
         row.write.accept(writer);
         check.got(text(writer.bytes()).substring(used));
       }
+    }
+  }
+
+  /// A wrong `grow` fails in the method that writes next. The given `raw` calls only `grow`.
+  private static void explainGrow() {
+    var writer = new RespWriter();
+    try {
+      writer.raw(new byte[] {'x'}, 0, 1);
+      writer.raw(new byte[5_000], 0, 5_000);
+      if (writer.size() != 5_001 || writer.array()[0] != 'x') {
+        lookAt("RespWriter.grow must keep the array's contents and leave size unchanged");
+      }
+    } catch (IndexOutOfBoundsException tooShort) {
+      lookAt(
+          "RespWriter.grow left too little room: it must assign to the field array a "
+              + "copy of at least size + more bytes, even if the old array is empty");
     }
   }
 }

@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /// A lender that leaves room for the rest of the last read before the bytes of the next.
 @Exercise("2.8")
 @Step(2)
+@SeeHint(2)
 final class RestInFrontTest {
   private static final byte[] BYTES =
       "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$5\r\nvalue\r\nPING\r\n*2\r\n$3\r\nGET\r\n$1\r\nk\r\n"

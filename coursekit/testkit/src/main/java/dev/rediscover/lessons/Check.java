@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /// One check and its story: the rule that is judged, what was done, what must come and what came.
@@ -41,6 +42,11 @@ public final class Check {
   private static final Map<Throwable, List<CheckFailed.Row>> STORIES =
       Collections.synchronizedMap(new WeakHashMap<>());
 
+  /// The label of the row that [#lookAt(String)] adds.
+  public static final String LOOK_AT = "look at";
+
+  private static final AtomicReference<String> ADVICE = new AtomicReference<>();
+
   private final String rule;
   private final List<String> steps = new ArrayList<>();
   private int earlier;
@@ -60,9 +66,16 @@ public final class Check {
     return check;
   }
 
+  /// Names the method to look at if the current test fails, crashes or times out. It never fails a
+  /// test. Only the first advice is kept, because later faults tend to follow from the first.
+  public static void lookAt(String advice) {
+    ADVICE.compareAndSet(null, advice);
+  }
+
   /// Forgets the last check: another test begins.
   static void forgetLast() {
     last = null;
+    ADVICE.set(null);
   }
 
   /// Keeps what the last check has told, for when `thrown` is told.
@@ -74,12 +87,21 @@ public final class Check {
   /// done and its rule, or, if it was judged already, what was done before.
   public static List<CheckFailed.Row> storyOf(Throwable thrown) {
     List<CheckFailed.Row> kept = STORIES.get(thrown);
-    return kept == null ? lastStory() : kept;
+    List<CheckFailed.Row> story = kept == null ? lastStory() : kept;
+    // A Told failure has its own steps and rule, and lacks only the advice.
+    return thrown instanceof Told
+        ? story.stream().filter(row -> row.label().equals(LOOK_AT)).toList()
+        : story;
   }
 
   private static List<CheckFailed.Row> lastStory() {
     Check told = last;
-    return told == null ? List.of() : told.soFar();
+    var rows = new ArrayList<CheckFailed.Row>(told == null ? List.of() : told.soFar());
+    String advice = ADVICE.get();
+    if (advice != null) {
+      rows.add(new CheckFailed.Row(LOOK_AT, advice));
+    }
+    return rows;
   }
 
   private synchronized List<CheckFailed.Row> soFar() {

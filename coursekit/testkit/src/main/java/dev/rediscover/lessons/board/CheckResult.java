@@ -85,7 +85,7 @@ public final class CheckResult {
       outcome = now;
       thrown = how;
       invocation = displayName;
-      story = how == null || how instanceof Told ? List.of() : Check.storyOf(how);
+      story = how == null ? List.of() : Check.storyOf(how);
       reason = now == Outcome.SKIPPED ? String.valueOf(how.getMessage()) : "";
     }
     ran = true;

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
@@ -96,13 +97,18 @@ public final class Story {
       List<CheckFailed.Row> story, List<CheckFailed.Row> rows) {
     var all = new ArrayList<CheckFailed.Row>();
     if (rows.stream().noneMatch(row -> row.label().equals("did"))) {
-      story.stream().filter(row -> !isRule(row)).forEach(all::add);
+      story.stream().filter(row -> !isRule(row) && !isAdvice(row)).forEach(all::add);
     }
     all.addAll(rows);
     if (rows.stream().noneMatch(Story::isRule)) {
       story.stream().filter(Story::isRule).forEach(all::add);
     }
+    story.stream().filter(Story::isAdvice).forEach(all::add);
     return all;
+  }
+
+  private static boolean isAdvice(CheckFailed.Row row) {
+    return row.label().equals(Check.LOOK_AT);
   }
 
   private static boolean isRule(CheckFailed.Row row) {

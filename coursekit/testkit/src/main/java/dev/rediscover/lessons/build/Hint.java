@@ -38,6 +38,14 @@ final class Hint {
           "a number, such as a handle, has no members: pass it to a method",
           "bad operand types for binary operator '[!=]='|incompatible types: <null.*",
           "the types must match: a primitive, such as an int handle, is never null",
+          "no suitable method found for .*|method .* cannot be applied to given types.*",
+          "match the number, order and types of the method's parameters; where it "
+              + "takes a Slice, wrap a byte[] or String in Slice.of(...)",
+          "incompatible types: (?!<null)(.*Slice cannot be converted .*|.* converted to .*Slice)",
+          "Slice.of(...) wraps a byte[] or String, and toBytes() copies a slice's "
+              + "bytes; a handle is an int, not a slice",
+          "incompatible types: .*OptionalLong cannot be converted to long",
+          "check isEmpty() first, and then take the number with getAsLong()",
           "variable .* might not have been initialized",
           "assign it a value on every path that leads here");
 
