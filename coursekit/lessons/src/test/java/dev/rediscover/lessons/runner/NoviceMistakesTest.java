@@ -133,6 +133,15 @@ class NoviceMistakesTest {
         .containsSubsequence("Exception in Box.get", "line 8    return at(-1);", "a bad argument");
   }
 
+  @ParameterizedTest
+  @CsvSource({"return 0;", "return at(-1);"})
+  void firstAdvice_isShown_forAWrongResultAndForACrash(String get) {
+    String lookAt = "dev.rediscover.lessons.Check.lookAt";
+    assertThat(screen("1.1", lookAt + "(\"cause\"); " + lookAt + "(\"symptom\");", get))
+        .containsOnlyOnce("look at   cause")
+        .doesNotContain("symptom");
+  }
+
   @Test
   void controlCharacters_areEscaped() {
     assertThat(screen("1.1", "System.out.println(\"\\033[2J\");", "throw new Error(\"a\\0\");"))
@@ -147,6 +156,8 @@ class NoviceMistakesTest {
     "return size();, which object",
     "return new java.util.ArrayList<String>().size;, add ()",
     "return at(0).next;, has no members",
+    "return at();, order and types",
+    "return java.util.OptionalLong.of(java.util.OptionalLong.empty());, getAsLong()",
     "return null;, a primitive",
     "return at(0) == null ? 0 : 1;, a primitive",
     "int found; return found;, every path"

@@ -73,7 +73,10 @@ public final class Story {
     } else if (run.learners() && !exercise.id().isEmpty()) {
       lines.addAll(signpost.ownerRow());
       lines.add(Layout.row("read", run.module() + "/" + lesson.of(signpost.target()).place()));
-      lines.addAll(signpost.hintRow());
+      // The test's hint may concern another method than the one that the advice names.
+      if (check.story().stream().noneMatch(Story::isAdvice)) {
+        lines.addAll(signpost.hintRow());
+      }
     }
     if (!layers.mine().isEmpty()) {
       lines.add(
