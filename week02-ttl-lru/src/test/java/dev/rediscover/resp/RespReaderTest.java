@@ -31,6 +31,9 @@ import org.junit.jupiter.api.Timeout;
 @SeeHint(2)
 class RespReaderTest {
   private static final String SET = frame("SET", "key", "value");
+  private static final String RESUMES =
+      "readArray resumes a partial command: it reads a count only if wordsLeft is 0 and a length "
+          + "only if wordLength is UNKNOWN, and returns false until the bytes have arrived";
 
   @Test
   void next_aWholeCommand_givesItsWords() {
@@ -46,7 +49,7 @@ class RespReaderTest {
   void next_aCommandInTwoPieces_isTheSameWhereverItIsCut() {
     ParserStates.explainArrays();
     for (int at = 1; at < SET.length(); at++) {
-      rule("a partial command is kept until the rest arrives")
+      rule(RESUMES)
           .did("feed " + Show.show(SET.substring(0, at)), "feed " + Show.show(SET.substring(at)))
           .expect(parsed("SET", "key", "value"))
           .got(cut(latin1(SET), RespLimits.DEFAULT, at));
@@ -56,7 +59,7 @@ class RespReaderTest {
   @Test
   void next_aCommandByteByByte_isTheSame() {
     ParserStates.explainArrays();
-    rule("a partial command is kept until the rest arrives")
+    rule(RESUMES)
         .did("feed " + Show.show(SET) + " in " + SET.length() + " pieces of one byte")
         .expect(parsed("SET", "key", "value"))
         .got(byteByByte(SET));
