@@ -43,7 +43,8 @@ step java lint
   tests workshop/rooms SlowTestListTest CiSoakTest
 
 step server server
-  paths "${server[@]}" final embedded plugin-api benchmark examples serve serve.cmd compare
+  paths "${server[@]}" final embedded plugin-api benchmark examples
+  paths serve serve.cmd course compare distribution/src/archive/bin '*/gradescope/grader.sh'
   runs install_page_tests test_io_threads
   tests {final,embedded,plugin-api,benchmark}/src
 
