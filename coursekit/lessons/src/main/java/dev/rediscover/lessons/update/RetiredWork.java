@@ -157,7 +157,8 @@ public final class RetiredWork {
 
   /// Adds the retired and shared classes to the learner's sources, which are keyed by path.
   public static void addClasses(Git git, UnaryOperator<String> read, Map<String, String> sources) {
-    for (String path : git.pipe("", "ls-files", "--", "*retired/*", SHARED).lines().toList()) {
+    // Not pipe: the updater of 1.3.0 can load this class after its merge, beside its own Git class.
+    for (String path : git.run("ls-files", "--", "*retired/*", SHARED).text().lines().toList()) {
       String own = ownPath(path);
       if (isMoved(path) && !sources.containsKey(MovedSource.given(own))) {
         sources.computeIfAbsent(own, _ -> read.apply(path));
