@@ -209,7 +209,7 @@ class LineConnectionTest {
 
   @Test
   void oversizedLine_earlierOnesAreAnswered_laterOnesAreNotRun() throws IOException {
-    String tooLong = "SET a " + "x".repeat(LineReader.LINE_BYTES_MAX);
+    String tooLong = "SET a x".repeat(LineReader.LINE_BYTES_MAX);
     rule("an oversized line gets an error reply, then the connection is closed")
         .did("SET a 1", "a line of 65542 bytes", "SET a 2")
         .expect("+OK\r\n-ERR Protocol error: too big inline request\r\n")

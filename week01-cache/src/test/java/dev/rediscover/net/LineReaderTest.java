@@ -221,8 +221,8 @@ class LineReaderTest {
     }
     rule("every line is returned, however many preceded it")
         .did("limit 100 bytes", "100,000 times PING")
-        .expect(100_000)
-        .got(lines, "lines");
+        .expect(100_000, "lines")
+        .got(lines);
     rule("fill reclaims consumed bytes by compacting the buffer before it grows it")
         .did("limit 100 bytes", "100,000 times PING")
         .expectThat("at most 101 bytes", Integer.class, bytes -> bytes <= 101)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /// run, one after the other, until one of them gives what no order of whole calls gives.
 @Exercise("1.5")
 @Step(1)
+@SeeHint(2)
 class CheckThenActTest {
   /// What each of the two threads does, once.
   public static class Race {

@@ -10,6 +10,7 @@ import dev.rediscover.lessons.StarterField;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -126,7 +127,8 @@ final class CheckedSteps {
         && field(dict, "moved") instanceof Integer moved) {
       for (int hash = -old.length; hash < 2 * old.length; hash++) {
         int bucket = Math.floorMod(hash, old.length);
-        if (dict.bucketArrayHolding(hash) != (bucket < moved ? field(dict, "buckets") : old)) {
+        Object expected = bucket < moved ? field(dict, "buckets") : old;
+        if (!Objects.equals(expected, dict.bucketArrayHolding(hash))) {
           lookAt(
               "Dict.tableOf chose the wrong array for old bucket "
                   + bucket

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ import net.jqwik.api.state.Action;
 import net.jqwik.api.state.ActionChain;
 
 /// Any changes, made to a table and to a TreeMap: they must agree after each of them.
+@SeeHint(3)
 class DictProperties {
   @Exercise("1.1")
   @Property(tries = 200, afterFailure = AfterFailureMode.PREVIOUS_SEED)

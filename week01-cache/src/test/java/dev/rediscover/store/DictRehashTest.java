@@ -19,21 +19,20 @@ import org.junit.jupiter.api.Test;
 /// A table that grows and shrinks bit by bit.
 @Exercise(value = "1.2", points = 4)
 @SmallTests
-@SeeHint(2)
+@SeeHint(3)
 class DictRehashTest {
   /// One bucket that is moved, and ten empty ones that are passed over.
   private static final int BUCKETS_A_STEP = 11;
 
   @Test
-  @SeeHint(3)
   void insert_manyKeys_growsTheTable() {
     Dict dict = growing();
     fill(dict, 0, 10_000);
     finish(dict);
     rule("the bucket count doubles when the load factor reaches 1")
         .did("insert 10000 keys into a table of 4 buckets", "rehash until nothing is left to do")
-        .expect(16_384)
-        .got(dict.bucketCount(), "buckets");
+        .expect(16_384, "buckets")
+        .got(dict.bucketCount());
     rule("chains are short at a load factor of at most 1")
         .did("insert 10000 keys", "the longest chain")
         .expectThat("at most 12 entries", Integer.class, longest -> longest <= 12)
@@ -42,7 +41,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(1)
   void insert_theKeyThatIsTooMany_beginsAndMovesNothing() {
     Dict dict = growing();
     fill(dict, 0, 1000);
@@ -59,7 +57,6 @@ class DictRehashTest {
 
   @LargeTest
   @Test
-  @SeeHint(3)
   void insert_whileTheTableGrows_movesAFewBucketsEachTime() {
     Dict dict = growing();
     for (int i = 0; i < 20_000; i++) {
@@ -82,7 +79,6 @@ class DictRehashTest {
 
   @LargeTest
   @Test
-  @SeeHint(3)
   void find_atEveryMomentOfGrowing_findsEveryKey() {
     Dict dict = growing();
     for (int i = 0; i < 600; i++) {
@@ -98,7 +94,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(3)
   void remove_anyKeyWhileTheTableGrows_leavesTheOthers() {
     for (int inserted = 65; inserted < 100; inserted++) {
       Dict dict = growing();
@@ -172,7 +167,6 @@ class DictRehashTest {
 
   @LargeTest
   @Test
-  @SeeHint(3)
   void rehash_overManyEmptyBuckets_takesSmallSteps() {
     Dict dict = growing();
     fill(dict, 0, 40_000);
@@ -220,7 +214,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(1)
   void rehash_whenNobodyChangesAnything_finishes() {
     Dict dict = growing();
     fill(dict, 0, 1025);
@@ -247,7 +240,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(3)
   void handles_whileTheTableGrowsAndShrinks_nameTheSameKeys() {
     var random = new Random(7);
     Dict dict = growing();
@@ -266,7 +258,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(3)
   void clear_whileTheTableGrows_startsAnew() {
     Dict dict = growing();
     long empty = dict.usedBytes();
@@ -304,7 +295,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(1)
   void rehash_withZeroSteps_reportsWhetherGrowthIsDue() {
     for (int keys = 0; keys <= 4; keys++) {
       Dict dict = growing();
@@ -317,7 +307,6 @@ class DictRehashTest {
   }
 
   @Test
-  @SeeHint(1)
   void rehash_untilItReturnsFalse_shrinksAnEmptyTableToBucketsMin() {
     for (int keys = 20; keys <= 300; keys += 7) {
       Dict dict = growing();

@@ -34,6 +34,7 @@ class DictScanTest {
   /// Far more calls than any of these tables has buckets.
   private static final int CALLS_MAX = 100_000;
 
+  private static final String NONE_MISSING = "no key is missing";
   private static final String SEEN =
       "a key that is present throughout a scan is returned at least once";
 
@@ -72,22 +73,20 @@ class DictScanTest {
   }
 
   /// The first few keys that the scan did not return.
-  private static List<String> missing(Set<String> keys, List<String> shown) {
+  private static String missing(Set<String> keys, List<String> shown) {
     Set<String> rest = new HashSet<>(keys);
     shown.forEach(rest::remove);
     List<String> sorted = new ArrayList<>(rest);
     Collections.sort(sorted);
-    return sorted.subList(0, Math.min(5, sorted.size()));
+    return sorted.isEmpty() ? NONE_MISSING : "missing: " + sorted.stream().limit(5).toList();
   }
 
   @Test
-  @SeeHint(2)
   void scan_anEmptyTable_showsNothing() {
     rule("a scan of an empty table returns no keys").expect(List.of()).got(scan(growing()));
   }
 
   @Test
-  @SeeHint(1)
   void scan_aTableAtRest_showsEachKeyOnce() {
     for (int size : new int[] {1, 3, 4, 10, 100, 5000}) {
       Dict dict = growing();
@@ -100,7 +99,7 @@ class DictScanTest {
           rule("scan visits every entry in the chain of the cursor's bucket before it "
                   + "advances, so a full scan returns each key exactly once")
               .did("insert " + size + " keys");
-      check.did("scan until cursor 0").expect(List.of(), "no key is missing");
+      check.did("scan until cursor 0").expect(NONE_MISSING);
       check.got(missing(keys(0, size), shown));
       check.expect(size, "keys returned").got(shown.size());
     }
@@ -154,7 +153,7 @@ class DictScanTest {
               .did(
                   "insert 1026 keys",
                   "rehash(" + steps + "), " + dict.bucketsLeft() + " old buckets left");
-      check.did("scan until cursor 0").expect(List.of(), "no key is missing");
+      check.did("scan until cursor 0").expect(NONE_MISSING);
       check.got(missing(keys(0, 1026), shown));
       check.expect(1026, "keys returned").got(shown.size());
     }
@@ -182,7 +181,7 @@ class DictScanTest {
                 next[0] = to;
               });
       check.did("scan; after each call insert " + each + " keys, up to key:" + (last - 1));
-      check.expect(List.of(), "no key is missing").got(missing(keys(0, stay), shown));
+      check.expect(NONE_MISSING).got(missing(keys(0, stay), shown));
     }
   }
 
@@ -210,7 +209,7 @@ class DictScanTest {
               });
       check.did(
           "scan; after each call remove " + each + " keys, but not key:0 to key:" + (stay - 1));
-      check.expect(List.of(), "no key is missing").got(missing(keys(0, stay), shown));
+      check.expect(NONE_MISSING).got(missing(keys(0, stay), shown));
     }
   }
 
@@ -239,7 +238,7 @@ class DictScanTest {
                 }
                 rehash(dict, random.nextInt(3));
               });
-      check.expect(List.of(), "no key is missing").got(missing(keys(0, stay), shown));
+      check.expect(NONE_MISSING).got(missing(keys(0, stay), shown));
     }
   }
 
@@ -257,7 +256,6 @@ class DictScanTest {
   }
 
   @Test
-  @SeeHint(2)
   void scan_aCursorThatNobodyGaveOut_isTakenAllTheSame() {
     Dict dict = growing();
     fill(dict, 0, 100);
@@ -278,7 +276,6 @@ class DictScanTest {
   }
 
   @Test
-  @SeeHint(2)
   void scan_ofEightBuckets_returnsTheCursorsInReverseBinaryOrder() {
     Dict dict = Tables.fixed(8);
     long[] order = {0, 4, 2, 6, 1, 5, 3, 7, 0};
@@ -308,7 +305,7 @@ class DictScanTest {
                   step + " times rehash(1)",
                   "scan until cursor 0");
       List<String> shown = scan(dict, check, call -> {});
-      check.expect(List.of(), "no key is missing").got(missing(keys(0, 32), shown));
+      check.expect(NONE_MISSING).got(missing(keys(0, 32), shown));
       check.expect(32, "keys returned").got(shown.size());
       rule("scan masks the cursor during a rehash too")
           .did("a shrink is in progress", "scan(-1), which names the last bucket")

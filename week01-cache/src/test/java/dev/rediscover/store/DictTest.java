@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 @SeeHint(3)
 class DictTest {
   @Test
-  @SeeHint(1)
   void find_inAnEmptyTable_findsNothing() {
     rule("find returns NONE for a missing key")
         .did("find apple")
@@ -40,7 +39,6 @@ class DictTest {
   }
 
   @Test
-  @SeeHint(1)
   void insert_oneKey_isFoundWithItsValue() {
     Dict dict = fixed(4);
     int handle = insert(dict, "apple", "red");
@@ -56,7 +54,6 @@ class DictTest {
   }
 
   @Test
-  @SeeHint(1)
   void find_equalBytesInAnotherArray_findsTheRecord() {
     Dict dict = fixed(4);
     int handle = insert(dict, "apple", "red");
@@ -80,7 +77,6 @@ class DictTest {
   }
 
   @Test
-  @SeeHint(1)
   void find_aPrefixOrALongerKey_findsNothing() {
     Dict dict = fixed(1);
     insert(dict, "apple", "red");
@@ -93,7 +89,6 @@ class DictTest {
   }
 
   @Test
-  @SeeHint(1)
   void find_theSameTextOfOtherBytes_findsNothing() {
     // Neither is UTF-8: decoded, both are one replacement character.
     Dict dict = fixed(1);
@@ -106,7 +101,6 @@ class DictTest {
   }
 
   @Test
-  @SeeHint(1)
   void find_twoKeysOfEqualHash_tellsThemApart() {
     String[] keys = Tables.twoKeysOfOneHash();
     Dict dict = fixed(4);
@@ -130,7 +124,6 @@ class DictTest {
   }
 
   @Test
-  @SeeHint(1)
   void insert_manyKeysIntoOneBucket_findsEach() {
     Dict dict = fixed(1);
     Tables.fill(dict, 0, 100);

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.BeforeEach;
 
 /// A keyspace whose hooks record their notifications, and checks of its key `a`.
 abstract class KeyspaceFixture {
+  private static final String ON_DELETE =
+      "the hooks are notified exactly once: delete uses peek, and leaves all notifications to "
+          + "the keyspace's remove(handle, Removal.DELETED)";
   private static final String IN_STEP =
       "the hooks are notified exactly once: each find reports touched, peek and exists do not, "
           + "and each successful write ends with listener.changed(key)";
@@ -36,7 +39,10 @@ abstract class KeyspaceFixture {
   }
 
   void heard(String did, String... lines) {
-    rule(IN_STEP).did(did).expect(Arrays.asList(lines)).got(journal.take());
+    rule(did.startsWith("DEL") ? ON_DELETE : IN_STEP)
+        .did(did)
+        .expect(Arrays.asList(lines))
+        .got(journal.take());
   }
 
   /// Stores "7" under `a` with the deadline 100, and empties the journal.

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import java.util.TreeMap;
 import net.jqwik.api.AfterFailureMode;
@@ -24,6 +25,7 @@ import net.jqwik.api.state.ActionChain;
 /// Any commands, given to a keyspace and to a TreeMap: they must agree after each of them.
 @Exercise("1.4")
 @Step(4)
+@SeeHint(3)
 class KeyspaceProperties {
   @Property(tries = 300, afterFailure = AfterFailureMode.PREVIOUS_SEED)
   void commands_inAnyOrder_doWhatTheyDoToATreeMap(@ForAll("commands") ActionChain<Both> chain) {

@@ -22,10 +22,11 @@ import org.junit.jupiter.api.Test;
 @Exercise("1.4")
 @Step(4)
 @SmallTests
-@SeeHint(5)
+@SeeHint(3)
 class KeyspaceSeamsTest extends KeyspaceFixture {
   @Test
   @Step(2)
+  @SeeHint(4)
   void put_aNewKeyAndAnOldOne_tellsOfTheInsertOrTheUse_andOfTheChange() {
     put("a", "1");
     heard("SET a 1, a new key", "added a", "changed a");
@@ -60,6 +61,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void get_andExists_tellOfAUseOrNot() {
     put("a", "1");
     journal.take();
@@ -222,6 +224,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(3)
+  @SeeHint(2)
   void aHandleThatIsUsedAgain_inheritsNothing() {
     int old = put("a", "1");
     keyspace.setDeadlineMillis(old, 100);
@@ -243,6 +246,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void renameAndCopy_takeTheDeadlineAlong() {
     put("a", "1");
     put("b", "2");
@@ -263,6 +267,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void clear_tellsOnceAndLeavesNothing() {
     put("a", "1");
     put("b", "2");
@@ -281,6 +286,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void eviction_pluggedInLate_isToldOfEveryKey() {
     var full = new Keyspace(Tables.growing());
     full.put(slice("a"), slice("1"));
@@ -294,6 +300,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(2)
+  @SeeHint(4)
   void scanAndRandom_neverShowADeadKey() {
     Check check = rule("no command returns an expired key");
     for (int i = 0; i < 100; i++) {
@@ -330,6 +337,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void get_anExpiredKey_findsNothingAndRemovesIt() {
     keyspace.setDeadlineMillis(put("a", "7"), 100);
     deadlines.nowMillis = 101;
@@ -458,7 +466,6 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
   }
 
   @Test
-  @SeeHint(3)
   void appendAndSetRange_ofAnyKey_notifyOnceAfterTheWrite() {
     keyspace.append(slice("b"), slice("x"));
     heard("APPEND b x, a new key", "added b", "changed b");
@@ -502,6 +509,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
 
   @Test
   @Step(1)
+  @SeeHint(1)
   void put_anEmptyOrUnchangedValue_isStillAWrite() {
     overwrites("", false, value -> keyspace.put(slice("a"), value));
   }
@@ -569,7 +577,6 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
   }
 
   @Test
-  @SeeHint(3)
   void appendAndSetRange_thatWriteAllOrNoNewBytes_areStillWritesInPlace() {
     keyspace.limitStrings(2);
     String[][] cases = {

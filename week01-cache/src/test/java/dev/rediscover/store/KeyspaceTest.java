@@ -157,8 +157,7 @@ class KeyspaceTest {
   @Step(3)
   @SeeHint(2)
   void incrBy_whatIsNoNumber_failsAndChangesNothing() {
-    lookAt(
-        "Keyspace.incrBy: if Numbers.parseLong is empty, throw " + "StoreException.notAnInteger()");
+    lookAt("Keyspace.incrBy: if Numbers.parseLong is empty, throw StoreException.notAnInteger()");
     String[] texts = {
       "",
       "abc",
@@ -258,7 +257,7 @@ class KeyspaceTest {
     for (int i = 1; i < 5000; i++) {
       keyspace.append(slice("log"), piece);
     }
-    rule("APPEND extends the value in place with resizeValue and does not copy it each " + "time")
+    rule("APPEND extends the value in place with resizeValue and does not copy it each time")
         .did("5000 times: APPEND log, 100 bytes, which is half a megabyte in the end")
         .expectThat("less than 8 MiB allocated", Long.class, bytes -> bytes < 8 << 20)
         .got(threads.getCurrentThreadAllocatedBytes() - before, "bytes allocated");

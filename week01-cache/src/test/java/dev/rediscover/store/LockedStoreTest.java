@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @Exercise(value = "1.5", points = 2)
 @Step(2)
-@SeeHint(1)
+@SeeHint(2)
 class LockedStoreTest extends StoreContract {
   private static final List<Act> STEP_1 = List.of(Act.GET, Act.SET, Act.DEL, Act.DBSIZE);
 
@@ -28,7 +28,6 @@ class LockedStoreTest extends StoreContract {
 
   @Test
   @Step(1)
-  @SeeHint(2)
   void get_ofOneKey_returnsOnlyItsValue() {
     checkGetOfOneKey();
   }
@@ -80,11 +79,13 @@ class LockedStoreTest extends StoreContract {
 
   @Test
   @Step(1)
-  @SeeHint(2)
   void getSetDeleteAndSize_byOneThread_answerAsAMap() {
     LockedStore store = newStore();
     var check = rule("get, set, delete and size delegate to the keyspace");
-    check.did("GET n").expect(true, "null for a missing key").got(store.get(Act.KEY) == null);
+    rule("get returns null if keyspace.get returns false")
+        .did("GET n, a missing key")
+        .expect(null)
+        .got(store.get(Act.KEY));
     store.set(Act.KEY, Act.bytes(""));
     check.did("SET n \"\"", "GET n").expect(new byte[0]).got(store.get(Act.KEY));
     check.did("size").expect(1L).got((long) store.size());

@@ -199,7 +199,7 @@ class ModelCheckTest {
   @Test
   @Exercise("1.5")
   @Step(3)
-  @SeeHint(2)
+  @SeeHint(3)
   void readWriteStore_everyOrder_isOneOfWholeCalls() throws Exception {
     check(
         new ReadWrite(),

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 @Exercise("1.5")
 @Step(3)
-@SeeHint(1)
+@SeeHint(3)
 class ReadWriteStoreTest extends StoreContract {
   @Override
   Store newStore() {
@@ -22,13 +22,11 @@ class ReadWriteStoreTest extends StoreContract {
   }
 
   @Test
-  @SeeHint(2)
   void get_ofOneKey_returnsOnlyItsValue() {
     checkGetOfOneKey();
   }
 
   @Test
-  @SeeHint(3)
   void aWriter_anyoneElseInside_waits() {
     for (Act first : Act.values()) {
       for (Act second : Act.values()) {
@@ -46,7 +44,6 @@ class ReadWriteStoreTest extends StoreContract {
   }
 
   @Test
-  @SeeHint(3)
   void aReader_anotherReaderInside_goesAhead() {
     for (Act second : Act.values()) {
       if (second.onlyReads()) {

@@ -17,7 +17,7 @@ import net.jqwik.api.Provide;
 
 /// The list against Java's own `LinkedHashMap` in the order of access.
 @Exercise("2.4")
-@SeeHint(2)
+@SeeHint(3)
 class ExactLruProperties {
   private enum Kind {
     SET,

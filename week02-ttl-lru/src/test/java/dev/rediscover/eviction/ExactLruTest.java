@@ -22,8 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Exercise(value = "2.4", points = 2)
 @SmallTests
-@SeeHint(2)
+@SeeHint(3)
 class ExactLruTest {
+  private static final String LINKED =
+      "pushFirst sets both links of its record, and unlink updates both neighbors or ends";
   private static final String TOUCHED = "touched (unlink, then pushFirst)";
 
   private final Cache cache = new Cache();
@@ -34,7 +36,7 @@ class ExactLruTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(4)
   void victim_noUse_isTheFirstInserted() {
     set("a");
     set("b");
@@ -94,7 +96,6 @@ class ExactLruTest {
   }
 
   @Test
-  @SeeHint(3)
   void set_overAnOldValue_makesItTheNewest() {
     set("a");
     set("b");
@@ -158,7 +159,7 @@ class ExactLruTest {
     cache.keyspace.clear();
 
     rule("an empty keyspace has no victim").did("SET a", "FLUSHDB").expect(null).got(victim());
-    lru.checkInvariants();
+    rule(LINKED).did("check the links").holds(lru::checkInvariants);
   }
 
   @Test
@@ -214,11 +215,10 @@ class ExactLruTest {
         .did("SET a", "SET b", "SET c", "RENAME a b")
         .expect(List.of("b", "c"))
         .got(order());
-    lru.checkInvariants();
+    rule(LINKED).did("check the links").holds(lru::checkInvariants);
   }
 
   @Test
-  @SeeHint(3)
   void plugIn_keysThatAreThere_areOnTheList() {
     var other = new Cache();
     other.set("a");
@@ -236,7 +236,6 @@ class ExactLruTest {
   }
 
   @Test
-  @SeeHint(3)
   void plugIn_recordsWithTheLinksOfAnEarlierList_overwritesBoth() {
     set("a");
     set("b");
@@ -252,7 +251,6 @@ class ExactLruTest {
   }
 
   @Test
-  @SeeHint(3)
   void use_afterAnotherPolicy_knowsTheUsesBefore() {
     var cache = new Cache();
     var limit = new MemoryLimit(cache.keyspace::usedBytes, cache.clock, new Random(1));
@@ -265,7 +263,7 @@ class ExactLruTest {
     }
     limit.use(EvictionPolicy.ALLKEYS_LRU, EvictionSettings.DEFAULT.withExactLru(true));
     ExactLru lru = (ExactLru) limit.evictionOf(cache.keyspace);
-    lru.checkInvariants();
+    rule(LINKED).did("check the links").holds(lru::checkInvariants);
     var order = new ArrayList<String>();
     for (int i = 0; i < 100; i++) {
       order.add(cache.key(lru.victim()));
@@ -288,7 +286,6 @@ class ExactLruTest {
   }
 
   @Test
-  @SeeHint(3)
   void idleSeconds_countFromTheLastUse() {
     int a = cache.set("a");
     set("b");

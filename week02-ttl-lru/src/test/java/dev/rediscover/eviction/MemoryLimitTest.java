@@ -57,7 +57,6 @@ class MemoryLimitTest {
 
   @LargeTest
   @Test
-  @SeeHint(1)
   void makeRoom_noLimit_isAlwaysEnough() {
     limit.use(EvictionPolicy.ALLKEYS_RANDOM, EXACT);
     cache.set("a");
@@ -71,7 +70,6 @@ class MemoryLimitTest {
   }
 
   @Test
-  @SeeHint(1)
   void makeRoom_exactlyTheLimit_isEnough() {
     limit.use(EvictionPolicy.ALLKEYS_RANDOM, EXACT);
     cache.set("a");
@@ -86,15 +84,15 @@ class MemoryLimitTest {
     limit.makeRoom();
     lookAt(
         cache.keyspace.size() == 0
-            ? "MemoryLimit.makeRoom must read usedBytes.getAsLong() again after each "
-                + "evictOne, which removes only one key"
-            : "nothing was evicted: makeRoom must call evictOne, which must skip "
+            ? "too much was evicted: each round of MemoryLimit.makeRoom removes one key, "
+                + "and then reads usedBytes.getAsLong() again"
+            : "nothing was evicted: MemoryLimit.makeRoom must call evictOne, which must skip "
                 + "databases that offer NONE, accept a victim of any rank, even 0, and remove "
                 + "it");
     rule("eviction stops as soon as usage is at or below the limit")
         .did("SET a", "maxmemory = used memory", "SET b, just as large", "makeRoom()")
-        .expect(1)
-        .got(cache.keyspace.size(), "keys left");
+        .expect(1, "keys left")
+        .got(cache.keyspace.size());
   }
 
   @Test
@@ -126,7 +124,6 @@ class MemoryLimitTest {
   }
 
   @Test
-  @SeeHint(1)
   void makeRoom_noeviction_saysThereIsNone() {
     cache.set("a");
     cache.set("b", 1_000_000);
@@ -161,7 +158,6 @@ class MemoryLimitTest {
   }
 
   @Test
-  @SeeHint(1)
   void makeRoom_nothingLeft_saysThereIsNone() {
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     cache.set("a");
@@ -297,7 +293,6 @@ class MemoryLimitTest {
   }
 
   @Test
-  @SeeHint(1)
   void makeRoom_farAboveTheLimit_doesABoundedAmountOfWork() {
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     for (int i = 0; i < 3_000; i++) {
@@ -326,7 +321,6 @@ class MemoryLimitTest {
   }
 
   @Test
-  @SeeHint(1)
   void makeRoom_beforeEachWrite_keepsTheKeyJustWritten() {
     limit.use(EvictionPolicy.ALLKEYS_LRU, EXACT);
     cache.set("k0");
@@ -426,7 +420,6 @@ class MemoryLimitTest {
   }
 
   @Test
-  @SeeHint(1)
   void makeRoom_afterTheLastAllowedRemoval_checksUsageAgain() {
     for (int left = 1; left <= 2; left++) {
       var db = new Cache(clock);

@@ -4,12 +4,14 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 @Exercise("2.5")
 @SmallTests
+@SeeHint(2)
 class RandomEvictionTest {
   private final Cache cache = new Cache();
   private int usesHeard;

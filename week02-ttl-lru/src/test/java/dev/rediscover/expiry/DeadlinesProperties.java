@@ -21,7 +21,7 @@ import net.jqwik.api.Provide;
 /// A keyspace with deadlines against a map that a beginner could write.
 @Exercise("2.1")
 @Step(3)
-@SeeHint(2)
+@SeeHint(6)
 class DeadlinesProperties {
   private enum Kind {
     SET,

@@ -305,7 +305,8 @@ class DeadlinesTest {
     }
 
     db.deadlines.forEach(handle ->
-        rule("random() picks uniformly among the records that have a deadline")
+        rule("random returns the handle at a uniformly random index of the list")
+            .did("4 of 1,004 keys have a deadline", "count handle " + handle + " in 4,000 picks")
             .expectThat("800 to 1200 times", Integer.class, n -> n >= 800 && n <= 1200)
             .got(hits[handle]));
   }

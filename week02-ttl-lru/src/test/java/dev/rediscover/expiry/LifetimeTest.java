@@ -48,11 +48,11 @@ class LifetimeTest {
     db.set("grape");
     db.changes.clear();
 
-    rule("limit stores a deadline that is after nowMillis, if options.allow returns " + "true")
+    rule("limit stores a deadline that is after nowMillis, if options.allow returns true")
         .did("SET grape …", "PEXPIREAT grape now+100")
         .expect(Outcome.DEADLINE_SET)
         .got(limit(NOW + 100, "NONE"));
-    rule("limit stores deadlineMillis unchanged, because it is already an absolute " + "time")
+    rule("limit stores deadlineMillis unchanged, because it is already an absolute time")
         .expect(NOW + 100)
         .got(Lifetime.deadlineMillis(db.keyspace, GRAPE));
     rule("the deadline is set through the keyspace, which notifies its listener")
@@ -87,16 +87,16 @@ class LifetimeTest {
 
     rule("EXPIRE counts as exactly one access")
         .did("SET grape …", "PEXPIREAT grape now+100")
-        .expect(1)
-        .got(uses[0], "accesses");
+        .expect(1, "accesses")
+        .got(uses[0]);
     remaining();
-    rule("TTL does not count as an access").did("PTTL grape").expect(1).got(uses[0], "accesses");
+    rule("TTL does not count as an access").did("PTTL grape").expect(1, "accesses").got(uses[0]);
 
     limit(NOW + 200, "NX");
     rule("a forbidden EXPIRE counts as an access too")
         .did("PEXPIREAT grape now+100", "PEXPIREAT grape now+200 NX")
-        .expect(2)
-        .got(uses[0], "accesses");
+        .expect(2, "accesses")
+        .got(uses[0]);
   }
 
   @ParameterizedTest

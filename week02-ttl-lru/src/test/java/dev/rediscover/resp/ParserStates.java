@@ -64,7 +64,12 @@ final class ParserStates {
 
   private static void explain(State state, int calls, String duty) {
     String input = COMMAND.substring(0, state.bytes());
-    String advice = duty + "; after " + Show.show(input) + ", ";
+    String advice =
+        "in RespReader.readArray or a method that it calls: "
+            + duty
+            + "; after "
+            + Show.show(input)
+            + ", ";
     var reader = new RespReader(RespLimits.DEFAULT);
     var words = new Words();
     reader.feed(Feeding.latin1(input), 0, input.length());
@@ -90,17 +95,19 @@ final class ParserStates {
       reader.feed(Feeding.latin1("##PI"), 2, 4);
       reader.next(words);
       if (field(reader, "looked") instanceof Integer looked && looked > 2) {
-        lookAt("find must store in looked a number of bytes from at, not an index");
+        lookAt("RespReader.find must store in looked a number of bytes from at, not an index");
       }
       reader.release();
       reader.feed(Feeding.latin1("NG\n"), 0, 3);
       if (!reader.next(words) || reader.pendingBytes() != 0) {
-        lookAt("readInline must split a complete line, move at past its \\n and return true");
+        lookAt(
+            "RespReader.readInline must split a whole line, move at past its \\n and return true");
       }
-      compare(reader, "looked", 0, "readInline must reset looked after a complete line; ");
+      compare(
+          reader, "looked", 0, "RespReader.readInline must reset looked after a complete line; ");
     } catch (ProtocolException | IndexOutOfBoundsException thrown) {
       lookAt(
-          "readInline failed on a valid line in two reads: it must return false on "
+          "RespReader.readInline failed on a valid line in two reads: it must return false on "
               + "NOT_YET, and throw only if split returns false");
     }
   }

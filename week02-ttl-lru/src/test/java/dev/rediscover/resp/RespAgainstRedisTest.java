@@ -7,7 +7,9 @@ import static dev.rediscover.resp.Feeding.text;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.Wire;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Ours answers PING and ECHO as Redis does; that is enough to see which words arrived.
 @Exercise("2.8")
 @Step(2)
+@SeeHint(4)
 class RespAgainstRedisTest {
   @RegisterExtension static final RealRedis REDIS = new RealRedis();
   @RegisterExtension static final RealRedis LOCKED = new RealRedis("--requirepass", "secret");
@@ -84,6 +87,7 @@ class RespAgainstRedisTest {
   private static final List<String> STRANGERS =
       List.of("*11\r\n", "*1\r\n$16385\r\n", "*1\r\n$600000000\r\n", "*3000000000\r\n");
 
+  @LargeTest
   @Test
   void replies_toOddAndBrokenInput_areThoseOfRedis() {
     for (String input : INPUTS) {
@@ -94,6 +98,7 @@ class RespAgainstRedisTest {
     }
   }
 
+  @LargeTest
   @Test
   void replies_toAStranger_areThoseOfRedis() {
     for (String input : STRANGERS) {

@@ -150,7 +150,7 @@ class RespReaderInlineTest {
 
   @Test
   void next_completeLines_areNotCopied() {
-    byte[] bytes = Feeding.latin1(("GET " + "k".repeat(1_000) + "\r\n").repeat(100));
+    byte[] bytes = Feeding.latin1(("GET k".repeat(1_000) + "\r\n").repeat(100));
     var reader = new RespReader(RespLimits.DEFAULT);
     var words = new Words();
     Runnable batch =

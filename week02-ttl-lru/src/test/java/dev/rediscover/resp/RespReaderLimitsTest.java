@@ -234,7 +234,7 @@ class RespReaderLimitsTest {
     reader.limits(RespLimits.DEFAULT);
     reader.next(words);
     came.add(texts(words));
-    rule("the current limits are read for each command, so AUTH lifts them for the next " + "one")
+    rule("the current limits are read for each command, so AUTH lifts them for the next one")
         .did(
             "feed AUTH secret and a command of eleven arguments at once",
             "next",
@@ -321,7 +321,7 @@ class RespReaderLimitsTest {
             reader.release();
           }
         });
-    rule("release does not copy bytes that are already at the front of the reader's own " + "array")
+    rule("release does not copy bytes that are already at the front of the reader's own array")
         .did("feed the header of a 1 MiB argument, then 1023 reads of 1 KiB")
         .expectThat("less than 8 MiB allocated", Long.class, bytes -> bytes < 8 << 20)
         .got(allocated, "bytes allocated");

@@ -8,6 +8,7 @@ import static dev.rediscover.resp.Feeding.parsed;
 import static dev.rediscover.resp.Feeding.whole;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.Step;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import net.jqwik.api.Provide;
 /// Any commands, any bytes, cut in any way.
 @Exercise("2.8")
 @Step(2)
+@SeeHint(3)
 class RespReaderProperties {
   @Provide
   Arbitrary<List<List<String>>> commands() {

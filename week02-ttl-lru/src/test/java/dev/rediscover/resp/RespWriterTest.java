@@ -300,7 +300,8 @@ class RespWriterTest {
           writer.raw(new byte[] {'.'}, 0, 1);
         }
         var check =
-            rule("read array and size after room, which may send the buffer and reset size to 0")
+            rule("make room for all bytes first, and read array and size after room, "
+                    + "which may send the buffer and reset size to 0")
                 .did("a writer whose room(n) sends a full buffer and resets size")
                 .did(used + " times raw(\".\")", code)
                 .expect(used + " dots, " + reply);

@@ -51,6 +51,9 @@ import org.junit.platform.launcher.TestPlan;
 public final class BoardListener implements TestExecutionListener {
   private static final Logger JQWIK = Logger.getLogger("net.jqwik");
 
+  /// Its warnings suggest changes to the test, which a learner must not make.
+  private static final Logger SHRINKER = Logger.getLogger("net.jqwik.engine.properties.shrinking");
+
   /// The checks by the id of their method, in the order of the plan.
   private final Map<String, CheckResult> checks = new LinkedHashMap<>();
 
@@ -77,6 +80,7 @@ public final class BoardListener implements TestExecutionListener {
     this.folder = folder;
     classPoints = ClassPoints.beside(folder);
     JQWIK.setLevel(Level.WARNING);
+    SHRINKER.setLevel(Level.SEVERE);
   }
 
   /// Does before a run what its board needs of the module's other tests. They are loaded by the thread's

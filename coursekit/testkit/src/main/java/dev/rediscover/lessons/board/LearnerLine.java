@@ -6,6 +6,7 @@ import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,6 +56,9 @@ record LearnerLine(StackTraceElement frame, String code, boolean callsGivenCode)
           "a bad argument on this line, or a missing call or check before it";
       case NullPointerException _ -> "a value on this line that can be null";
       case IndexOutOfBoundsException _ -> "an index that is negative, or not below the length";
+      case IllegalMonitorStateException _ -> "a lock that this thread does not hold on this line";
+      case NoSuchElementException _ -> "a missing check for an empty result before this line";
+      case ArithmeticException _ -> "an overflow that is not caught, or a division by zero";
       default -> "";
     };
   }

@@ -55,6 +55,18 @@ record Signpost(RunResult run, Lesson lesson, String exercise, CheckResult check
         .orElse(List.of());
   }
 
+  /// The row for the checklist of the first method in `suspects` that has one on the check's page.
+  /// The hints of the check's own step take precedence.
+  Optional<String> checklistRow(String suspects) {
+    if (!run.learners() || check.isRetired || !lesson.has(exercise) || owner().isPresent()) {
+      return Optional.empty();
+    }
+    return Checklists.find(suspects, Hints.of(run.folder(), lesson, own()))
+        .or(() -> Checklists.find(suspects, Hints.of(run.folder(), lesson, exercise)))
+        .flatMap(number -> hint(exercise, number))
+        .map(text -> Layout.row("hint", text));
+  }
+
   private Optional<String> hint(String id, int number) {
     if (number == 0 || !lesson.has(id)) {
       return Optional.empty();

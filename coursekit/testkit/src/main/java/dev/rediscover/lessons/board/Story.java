@@ -26,6 +26,9 @@ public final class Story {
   /// Leaves room for the shortest board on a screen of 30 rows.
   private static final int ROWS_MAX = 20;
 
+  private static final String NEEDLESS_THROW =
+      "the check that throws this error: it rejects valid input, or is given the wrong value";
+
   private final RunResult run;
   private final Lesson lesson;
   private final Layers layers;
@@ -67,14 +70,24 @@ public final class Story {
       details.add(new CheckFailed.Row("in", String.join("\n", frames)));
     }
     line.ifPresent(own -> details.addAll(own.rows(thrown)));
+    Optional<String> checklist = suspects(check).flatMap(signpost::checklistRow);
+    if (check.outcome() == Outcome.CRASHED && checklist.isPresent()) {
+      // The crash came before the rule was judged, and may have nothing to do with it.
+      details.replaceAll(row -> isRule(row) ? new CheckFailed.Row("testing", row.text()) : row);
+    }
+    if (check.outcome() == Outcome.CRASHED && isErrorReply(thrown)) {
+      details.add(new CheckFailed.Row("look for", NEEDLESS_THROW));
+    }
     lines.add(Layout.row("check", place(thrown, check)));
     if (check.isRetired) {
       lines.add(Layout.row("read", RetiredExercises.GUIDE));
     } else if (run.learners() && !exercise.id().isEmpty()) {
       lines.addAll(signpost.ownerRow());
       lines.add(Layout.row("read", run.module() + "/" + lesson.of(signpost.target()).place()));
-      // The test's hint may concern another method than the one that the advice names.
-      if (check.story().stream().noneMatch(Story::isAdvice)) {
+      if (checklist.isPresent()) {
+        lines.add(checklist.get());
+      } else if (check.story().stream().noneMatch(Story::isAdvice)) {
+        // With advice, the test's hint might concern another method.
         lines.addAll(signpost.hintRow());
       }
     }
@@ -108,6 +121,24 @@ public final class Story {
     }
     story.stream().filter(Story::isAdvice).forEach(all::add);
     return all;
+  }
+
+  /// A text that names the methods to check: the advice, or else the stack, innermost first.
+  private static Optional<String> suspects(CheckResult check) {
+    return check.story().stream()
+        .filter(Story::isAdvice)
+        .map(CheckFailed.Row::text)
+        .findFirst()
+        .or(() ->
+            frames(check.thrown(), Story::isUnderTest).stream()
+                .map(Story::sourceName)
+                .reduce((inner, outer) -> inner + " " + outer));
+  }
+
+  /// The course's exceptions that become error replies have no stack trace, and so no line.
+  private static boolean isErrorReply(Throwable thrown) {
+    return thrown.getStackTrace().length == 0
+        && thrown.getClass().getName().matches("dev\\.rediscover\\.(store|expiry|resp)\\..*");
   }
 
   private static boolean isAdvice(CheckFailed.Row row) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A sentence on the compile errors that everybody makes.
 final class Hint {
@@ -49,11 +50,55 @@ final class Hint {
           "variable .* might not have been initialized",
           "assign it a value on every path that leads here");
 
+  /// For errors that match nothing in [#ON_USAGE]. The first matching pattern applies.
+  private static final List<Map.Entry<String, String>> GENERAL =
+      List.of(
+          Map.entry(
+              ".*String cannot be converted to (char|byte)",
+              "a single character takes single quotes, as in 'x'"),
+          Map.entry(
+              ".*(int|long) cannot be converted to boolean",
+              "a number is not a boolean: compare it with == or !=; a single = assigns"),
+          Map.entry(
+              ".*boolean cannot be converted to (int|long)",
+              "a boolean is not a number: check what the call returns, or use ? 1 : 0"),
+          Map.entry(
+              ".*(void cannot be converted|'void' type).*",
+              "this method returns nothing, so call it in a statement of its own"),
+          Map.entry(
+              ".*(unexpected|missing) return value",
+              "a return has a value exactly if its method is not void"),
+          Map.entry(
+              "(incompatible|incomparable) types.*|bad operand type.*",
+              "compare the type at the ^ with what the variable, method or operator needs"),
+          Map.entry(
+              "array required, but .*",
+              "only arrays take [i]: use get and set, or charAt for a String"),
+          Map.entry(
+              "variable .* is already defined .*",
+              "to assign the existing variable, omit the type; otherwise choose a new name"),
+          Map.entry(
+              "unreported exception .*",
+              "catch this exception, or throw the one that the lesson names"),
+          Map.entry("non-static .*", "call it on an object, not on the name of its class"),
+          Map.entry(
+              "local variables referenced from .*",
+              "a lambda cannot use a variable that changes: write a loop instead"),
+          Map.entry(
+              "cannot assign a value to .*",
+              "this variable is final: modify its object, or use a new local variable"),
+          Map.entry(
+              "constructor .* cannot be applied .*",
+              "match the constructor's parameters, or use a static method that creates one"),
+          Map.entry(
+              "not a statement|unexpected type.*",
+              "assign the result to a variable, which belongs on the left of the ="));
+
   private Hint() {}
 
   /// Advice that holds only if the mistake is on the line of the error, not in a declaration.
   static Optional<String> onUsage(String error) {
-    return ON_USAGE.entrySet().stream()
+    return Stream.concat(ON_USAGE.entrySet().stream(), GENERAL.stream())
         .filter(each -> error.matches(each.getKey()))
         .map(Map.Entry::getValue)
         .findFirst();
