@@ -58,7 +58,7 @@ record Signpost(RunResult run, Lesson lesson, String exercise, CheckResult check
   /// The row for the checklist of the first method in `suspects` that has one on the check's page.
   /// The hints of the check's own step take precedence.
   Optional<String> checklistRow(String suspects) {
-    if (!run.learners() || check.isRetired || !lesson.has(exercise) || owner().isPresent()) {
+    if (!run.learners() || !lesson.has(exercise) || owner().isPresent()) {
       return Optional.empty();
     }
     return Checklists.find(suspects, Hints.of(run.folder(), lesson, own()))
