@@ -21,7 +21,7 @@ base=(
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
 # The course proof is the part of the workshop that does not grade.
 prover=(
-  "${server[@]}" coursekit/lessons/src/main
+  "${server[@]}" coursekit/lessons/src/main coursekit/workshop/src/main/resources/logback.xml
   "$workshop/"{course,hunt,lesson,mutant,proof,starter}
 )
 # Everything that a learner works on, and its solutions.
@@ -56,7 +56,7 @@ step learner-tools course
 # Also those tests of the learner's tools that read the weeks' tests.
 authoring=(ci course format hunt lesson mutant pit proof starter variant)
 step authoring course
-  paths "${course[@]}" coursekit/{testkit,lessons,survivors.md} 'coursekit/workshop/src/*/resources'
+  paths "${course[@]}" coursekit/{testkit,lessons,simulator,survivors.md} 'coursekit/workshop/src/*/resources'
   paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java' .ci .github/workflows
   tests "${authoring[@]/#/workshop/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
 
