@@ -83,8 +83,8 @@ public final class GitObjects implements AutoCloseable {
       if (status == 128) {
         throw new Unreadable("git cannot read its history" + quote(errors));
       } else if (status != 0) {
-        throw new GraderFailure(
-            "git exited with status " + status + " while it read the history" + quote(errors));
+        String how = status > 128 ? "was killed or stalled" : "exited with status " + status;
+        throw new GraderFailure("git " + how + " while it read the history" + quote(errors));
       }
       return output;
     } finally {
