@@ -160,7 +160,21 @@ class NoviceMistakesTest {
     "return java.util.OptionalLong.of(java.util.OptionalLong.empty());, getAsLong()",
     "return null;, a primitive",
     "return at(0) == null ? 0 : 1;, a primitive",
-    "int found; return found;, every path"
+    "int found; return found;, every path",
+    "char c = \"x\"; return c;, single quotes",
+    "return at(0) ? 1 : 0;, a single = assigns",
+    "return at(0) > 0;, ? 1 : 0",
+    "return set(0);, returns nothing",
+    "return;, is not void",
+    "return slots;, the type at the ^",
+    "return \"x\"[0];, only arrays",
+    "int a = 0; int a = 1; return a;, omit the type",
+    "throw new Exception();, catch this exception",
+    "return Box.at(0);, on an object",
+    "int a = 0; Runnable r = () -> a++; return a;, write a loop",
+    "slots = null; return 0;, is final",
+    "return new Box(1).at(0);, a static method that creates one",
+    "at(0) = 1; return 0;, on the left"
   })
   void compileError_saysWhatToDo(String code, String advice) {
     assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile()))
