@@ -3,12 +3,13 @@ package dev.rediscover.store;
 /// The caller asked for what the value can't give. The message is Redis' error line without the
 /// `-`.
 ///
-/// No stack trace: it is an answer, not a bug.
+/// It is an ordinary reply, so it has a stack trace only with `-ea`, as in the tests.
 public final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1;
+  private static final boolean HAS_TRACE = StoreException.class.desiredAssertionStatus();
 
   private StoreException(String line) {
-    super(line, null, false, false);
+    super(line, null, false, HAS_TRACE);
   }
 
   /// The value does not spell a 64-bit number.

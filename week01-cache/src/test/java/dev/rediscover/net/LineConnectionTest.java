@@ -303,8 +303,7 @@ class LineConnectionTest {
   }
 
   private void explainUnflushed(LineConnection connection) throws IOException {
-    if (StarterField.of(connection, "replies").map(StarterField::get).orElse(null)
-        instanceof Replies buffered) {
+    if (StarterField.read(connection, "replies") instanceof Replies buffered) {
       int bytes = output.size();
       int writes = output.writes.size();
       buffered.flush();

@@ -123,11 +123,11 @@ final class CheckedSteps {
 
   /// A wrong `tableOf` makes a correct write or rehash step look broken.
   private static void explainTableOf(Dict dict) {
-    if (field(dict, "oldBuckets") instanceof int[] old
-        && field(dict, "moved") instanceof Integer moved) {
+    if (StarterField.read(dict, "oldBuckets") instanceof int[] old
+        && StarterField.read(dict, "moved") instanceof Integer moved) {
       for (int hash = -old.length; hash < 2 * old.length; hash++) {
         int bucket = Math.floorMod(hash, old.length);
-        Object expected = bucket < moved ? field(dict, "buckets") : old;
+        Object expected = bucket < moved ? StarterField.read(dict, "buckets") : old;
         if (!Objects.equals(expected, dict.bucketArrayHolding(hash))) {
           lookAt(
               "Dict.tableOf chose the wrong array for old bucket "
@@ -139,9 +139,5 @@ final class CheckedSteps {
         }
       }
     }
-  }
-
-  private static Object field(Dict dict, String name) {
-    return StarterField.of(dict, name).map(StarterField::get).orElse(null);
   }
 }

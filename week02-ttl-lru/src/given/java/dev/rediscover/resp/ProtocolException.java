@@ -4,16 +4,17 @@ package dev.rediscover.resp;
 /// knows where the next command would begin.
 ///
 /// Its message is the line to reply before closing, `ERR Protocol error: invalid bulk length`. It has
-/// no stack trace, since a stranger may cause millions of them.
+/// a stack trace only with `-ea`, as in the tests, because a client can cause millions of them.
 ///
 /// Thread: any.
 public final class ProtocolException extends RuntimeException {
   private static final long serialVersionUID = 1;
+  private static final boolean HAS_TRACE = ProtocolException.class.desiredAssertionStatus();
 
   private final boolean silent;
 
   private ProtocolException(String line, boolean silent) {
-    super(line, null, false, false);
+    super(line, null, false, HAS_TRACE);
     this.silent = silent;
   }
 

@@ -94,7 +94,7 @@ final class ParserStates {
     try {
       reader.feed(Feeding.latin1("##PI"), 2, 4);
       reader.next(words);
-      if (field(reader, "looked") instanceof Integer looked && looked > 2) {
+      if (StarterField.read(reader, "looked") instanceof Integer looked && looked > 2) {
         lookAt("RespReader.find must store in looked a number of bytes from at, not an index");
       }
       reader.release();
@@ -113,12 +113,8 @@ final class ParserStates {
   }
 
   private static void compare(RespReader reader, String name, int expected, String advice) {
-    if (field(reader, name) instanceof Integer actual && actual != expected) {
+    if (StarterField.read(reader, name) instanceof Integer actual && actual != expected) {
       lookAt(advice + name + " is " + actual + " instead of " + expected);
     }
-  }
-
-  private static Object field(RespReader reader, String name) {
-    return StarterField.of(reader, name).map(StarterField::get).orElse(null);
   }
 }

@@ -29,6 +29,11 @@ public final class StarterField {
         .map(field -> new StarterField(owner, field));
   }
 
+  /// The field's value, or null if there is no such field.
+  public static @Nullable Object read(Object owner, String name) {
+    return of(owner, name).map(StarterField::get).orElse(null);
+  }
+
   public @Nullable Object get() {
     try {
       return field.get(owner);

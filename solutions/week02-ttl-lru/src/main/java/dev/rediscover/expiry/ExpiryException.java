@@ -2,12 +2,13 @@ package dev.rediscover.expiry;
 
 /// The caller asked for a deadline that can't be. The message is Redis' error line without the `-`.
 ///
-/// No stack trace: it is an answer, not a bug.
+/// It is an ordinary reply, so it has a stack trace only with `-ea`, as in the tests.
 public final class ExpiryException extends RuntimeException {
   private static final long serialVersionUID = 1;
+  private static final boolean HAS_TRACE = ExpiryException.class.desiredAssertionStatus();
 
   private ExpiryException(String line) {
-    super(line, null, false, false);
+    super(line, null, false, HAS_TRACE);
   }
 
   /// The deadline does not fit into 64 bits, or is not allowed for this command.

@@ -4,17 +4,18 @@ import dev.rediscover.bytes.Slice;
 
 /// The client's mistake, as the line that it gets for it: `ERR syntax error`.
 ///
-/// Thrown by whoever reads a command's arguments and caught once, where commands are run. It has no
-/// stack trace: it tells of the client and not of our code, and a client may cause millions of them.
+/// Thrown by whoever reads a command's arguments and caught once, where commands are run. It has a
+/// stack trace only with `-ea`, as in the tests, because a client can cause millions of them.
 ///
 /// Thread: any.
 public final class RespError extends RuntimeException {
   private static final long serialVersionUID = 1;
+  private static final boolean HAS_TRACE = RespError.class.desiredAssertionStatus();
 
   /// @param line the reply without the `-` before and the CRLF behind: a code in capitals, a blank,
   ///     the text
   public RespError(String line) {
-    super(line, null, false, false);
+    super(line, null, false, HAS_TRACE);
   }
 
   /// The key holds a list where a string is wanted, or the like.

@@ -16,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
 /// @param callsGivenCode whether the trace continues from there into given code
 @NullMarked
 record LearnerLine(StackTraceElement frame, String code, boolean callsGivenCode) {
+  /// The exceptions that become error replies.
+  private static final String ERROR_REPLIES = "dev\\.rediscover\\.(store|expiry|resp)\\..*";
+
   /// @param frames the frames of the code under test, innermost first
   static Optional<LearnerLine> in(RunResult run, List<StackTraceElement> frames) {
     if (frames.isEmpty() || !run.learners() || ProjectTrack.isModule(run.folder())) {
@@ -52,6 +55,8 @@ record LearnerLine(StackTraceElement frame, String code, boolean callsGivenCode)
     return switch (thrown) {
       case StackOverflowError _ -> "a method that calls itself, directly or through another";
       case OutOfMemoryError _ -> "a loop that keeps allocating, or a size that is far too large";
+      case RuntimeException _ when thrown.getClass().getName().matches(ERROR_REPLIES) ->
+          "the check behind this error: a wrong condition, value, order or message";
       case RuntimeException _ when callsGivenCode ->
           "a bad argument on this line, or a missing call or check before it";
       case NullPointerException _ -> "a value on this line that can be null";

@@ -26,9 +26,6 @@ public final class Story {
   /// Leaves room for the shortest board on a screen of 30 rows.
   private static final int ROWS_MAX = 20;
 
-  private static final String NEEDLESS_THROW =
-      "the check that throws this error: it rejects valid input, or is given the wrong value";
-
   private final RunResult run;
   private final Lesson lesson;
   private final Layers layers;
@@ -74,9 +71,6 @@ public final class Story {
     if (check.outcome() == Outcome.CRASHED && checklist.isPresent()) {
       // The crash came before the rule was judged, and may have nothing to do with it.
       details.replaceAll(row -> isRule(row) ? new CheckFailed.Row("testing", row.text()) : row);
-    }
-    if (check.outcome() == Outcome.CRASHED && isErrorReply(thrown)) {
-      details.add(new CheckFailed.Row("look for", NEEDLESS_THROW));
     }
     lines.add(Layout.row("check", place(thrown, check)));
     if (check.isRetired) {
@@ -133,12 +127,6 @@ public final class Story {
             frames(check.thrown(), Story::isUnderTest).stream()
                 .map(Story::sourceName)
                 .reduce((inner, outer) -> inner + " " + outer));
-  }
-
-  /// The course's exceptions that become error replies have no stack trace, and so no line.
-  private static boolean isErrorReply(Throwable thrown) {
-    return thrown.getStackTrace().length == 0
-        && thrown.getClass().getName().matches("dev\\.rediscover\\.(store|expiry|resp)\\..*");
   }
 
   private static boolean isAdvice(CheckFailed.Row row) {
