@@ -7,6 +7,8 @@ import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.workspace.ToyRepository;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,6 +135,17 @@ class NoviceMistakesTest {
         .containsSubsequence("Exception in Box.get", "line 8    return at(-1);", "a bad argument");
   }
 
+  @Test
+  void unexpectedErrorReply_quotesTheLearnersLine() throws IOException {
+    String file = "src/given/java/dev/rediscover/store/StoreException.java";
+    ToyRepository.write(
+        root.resolve("week01-toy").resolve(file),
+        Files.readString(Path.of("../../week01-cache", file)));
+    String get = "throw dev.rediscover.store.StoreException.overflow();";
+
+    assertThat(screen("1.1", "", get)).contains("line 8    " + get, "the check behind this error");
+  }
+
   @ParameterizedTest
   @CsvSource({"return 0;", "return at(-1);"})
   void firstAdvice_isShown_forAWrongResultAndForACrash(String get) {
@@ -165,6 +178,8 @@ class NoviceMistakesTest {
     "return at(0) ? 1 : 0;, a single = assigns",
     "return at(0) > 0;, ? 1 : 0",
     "return set(0);, returns nothing",
+    "return new Math.negateExact(1);, omit the new",
+    "return 1L;, the value you mean",
     "return;, is not void",
     "return slots;, the type at the ^",
     "return \"x\"[0];, only arrays",
@@ -177,7 +192,7 @@ class NoviceMistakesTest {
     "at(0) = 1; return 0;, on the left"
   })
   void compileError_saysWhatToDo(String code, String advice) {
-    assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile()))
+    assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile()).replaceAll("\\s+", " "))
         .contains("Box.java:8", advice);
   }
 }

@@ -20,7 +20,8 @@ final class Hint {
           "missing return statement",
           "every path through the method must end with return or throw",
           "incompatible types: possible lossy conversion",
-          "an (int) cast silently drops the high bits; Math.toIntExact throws on overflow",
+          "check that this is the value you mean; if so, an (int) cast silently drops the "
+              + "high bits; Math.toIntExact throws on overflow",
           "invalid method declaration",
           "a constructor must have the name of its class; a method needs a return type");
 
@@ -53,6 +54,9 @@ final class Hint {
   /// For errors that match nothing in [#ON_USAGE]. The first matching pattern applies.
   private static final List<Map.Entry<String, String>> GENERAL =
       List.of(
+          Map.entry(
+              "cannot find symbol: class [a-z].*",
+              "a class name starts with a capital; to call a static method, omit the new"),
           Map.entry(
               ".*String cannot be converted to (char|byte)",
               "a single character takes single quotes, as in 'x'"),
