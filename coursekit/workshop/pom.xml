@@ -83,34 +83,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- This builds the reference of the system design labs before they are proved. -->
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>solution-system-design</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- This builds the embedded server, whose classes PublicApiTest reads. -->
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>rediscover-embedded</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
       <artifactId>google-java-format</artifactId>
@@ -261,6 +233,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Active except in a plain mvn verify (see .mvn/course.bsh). The smoke tests need neither
+           module, so that build runs this module beside them. -->
+      <id>after-the-design-labs</id>
+      <activation>
+        <property>
+          <name>!course.smokeOnly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- This builds the reference of the system design labs before they are proved. -->
+        <dependency>
+          <groupId>dev.rediscover</groupId>
+          <artifactId>solution-system-design</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- This builds the embedded server, whose classes PublicApiTest reads. -->
+        <dependency>
+          <groupId>dev.rediscover</groupId>
+          <artifactId>rediscover-embedded</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- Many containers have no locale. There Java takes file names for ASCII, and can't write a report for a
            learner with an umlaut. -->
