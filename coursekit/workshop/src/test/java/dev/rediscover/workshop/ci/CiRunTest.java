@@ -126,7 +126,7 @@ class CiRunTest {
 
     assertThat(skipped(output)).containsExactly("week02", "week03", "week05", "week07", "designs");
     assertThat(output)
-        .containsOnlyOnce("mvn -q test-compile")
+        .containsOnlyOnce("mvn -q -T2 test-compile")
         .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01,order:week01");
   }
 
