@@ -21,7 +21,7 @@ install_node_modules() {
 
 mvn() {
   case $* in
-    '-B -q test-compile')
+    '-B -q -T2 test-compile')
       for module in final week01-cache; do
         mkdir -p $module/target/{maven-status,classes}
         touch $module/target/classes/{Built.class,resource.txt}
