@@ -1,6 +1,8 @@
 package dev.rediscover.lessons.worker;
 
+import dev.rediscover.lessons.WaitLimit;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -86,6 +88,13 @@ public record Job(
   /// The same job with other system properties.
   public Job withProperties(Map<String, String> others) {
     return withWork(name, sources, tests, limitSeconds, Map.copyOf(others));
+  }
+
+  /// The same job for code that is known to be wrong, so that its tests do not wait long in vain.
+  public Job withShortWaits() {
+    var all = new HashMap<>(properties);
+    all.put(WaitLimit.PROPERTY, "4");
+    return withProperties(all);
   }
 
   /// The same job with the board, in a process of its own.

@@ -158,9 +158,9 @@ public final class WorkerPool implements AutoCloseable {
     WorkerProcess worker = take(job);
     boolean kept = false;
     try {
-      // What wrong code does not do, nobody need wait for long.
+      // A worker keeps the properties of its previous job.
       var properties = new HashMap<>(job.properties());
-      properties.put(WaitLimit.PROPERTY, job.sources().isEmpty() ? "20" : "4");
+      properties.putIfAbsent(WaitLimit.PROPERTY, "20");
       Attempt attempt =
           worker.work(job.withProperties(properties), limit(job), _ -> {}, _ -> false);
       kept = true;

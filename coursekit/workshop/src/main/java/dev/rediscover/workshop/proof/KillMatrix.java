@@ -146,7 +146,8 @@ final class KillMatrix implements Proof {
         }
         if (killers.size() == mutant.killers().size()) {
           steps.check(mutant, changed, killers).ifPresent(problems::add);
-          Job job = bench.job(module).withSources(mutant.where(), changed).withTests(killers);
+          Job job = bench.job(module).withShortWaits();
+          job = job.withSources(mutant.where(), changed).withTests(killers);
           if (changed.keySet().stream().anyMatch(file -> file.contains("scripting"))) {
             // Lua's native library binds to one class loader, and a shared worker has two.
             job = job.inOwnProcess();

@@ -71,7 +71,7 @@ final class RedForItsReason implements Proof {
     if (tests.isEmpty()) {
       return jobs;
     }
-    Job reference = bench.job(module);
+    Job reference = bench.job(module).withShortWaits();
     tests.forEach((id, ofIt) -> {
       jobs.add(reference.withSources(id, tree.textsWithout(id)).withTests(ofIt));
     });

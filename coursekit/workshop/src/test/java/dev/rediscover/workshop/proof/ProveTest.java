@@ -134,6 +134,15 @@ class ProveTest {
   }
 
   @Test
+  void order_givesPartialSolutionsTheFullWaitLimit() {
+    toy.change(
+        ToyCourse.TESTS,
+        "    counter.add(1);",
+        "    counter.add(dev.rediscover.lessons.WaitLimit.seconds() < 20 ? 2 : 1);");
+    assertThat(toy.build().prove("order")).contains("6 of 6 tests green with what each needs");
+  }
+
+  @Test
   void green_withTheBuildsReports_runsTheRestOnly() {
     toy.change(ToyCourse.COUNTER, "count >= MOST", "count == MOST").build();
     toy.write(
