@@ -27,7 +27,7 @@ final class ListNodes {
   /// Whether a snapshot may still read the node.
   private boolean[] kept = new boolean[NODES_MIN];
 
-  /// Bytes of the nodes that were copied for it.
+  /// Bytes of the nodes that were copied for it, or that the list no longer has.
   private long copiedBytes;
 
   private int head;
@@ -80,7 +80,12 @@ final class ListNodes {
     Arrays.fill(kept, false);
   }
 
-  /// Bytes that there are twice, since [#keep()].
+  /// Notes that the list was deleted, so that only a snapshot can still hold its nodes.
+  void abandon() {
+    copiedBytes += nodeBytes;
+  }
+
+  /// Returns the bytes that only the snapshot holds, since [#keep()].
   long copiedBytes() {
     return copiedBytes;
   }
@@ -162,6 +167,7 @@ final class ListNodes {
     for (int i = from; i < to; i++) {
       elements -= count(i);
       nodeBytes -= heapBytes[slot(i)];
+      copiedBytes += kept[slot(i)] ? heapBytes[slot(i)] : 0;
     }
     int removed = to - from;
     if (from < size - to) {

@@ -3,6 +3,7 @@ package dev.rediscover.collection;
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.ValueType;
+import java.util.function.LongSupplier;
 
 /// Elements in an order: what LPUSH and RPUSH write.
 ///
@@ -136,9 +137,18 @@ public final class ListValue implements CollectionValue {
     }
   }
 
-  /// Bytes that there are twice, because nodes have changed since [#keep()].
-  public long copiedBytes() {
-    return nodes == null ? 0 : nodes.copiedBytes();
+  /// Returns a counter of the bytes that only the snapshot holds, because nodes were changed or
+  /// removed since [#keep()]. It stays valid when the list shrinks to one node.
+  public LongSupplier copiedBytes() {
+    return nodes == null ? () -> 0 : nodes::copiedBytes;
+  }
+
+  @Override
+  public boolean release(int steps) {
+    if (nodes != null) {
+      nodes.abandon();
+    }
+    return false;
   }
 
   /// Points `into` at the bytes of a node, a [Listpack], until the next change.

@@ -114,6 +114,7 @@ final class StreamBlocks {
   void remove(int index) {
     int slot = first + index;
     bytes -= blockBytes[slot];
+    copiedBytes += kept[slot] ? blockBytes[slot] : 0;
     if (index == 0) {
       clear(first++);
     } else {
@@ -158,7 +159,12 @@ final class StreamBlocks {
     }
   }
 
-  /// Bytes that there are twice, since [#keep()].
+  /// Notes that the stream was deleted, so that only a snapshot can still hold its blocks.
+  void abandon() {
+    copiedBytes += bytes;
+  }
+
+  /// Returns the bytes that only the snapshot holds, since [#keep()].
   long copiedBytes() {
     return copiedBytes;
   }

@@ -121,7 +121,14 @@ public final class StreamValue implements Value {
     entries.blocks().letGo();
   }
 
-  /// Bytes that there are twice, because blocks have changed since [#keep()].
+  @Override
+  public boolean release(int steps) {
+    entries.blocks().abandon();
+    return false;
+  }
+
+  /// Returns the bytes that only the snapshot holds, because blocks were changed or removed since
+  /// [#keep()].
   public long copiedBytes() {
     return entries.blocks().copiedBytes();
   }

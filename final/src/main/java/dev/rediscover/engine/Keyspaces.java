@@ -107,13 +107,14 @@ public final class Keyspaces {
     compaction = new KeyspaceCompaction(databases, housekeeping, removals);
     defragmenter = new Defragmenter(databases, memory.arena());
     memory.count(databases);
-    memory.countLazyFree(this::lazyFreeBytes);
+    memory.countLazyFree(() -> retired.bytes() + compaction.pendingBytes());
   }
 
   private Keyspace empty(Keyspace keyspace) {
     Keyspace emptied = retired.empty(keyspace);
-    // A snapshot may be loaded next.
-    releaseIfCellsAreScarce();
+    if (!retired.isLazy()) {
+      releaseAll();
+    }
     return emptied;
   }
 
@@ -174,6 +175,7 @@ public final class Keyspaces {
   public Databases besides() {
     if (besides == null) {
       besides = new Databases(databases.count(), _ -> make());
+      besides.plugIn(this::empty);
       memory.countBesides(besides);
     }
     return besides;
@@ -188,8 +190,13 @@ public final class Keyspaces {
       databases.get(i).plugIn(KeyspaceListener.NONE);
       arriving.plugIn(events[i]);
       databases.swap(i, besides);
-      besides.get(i).clear();
     }
+    // Lazily, because clients are being served.
+    retired.setLazy(true);
+    for (int i = 0; i < besides.count(); i++) {
+      besides.clear(i);
+    }
+    retired.setLazy(false);
     tracking.cleared();
     databases.libraries(besides.libraries());
     besides.libraries(List.of());
@@ -248,9 +255,19 @@ public final class Keyspaces {
     return retired.freedKeys();
   }
 
-  /// Returns the memory of flushed keys and of free records that is not released yet.
+  /// Returns the memory of flushed keys, deleted values and free records that is not released yet.
   long lazyFreeBytes() {
-    return retired.bytes() + compaction.pendingBytes();
+    long bytes = retired.bytes() + compaction.pendingBytes();
+    for (int i = 0; i < databases.count(); i++) {
+      bytes += databases.get(i).droppedBytes();
+      bytes += besides == null ? 0 : besides.get(i).droppedBytes();
+    }
+    return bytes;
+  }
+
+  /// Returns the memory of flushed keys that the running snapshot still reads.
+  long guardedBytes() {
+    return retired.guardedBytes();
   }
 
   /// Shrinks the databases in proportion to the keys that were removed. No command may be running.
@@ -288,6 +305,20 @@ public final class Keyspaces {
     return more;
   }
 
+  /// Frees all deleted values and flushed keys that no snapshot needs.
+  ///
+  /// @return whether there were any
+  boolean releaseAll() {
+    boolean wereAny = canRelease();
+    while (release(Integer.MAX_VALUE)) {}
+    return wereAny;
+  }
+
+  /// Returns whether [#release(long)] has anything to free.
+  boolean canRelease() {
+    return release(0);
+  }
+
   /// Loading and replication bypass admission, which otherwise frees deleted values before they
   /// take the cells that a write needs.
   private void releaseIfCellsAreScarce() {
@@ -312,7 +343,7 @@ public final class Keyspaces {
   /// Goes on with tables that change their size, and gives back what was dropped, for a limited time.
   void cron() {
     rehash();
-    release();
+    releaseSlice();
     long end = System.nanoTime() + COMPACT_NANOS_MAX;
     long tolerated = memory.arena().usedBytes() / 2;
     while ((compaction.step(COMPACT_STEPS) || defragmenter.step(COMPACT_STEPS, tolerated))
@@ -327,7 +358,8 @@ public final class Keyspaces {
     }
   }
 
-  private void release() {
+  /// Frees deleted values and flushed keys for a few milliseconds.
+  void releaseSlice() {
     long end = System.nanoTime() + RELEASE_NANOS_MAX;
     while (release(RELEASE_STEPS) && System.nanoTime() < end) {}
   }

@@ -1,6 +1,7 @@
 package dev.rediscover.storage;
 
 import dev.rediscover.engine.Engine;
+import dev.rediscover.engine.Reclaimer;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -98,6 +99,9 @@ public final class Loading {
   }
 
   private boolean step() throws IOException {
+    if (!Reclaimer.makeRoomForLoad(engine)) {
+      return true;
+    }
     if (keyDelayMicros.getAsLong() == 0) {
       return load.step(STEP);
     }

@@ -93,6 +93,10 @@ final class SnapshotWalk {
     } else {
       isComplete = !step(RELIEF_NANOS);
     }
+    if (isComplete) {
+      // Flushed keyspaces can be freed only once the run has removed its guards.
+      run.close();
+    }
     return true;
   }
 

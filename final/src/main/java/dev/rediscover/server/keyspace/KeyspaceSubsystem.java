@@ -5,10 +5,12 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.gate.PermissionGate;
 import dev.rediscover.engine.Engine;
+import dev.rediscover.engine.Reclaimer;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
+import dev.rediscover.storage.EngineLoop;
 import dev.rediscover.types.bitmap.BitmapCommands;
 import dev.rediscover.types.geo.GeoCommands;
 import dev.rediscover.types.hyperloglog.HyperLogLogCommands;
@@ -27,6 +29,9 @@ public final class KeyspaceSubsystem implements Subsystem {
   private final Engine engine;
   private final CompactLimits limits;
   private final PermissionGate permissions;
+  private final EngineLoop loop;
+  private final boolean sharesHeap;
+  private boolean isReleasing;
 
   /// Connects the engine to the settings and to the memory ceiling.
   public KeyspaceSubsystem(ServerCore core) {
@@ -35,6 +40,8 @@ public final class KeyspaceSubsystem implements Subsystem {
     this.engine = context.engine();
     this.limits = core.compactLimits();
     this.permissions = core.gates().permissions();
+    this.loop = context.loop();
+    this.sharesHeap = config.hasSeveralEngines();
     EngineSettings.connect(config, engine);
     CompactSettings.connect(config, limits);
     MemoryWiring.connect(context, core.io().clients(), core.loop());
@@ -69,6 +76,27 @@ public final class KeyspaceSubsystem implements Subsystem {
   @Override
   public void cron(long nowMillis) {
     engine.cron();
+  }
+
+  /// Another shard cannot free this one's deleted values when it needs their memory, so they are
+  /// freed in every iteration instead of on the timer.
+  @Override
+  public void beforeSleep() {
+    if (sharesHeap && !isReleasing) {
+      scheduleRelease();
+    }
+  }
+
+  private void scheduleRelease() {
+    isReleasing = Reclaimer.canRelease(engine);
+    if (isReleasing) {
+      loop.nextTurn(this::releaseSlice);
+    }
+  }
+
+  private void releaseSlice() {
+    Reclaimer.releaseSlice(engine);
+    scheduleRelease();
   }
 
   @Override

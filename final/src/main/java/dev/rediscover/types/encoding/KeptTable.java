@@ -174,7 +174,7 @@ public final class KeptTable implements KeptValue, RecordSink {
 
   @Override
   public long bytes() {
-    return before.bytes();
+    return before.bytes() + (value.table().isHeld() ? value.bytes() : 0);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.rediscover.collection.ListValue;
 import dev.rediscover.collection.Listpack;
 import dev.rediscover.persistence.KeptValue;
 import dev.rediscover.persistence.RdbWriter;
+import java.util.function.LongSupplier;
 
 /// The nodes of a long list as they were at one moment. The list itself sees to it that they stay so: it
 /// copies a node before it changes it.
@@ -16,12 +17,14 @@ final class KeptList implements KeptValue {
 
   private final ListValue list;
   private final Listpack[] nodes;
+  private final LongSupplier copiedBytes;
   private final Slice node = new Slice();
   private int next;
 
   private KeptList(ListValue list, Listpack[] nodes) {
     this.list = list;
     this.nodes = nodes;
+    this.copiedBytes = list.copiedBytes();
   }
 
   /// @return null if the list has one node only
@@ -49,7 +52,7 @@ final class KeptList implements KeptValue {
 
   @Override
   public long bytes() {
-    return list.copiedBytes();
+    return copiedBytes.getAsLong();
   }
 
   @Override

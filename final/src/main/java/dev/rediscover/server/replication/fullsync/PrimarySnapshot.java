@@ -2,6 +2,7 @@ package dev.rediscover.server.replication.fullsync;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Databases;
+import dev.rediscover.engine.Reclaimer;
 import dev.rediscover.persistence.RdbException;
 import dev.rediscover.rdb.CollectionFormats;
 import dev.rediscover.replication.SnapshotInbox;
@@ -95,6 +96,11 @@ public final class PrimarySnapshot {
       return false;
     }
     LOG.info("Loading the primary's snapshot, {} bytes", inbox.received());
+    if (isBesides && !Reclaimer.fitsBeside(context.engine(), inbox.memoryBytes())) {
+      LOG.warn("Discarding the old data set before the load: memory cannot hold both");
+      isBesides = false;
+      isServed = false;
+    }
     if (!isBesides) {
       log.suspend();
     }
@@ -155,6 +161,9 @@ public final class PrimarySnapshot {
 
   /// @return whether there is more
   private boolean step() {
+    if (!Reclaimer.makeRoomForLoad(context.engine())) {
+      return true;
+    }
     boolean more =
         context.config().snapshots.keyLoadDelay.get() == 0
             ? inbox.step(SLICE_NANOS)
