@@ -121,7 +121,7 @@ public final class MemoryBudget {
     if (bytes > ceiling.bytes() - ceiling.usedBytes()) {
       memory.releaseSpare();
     }
-    return ceiling.heapHasRoom(bytes);
+    return ceiling.heapHasRoom(bytes) || (keyspaces.releaseAll() && canAllocate(bytes));
   }
 
   /// As [#canAllocate(long)], but evicts keys if necessary. Call it between commands only.
@@ -211,11 +211,15 @@ public final class MemoryBudget {
       return;
     }
     MemoryDemand demand = MemoryDemand.of(bytes);
+    noteCopy(replayedBytes);
     keyspaces.release(replayedBytes / WriteCost.ELEMENT_BYTES);
     freeCells.keepPace(replayedBytes, -excess(demand, Limit.CEILING));
     replayedBytes = 0;
     while (excess(demand, Limit.CEILING) > 0
-        && (keyspaces.release(RELEASE_STEPS) || keyspaces.compactSome() || freeCells.reclaim())) {}
+        && (keyspaces.release(RELEASE_STEPS)
+            || keyspaces.compactSome()
+            || freeCells.reclaim()
+            || relieveSnapshot())) {}
   }
 
   /// The collector may waste space that no counter sees, so a cache evicts some more if needed.
@@ -311,9 +315,10 @@ public final class MemoryBudget {
     return true;
   }
 
-  /// A snapshot also holds deleted collections, which only show as a ceiling that has dropped.
+  /// A snapshot holds copies and flushed keys. What no counter sees shows as a lower ceiling.
   private boolean relieveSnapshot() {
-    boolean holdsMemory = copiedBytes() > 0 || ceiling.bytes() < ceilingBeforeSnapshot;
+    boolean holdsMemory =
+        copiedBytes() + keyspaces.guardedBytes() > 0 || ceiling.bytes() < ceilingBeforeSnapshot;
     return holdsMemory && snapshot.relieve();
   }
 
