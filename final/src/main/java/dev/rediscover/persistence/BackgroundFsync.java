@@ -77,6 +77,18 @@ public final class BackgroundFsync implements AutoCloseable {
     return work;
   }
 
+  /// Returns a batch that only writes what is pending, which may end inside a transaction. No
+  /// batch may be in flight, and no file switch in progress.
+  public @Nullable DiskWork stepInTransaction(long nowMillis) {
+    if (state == null) {
+      return null;
+    }
+    state.committer.start(nowMillis, false);
+    state.partialEnd = state.buffer.taken;
+    state.work.plan(log.file(), false, false, false);
+    return state.work;
+  }
+
   /// Replaces [AppendLog#done(long)], and starts the fsync that was taken out of the batch.
   public void done(long nowMillis) {
     log.done(nowMillis);

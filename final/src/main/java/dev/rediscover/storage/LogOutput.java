@@ -15,6 +15,8 @@ import java.util.function.LongSupplier;
 /// Thread: engine.
 /// Invariant: [#appended()] never goes back, whichever writers come and go.
 public final class LogOutput implements Durability, WriteLog {
+  private static final int SMALL_BUFFER_BYTES = 1 << 20;
+
   private final Engine engine;
   private final EngineLoop loop;
   private final LongSupplier uptimeMillis;
@@ -131,6 +133,18 @@ public final class LogOutput implements Durability, WriteLog {
       stamp(engine.nowMillis() / 1000);
     }
     writer.append(database, resp);
+  }
+
+  /// Limits the buffer for a writer that can be neither refused nor paused: if an entry of this
+  /// size would make it too large, the earlier entries are written first.
+  public void makeRoom(long entryBytes) {
+    long unwritten = unwritten();
+    if (unwritten > SMALL_BUFFER_BYTES
+        && unwritten + entryBytes > engine.budget().ceiling().diskQueueBytesMax()
+        && !isClosed
+        && !writer.log().refusesWrites()) {
+      writer.drain();
+    }
   }
 
   private void stamp(long second) {

@@ -87,6 +87,38 @@ final class LogWriter implements AutoCloseable {
     }
   }
 
+  /// Writes the pending entries now, even in the middle of a transaction, and waits for the disk.
+  void drain() {
+    if (log.isUnderWay()) {
+      thread.close();
+      startThread();
+      endBatch();
+    }
+    nowMillis = uptimeMillis.getAsLong();
+    if (log.isSwitching()) {
+      fsync.await(nowMillis);
+      carryOut(fsync.step(nowMillis));
+    }
+    if (!log.isSwitching() && !log.refusesWrites()) {
+      carryOut(fsync.stepInTransaction(nowMillis));
+    }
+    // Not now, because the listener may resume clients.
+    int itsLife = life;
+    loop.execute(() -> {
+      if (itsLife == life) {
+        workDone.run();
+      }
+    });
+  }
+
+  private void carryOut(DiskWork next) {
+    if (next != null) {
+      work = next;
+      next.carryOut();
+      endBatch();
+    }
+  }
+
   /// Whether a batch or an fsync is in flight.
   boolean isUnderWay() {
     return log.isUnderWay() || fsync.isRunning();

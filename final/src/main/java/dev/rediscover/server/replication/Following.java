@@ -2,8 +2,11 @@ package dev.rediscover.server.replication;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Outcome;
+import dev.rediscover.command.WriteLog;
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.replication.AppliedLog;
 import dev.rediscover.replication.CommandBytes;
+import dev.rediscover.replication.LargeEntry;
 import dev.rediscover.replication.LinkEffects;
 import dev.rediscover.replication.LinkSettings;
 import dev.rediscover.replication.ReplicaLink;
@@ -16,6 +19,7 @@ import dev.rediscover.server.replication.stream.StreamPlace;
 import dev.rediscover.storage.AppendOnlyFile;
 import dev.rediscover.storage.PluginReplay;
 import dev.rediscover.storage.ReplayLimits;
+import dev.rediscover.storage.Spool;
 import io.netty.channel.EventLoop;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +63,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   private final ReplicaLink link;
   private final RespWriter reply = new RespWriter();
   private final AppliedLog applied;
+  private final SpooledEntry largeEntry;
 
   /// The part of the stream that has come during a pause. It's applied when the pause is over.
   private final ByteArrayOutputStream held = new ByteArrayOutputStream();
@@ -77,6 +82,9 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   private long notBeforeMillis;
 
   private boolean isOver;
+
+  /// Why the rest of the current entry is not executed, or null.
+  private String pluginFailure;
 
   /// @param hasHistory whether what the node holds is what the stream says
   /// @param streamChanged what [LinkEffects#streamChanged()] means for this node's own replicas
@@ -102,8 +110,26 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     this.loop = loop;
     this.stream = stream;
     this.streamChanged = streamChanged;
-    this.applied = new AppliedLog(context.node().writeLogs());
+    this.applied = new AppliedLog(new BoundedLog());
+    this.largeEntry =
+        new SpooledEntry(
+            new Spool(context.node().config().general.dir::get, context.node().engine().budget()));
     this.link = new ReplicaLink(stream, settings, this, hasHistory);
+  }
+
+  /// The primary may have no AOF, so it has not charged its writes for this node's buffer.
+  private final class BoundedLog implements WriteLog {
+    @Override
+    public boolean isOn() {
+      return context.node().writeLogs().isOn();
+    }
+
+    @Override
+    public void append(int database, Slice resp) {
+      // A large entry is about to enter the backlog.
+      context.persistence().aof().output().makeRoom(resp.length() + largeEntry.size());
+      context.node().writeLogs().append(database, resp);
+    }
   }
 
   private long now() {
@@ -244,6 +270,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     PrimaryHandler old = connection;
     connection = null;
     held.reset();
+    largeEntry.clear();
     if (old != null) {
       old.close();
     }
@@ -281,32 +308,40 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   @Override
   public void apply(List<Words> commands) {
     requireReplayable(commands);
-    applied.write(commands, connection.client().database());
-    for (Words command : commands) {
-      Outcome outcome = context.node().engine().apply(command, connection.client(), reply);
-      if (outcome != Outcome.DONE && PluginReplay.usesPlugin(command, context.node().engine())) {
-        throw forceFullResync(command);
-      }
-      if (outcome != Outcome.DONE) {
+    pluginFailure = null;
+    applied.write(commands, connection.client().database(), this::execute);
+    if (pluginFailure != null) {
+      throw forceFullResync();
+    }
+  }
+
+  private void execute(Words command) {
+    if (pluginFailure != null) {
+      return;
+    }
+    Outcome outcome = context.node().engine().apply(command, connection.client(), reply);
+    if (outcome != Outcome.DONE) {
+      String error = new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip();
+      if (PluginReplay.usesPlugin(command, context.node().engine())) {
+        pluginFailure =
+            command.word(0) + " failed on this replica, which needs a full resync: " + error;
+      } else {
         LOG.warn(
             MarkerFactory.getMarker("USER_DATA"),
             "A replicated command failed, so this replica may have diverged: {} replied {}",
             command.word(0),
-            new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip());
+            error);
       }
-      reply.clear();
     }
+    reply.clear();
   }
 
   /// A plugin has failed here but not on the primary. A new replication ID rules out a partial
   /// resync, and the exception ends the link.
-  private IllegalArgumentException forceFullResync(Words command) {
-    String error = new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip();
-    reply.clear();
+  private IllegalArgumentException forceFullResync() {
     stream.restart(Ids.next(), stream.offset());
     streamChanged.run();
-    return new IllegalArgumentException(
-        command.word(0) + " failed on this replica, which needs a full resync: " + error);
+    return new IllegalArgumentException(pluginFailure);
   }
 
   /// Ends the link before a write goes to the wrong database, or is skipped for lack of a plugin.
@@ -359,6 +394,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
       connection.reads(held.size() < HELD_BYTES_MAX);
       return;
     }
+    dropReplicasIfTooFarBehind();
     applying(() -> link.received(now(), bytes));
     if (link.state().compareTo(ReplicaLink.State.FRAME) >= 0) {
       node.isAccepted();
@@ -368,13 +404,26 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     }
   }
 
+  /// The backlog keeps what this node's own replicas have not read, which the primary has not
+  /// charged for. A large entry is about to add its size to the backlog, and perhaps to the data.
+  private void dropReplicasIfTooFarBehind() {
+    MemoryCeiling ceiling = context.node().engine().budget().ceiling();
+    long lag = stream.backlog().size() - stream.backlog().capacity();
+    if (lag > ceiling.reserveBytes() / 4
+        && ceiling.usedBytes() + 2 * largeEntry.size() > ceiling.bytes()) {
+      LOG.warn("Disconnecting replicas: one is {} bytes behind and memory is at the ceiling", lag);
+      streamChanged.run();
+    }
+  }
+
   /// What the link does with what has come is applied past all gates, and sees keys whose deadline is past.
   private void applying(Runnable work) {
     context.node().engine().beginBatch();
     context.node().engine().applying(true);
     try {
       // After a failure, the offset and the AOF may include a write that was not applied.
-      context.node().engine().failStop().guard(work);
+      ScopedValue.where(LargeEntry.RECEIVER, largeEntry)
+          .run(() -> context.node().engine().failStop().guard(work));
     } finally {
       context.node().engine().applying(false);
     }
@@ -395,6 +444,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     LOG.warn("No link to primary {}:{}: {}", host, port, reason);
     connection = null;
     held.reset();
+    largeEntry.clear();
     boolean isHalfLoaded = snapshot.isInPlace();
     snapshot.giveUp();
     if (isHalfLoaded) {
