@@ -52,11 +52,11 @@ public final class Spool {
     this.memoryBytesMax = memoryBytesMax;
   }
 
-  public long size() {
+  long size() {
     return size;
   }
 
-  public void append(Slice bytes) {
+  void append(Slice bytes) {
     for (int done = 0; done < bytes.length(); ) {
       int at = (int) (size % BLOCK_BYTES);
       if (at == 0) {
@@ -99,10 +99,10 @@ public final class Spool {
     }
   }
 
-  /// Copies bytes from `position` on to the start of `into`.
+  /// Copies bytes from `position` on into an array.
   ///
   /// @throws UncheckedIOException if the file cannot be read
-  public void read(long position, byte[] into, int length) {
+  void read(long position, byte[] into, int offset, int length) {
     Objects.checkFromIndexSize(position, length, size);
     for (int done = 0; done < length; ) {
       long from = position + done;
@@ -110,9 +110,9 @@ public final class Spool {
       int part = Math.min(BLOCK_BYTES - at, length - done);
       byte[] block = blocks.get((int) (from / BLOCK_BYTES));
       if (block == null) {
-        done += readFile(from, ByteBuffer.wrap(into, done, part));
+        done += readFile(from, ByteBuffer.wrap(into, offset + done, part));
       } else {
-        System.arraycopy(block, at, into, done, part);
+        System.arraycopy(block, at, into, offset + done, part);
         done += part;
       }
     }
@@ -131,7 +131,7 @@ public final class Spool {
   }
 
   /// Discards all bytes, and deletes the file.
-  public void clear() {
+  void clear() {
     blocks.clear();
     last = new byte[0];
     size = 0;

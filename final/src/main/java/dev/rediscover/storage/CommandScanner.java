@@ -1,10 +1,9 @@
-package dev.rediscover.server.replication;
+package dev.rediscover.storage;
 
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.Words;
-import dev.rediscover.storage.ReplayLimits;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds where the commands of a stream end. Unlike a [RespReader], it keeps no more than the
@@ -12,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Thread: engine.
 @NullMarked
-final class CommandScanner {
-  /// What [#scan] has reached the end of.
-  enum Found {
-    /// The input, inside a command or after an empty one.
+public final class CommandScanner {
+  /// The command that has just ended.
+  public enum Found {
+    /// The input ends before the next command does.
     NOTHING,
     MULTI,
     EXEC,
@@ -36,6 +35,8 @@ final class CommandScanner {
   private long skipped;
 
   private boolean hasText;
+
+  CommandScanner() {}
 
   /// Advances `input` to the end of the next command, or to its own end.
   ///
