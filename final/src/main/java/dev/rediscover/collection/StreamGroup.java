@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.StreamConsumer.Delivery;
 import java.util.Collection;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /// Consumers that share a stream: each entry goes to one of them. The group remembers how far it has come, and
 /// which entries nobody has acknowledged yet.
@@ -24,13 +25,16 @@ public final class StreamGroup {
 
   private final TreeMap<StreamId, Delivery> pending = new TreeMap<>();
   private final TreeMap<Slice, StreamConsumer> consumers = new TreeMap<>();
+  private final LongConsumer onGrowth;
   private StreamId last;
   private long read;
   private long nameBytes;
 
   /// @param last the id of the last entry that is not to be given to anybody
   /// @param read how many entries there were up to that one, or [#UNKNOWN]
-  StreamGroup(StreamId last, long read) {
+  /// @param onGrowth receives each change of [#bytes()]
+  StreamGroup(StreamId last, long read, LongConsumer onGrowth) {
+    this.onGrowth = onGrowth;
     this.last = last;
     this.read = read;
   }
@@ -75,14 +79,17 @@ public final class StreamGroup {
     StreamConsumer consumer = new StreamConsumer(name.copy(), nowMillis);
     consumers.put(consumer.name(), consumer);
     nameBytes += name.length();
+    onGrowth.accept(CONSUMER_BYTES + (long) name.length());
     return consumer;
   }
 
   /// Takes a consumer out, with all that he has not acknowledged.
   public void removeConsumer(StreamConsumer consumer) {
+    long before = bytes();
     consumer.pending().keySet().forEach(pending::remove);
     consumers.remove(consumer.name());
     nameBytes -= consumer.name().length();
+    onGrowth.accept(bytes() - before);
   }
 
   /// An entry goes to a consumer, whoever had it before.
@@ -95,6 +102,7 @@ public final class StreamGroup {
       delivery = new Delivery(consumer, millis, count);
       pending.put(id, delivery);
       consumer.pending().put(id, delivery);
+      onGrowth.accept(PENDING_BYTES);
       return delivery;
     }
     if (delivery.owner() != consumer) {
@@ -113,19 +121,18 @@ public final class StreamGroup {
     Delivery delivery = pending.remove(id);
     if (delivery != null) {
       delivery.owner().pending().remove(id);
+      onGrowth.accept(-PENDING_BYTES);
     }
     return delivery != null;
   }
 
-  /// An equal group that shares nothing with this one.
-  StreamGroup copy() {
-    StreamGroup copy = new StreamGroup(last, read);
+  /// Copies the consumers and their pending entries into an empty group.
+  void copyTo(StreamGroup copy) {
     for (StreamConsumer consumer : consumers()) {
       StreamConsumer twin = copy.addConsumer(consumer.name(), consumer.seenMillis());
       twin.setActiveMillis(consumer.activeMillis());
       consumer.pending().forEach((id, each) -> copy.give(id, twin, each.millis(), each.count()));
     }
-    return copy;
   }
 
   /// Bytes that it takes on the heap, about.

@@ -5,7 +5,6 @@ import dev.rediscover.store.Value;
 import dev.rediscover.store.ValueType;
 import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
 
 /// Entries in the order in which they came, each with an id and some fields: what XADD writes. Entries are only
 /// added at the end; some may be deleted.
@@ -19,12 +18,11 @@ public final class StreamValue implements Value {
   public static final int ENTRY_BYTES_MAX = StreamEntries.ENTRY_BYTES_MAX;
 
   private static final int OBJECT_BYTES = 72;
-  private static final int GROUP_BYTES = 40 + 24 + 16;
 
   private final StreamEntries entries;
 
-  /// By name; null as long as there is none.
-  private TreeMap<Slice, StreamGroup> groups;
+  /// Null as long as there is none.
+  private StreamGroups groups;
 
   private StreamId first = StreamId.MIN;
   private StreamId last = StreamId.MIN;
@@ -52,18 +50,14 @@ public final class StreamValue implements Value {
 
   @Override
   public long bytes() {
-    long bytes = OBJECT_BYTES + entries.blocks().bytes();
-    for (Map.Entry<Slice, StreamGroup> group : groups().entrySet()) {
-      bytes += GROUP_BYTES + group.getKey().length() + group.getValue().bytes();
-    }
-    return bytes;
+    return OBJECT_BYTES + entries.blocks().bytes() + (groups == null ? 0 : groups.bytes());
   }
 
   @Override
   public StreamValue copy() {
     StreamValue copy = new StreamValue(entries.copy());
     copy.note(first, last, lastDeleted, added);
-    groups().forEach((name, group) -> copy.groupsToChange().put(name, group.copy()));
+    groups().forEach((name, group) -> group.copyTo(copy.addGroup(name, group.last(), group.read())));
     return copy;
   }
 
@@ -213,14 +207,7 @@ public final class StreamValue implements Value {
 
   /// The groups by name.
   public Map<Slice, StreamGroup> groups() {
-    return groups == null ? Collections.emptyMap() : Collections.unmodifiableMap(groups);
-  }
-
-  private TreeMap<Slice, StreamGroup> groupsToChange() {
-    if (groups == null) {
-      groups = new TreeMap<>();
-    }
-    return groups;
+    return groups == null ? Collections.emptyMap() : groups.byName();
   }
 
   /// Adds a group that begins behind an entry.
@@ -228,19 +215,17 @@ public final class StreamValue implements Value {
   /// @param read how many entries there were up to that one, or [StreamGroup#UNKNOWN]
   /// @return null if there is one of this name
   public StreamGroup addGroup(Slice name, StreamId last, long read) {
-    if (groupsToChange().containsKey(name)) {
-      return null;
+    if (groups == null) {
+      groups = new StreamGroups();
     }
-    StreamGroup group = new StreamGroup(last, read);
-    groups.put(name.copy(), group);
-    return group;
+    return groups.add(name, last, read);
   }
 
   /// Takes a group out.
   ///
   /// @return whether there was one
   public boolean removeGroup(Slice name) {
-    return groupsToChange().remove(name) != null;
+    return groups != null && groups.remove(name);
   }
 
   /// Checks what must always be true; for tests.
@@ -248,6 +233,9 @@ public final class StreamValue implements Value {
   /// @throws AssertionError if it is not
   public void checkInvariants() {
     entries.checkInvariants();
+    if (groups != null) {
+      groups.checkInvariants();
+    }
     if (last.isBefore(lastLive())) {
       throw new AssertionError(
           "stream: the last ID " + last + " is smaller than the ID of an entry");
