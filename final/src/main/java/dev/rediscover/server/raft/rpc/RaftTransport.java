@@ -124,6 +124,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   /// Starts to maintain the group's [CommitMark], and arms the [EvictionStop].
   public void joined(Division division) throws IOException {
     evictionStop.protect(division.getRaftLog());
+    ReplayEviction.allow(division);
     Path group = division.getRaftStorage().getStorageDir().getRoot().toPath();
     commitMark.start(group, () -> storedCommit.applyAsLong(division));
   }
