@@ -1,7 +1,11 @@
 package dev.rediscover.server.raft;
 
+import dev.rediscover.bytes.Slice;
+import dev.rediscover.storage.CommandSpool;
+import dev.rediscover.storage.Spool;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -21,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class EntryChunks {
   static final int HEADER_BYTES = 16;
+  static final int PAYLOAD_BYTES = 1 << 20;
 
-  private static final int CHUNK_BYTES = HEADER_BYTES + (1 << 20);
+  private static final int CHUNK_BYTES = HEADER_BYTES + PAYLOAD_BYTES;
   private static final int TERM_TAG = 0x7465726d;
   private static final byte[] BLANK_HEADER = new byte[HEADER_BYTES];
 
@@ -76,6 +81,10 @@ final class EntryChunks {
       return open.size() == 0;
     }
 
+    long size() {
+      return (long) full.size() * CHUNK_BYTES + open.size();
+    }
+
     /// Returns the batch, which must not be empty, and starts the next one.
     List<byte[]> take(long author, long number) {
       seal();
@@ -89,28 +98,50 @@ final class EntryChunks {
     }
   }
 
-  /// Reassembles batches from committed entries.
+  /// Reassembles batches from committed entries. A batch of several chunks waits in a [Spool].
   static final class Assembler {
-    private final List<byte[]> chunks = new ArrayList<>();
+    private final CommandSpool spool;
+    private long author;
+    private boolean isComplete;
+
+    Assembler(Spool spool) {
+      this.spool = new CommandSpool(spool);
+    }
 
     /// Adds a chunk. The incomplete batch of a deposed leader is dropped.
     ///
-    /// @return the chunks of a complete batch, or null if more follow
+    /// @return a complete batch, or null if more chunks follow. It is valid until the next call,
+    ///     and is divided anew into chunks of whole commands, whose headers may be blank
     @Nullable List<byte[]> add(byte[] chunk) {
-      if (!chunks.isEmpty() && author(chunks.getFirst()) != author(chunk)) {
-        chunks.clear();
+      if (isComplete || author != author(chunk)) {
+        clear();
       }
-      chunks.add(chunk);
-      if (batchNumber(chunk) < 0) {
-        return null;
+      author = author(chunk);
+      isComplete = batchNumber(chunk) >= 0;
+      if (isComplete && spool.size() == 0) {
+        return List.of(chunk);
       }
-      List<byte[]> batch = List.copyOf(chunks);
-      chunks.clear();
-      return batch;
+      Slice commands = Slice.of(chunk, HEADER_BYTES, chunk.length - HEADER_BYTES);
+      while (!commands.isEmpty()) {
+        spool.append(commands);
+      }
+      return isComplete ? new SpooledChunks() : null;
     }
 
     void clear() {
-      chunks.clear();
+      spool.clear();
+    }
+
+    private final class SpooledChunks extends AbstractList<byte[]> {
+      @Override
+      public int size() {
+        return spool.segmentCount();
+      }
+
+      @Override
+      public byte[] get(int index) {
+        return spool.segment(index, HEADER_BYTES);
+      }
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.rediscover.consensus.Place;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.process.Environment;
+import dev.rediscover.storage.Spool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   private static final byte[] NO_REPLY = {};
 
   /// Ratis waits when this much committed log is queued for the engine.
-  private static final long QUEUED_BYTES_MAX = 8 << 20;
+  private static final long QUEUED_BYTES_MAX = RatisNode.BUFFER_BYTES / 2;
 
   /// How long clients stay paused for a new leader to commit its first entry.
   private static final long NEW_LEADER_MILLIS = 1_000;
@@ -63,6 +64,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   private final RaftSession session;
   private final RaftCompaction compaction;
   private final BatchApplier applier;
+  private final PacedAppends appends;
   private final Staleness staleness;
   private final AtomicLong queuedBytes = new AtomicLong();
   private final CommitRecords records = new CommitRecords(System.nanoTime());
@@ -89,9 +91,15 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
     this.files = files;
     this.stats = stats;
     this.owner = owner;
-    this.session = new RaftSession(self, this, System::nanoTime);
+    var spool = new Spool(context.config().general.dir::get, context.engine().budget());
+    this.session = new RaftSession(self, this, System::nanoTime, spool);
     this.compaction = new RaftCompaction(context.config().raft);
     this.applier = new BatchApplier(context.engine(), owner::onCheckMarker);
+    this.appends =
+        new PacedAppends(
+            chunks -> openNode().append(chunks),
+            context.loop()::execute,
+            (int) (RatisNode.BUFFER_BYTES / EntryChunks.PAYLOAD_BYTES));
     this.staleness = new Staleness(this::readIndex, context.loop()::execute, System::nanoTime);
   }
 
@@ -314,7 +322,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   @Override
   public boolean append(List<byte[]> chunks, Consumer<Boolean> done) {
     long startNanos = System.nanoTime();
-    CompletableFuture<Void> committed = openNode().append(chunks);
+    CompletableFuture<Void> committed = appends.append(chunks);
     if (committed == null) {
       return false;
     }
@@ -384,6 +392,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   /// Blocked clients and watched keys would miss the writes of the next leader.
   @Override
   public void onLeadershipEnded(@Nullable Member successor) {
+    appends.reset();
     // Clients that rely on raft-forward cannot follow a redirect, so they reconnect instead.
     if (successor != null && !context.config().raftClients.raftForward.get()) {
       blockedClients.redirectAll(successor.address(), List.copyOf(io.clients().all()));

@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.Place;
 import dev.rediscover.storage.Durability;
+import dev.rediscover.storage.Spool;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -118,7 +119,7 @@ final class RaftSession implements Durability {
   private final Member self;
   private final Effects effects;
   private final LongSupplier nanoClock;
-  private final EntryChunks.Assembler assembler = new EntryChunks.Assembler();
+  private final EntryChunks.Assembler assembler;
 
   private State state = State.RECOVERING;
   private @Nullable RaftWriteBatcher batcher;
@@ -135,10 +136,11 @@ final class RaftSession implements Durability {
   private boolean isWakeUpScheduled;
   private long leaderSeenNanos;
 
-  RaftSession(Member self, Effects effects, LongSupplier nanoClock) {
+  RaftSession(Member self, Effects effects, LongSupplier nanoClock, Spool spool) {
     this.self = self;
     this.effects = effects;
     this.nanoClock = nanoClock;
+    this.assembler = new EntryChunks.Assembler(spool);
   }
 
   State state() {
@@ -221,6 +223,7 @@ final class RaftSession implements Durability {
     List<byte[]> batch = assembler.add(chunk);
     if (batch != null) {
       effects.apply(batch, at);
+      assembler.clear();
       committed = at;
     }
   }
@@ -252,6 +255,11 @@ final class RaftSession implements Durability {
     } catch (OutOfMemoryError _) {
       hasUnloggedChange = true;
     }
+  }
+
+  /// The memory of the writes that are not committed yet.
+  long bufferedBytes() {
+    return batcher == null ? 0 : batcher.bufferedBytes();
   }
 
   /// Runs an action once the change that the engine has just made is committed. A follower makes
@@ -446,6 +454,7 @@ final class RaftSession implements Durability {
     if (state == State.CLOSED) {
       return;
     }
+    assembler.clear();
     RaftWriteBatcher last = batcher;
     effects.abortHeldReplies();
     batcher = null;

@@ -53,6 +53,9 @@ final class RaftWriteBatcher {
   private long lastBatch;
   private long committedBatch;
 
+  /// The size of the batches that are in flight.
+  private long sentBytes;
+
   RaftWriteBatcher(long term) {
     this.term = term;
   }
@@ -75,6 +78,11 @@ final class RaftWriteBatcher {
   /// Runs an action when the batch that is being collected is committed, and never if it is not.
   void afterCommit(Runnable action) {
     deferred.add(new Deferred(lastBatch + 1, action));
+  }
+
+  /// The size of the writes that are being collected or in flight.
+  long bufferedBytes() {
+    return sentBytes + writes.size();
   }
 
   boolean hasWrites() {
@@ -105,6 +113,7 @@ final class RaftWriteBatcher {
   /// Takes the pending writes as the batch of the round that has just started.
   List<byte[]> takeBatch() {
     writeRound = lastRound;
+    sentBytes += writes.size();
     groupCommit.begins(writeCount);
     database = NO_DATABASE;
     return writes.take(EntryChunks.authorOf(term), ++lastBatch);
@@ -113,6 +122,7 @@ final class RaftWriteBatcher {
   void finishRound(long round, long nowNanos, long tookNanos) {
     if (round == writeRound) {
       writeRound = 0;
+      sentBytes = 0;
       groupCommit.ends(writeCount, nowNanos, tookNanos);
     }
     finishedOutOfOrder.add(round);

@@ -3,6 +3,7 @@ package dev.rediscover.server.raft;
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.server.raft.rpc.RaftTransport;
 import dev.rediscover.server.raft.rpc.RatisReplication;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -23,7 +25,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,14 @@ import org.jspecify.annotations.Nullable;
 /// Thread: any.
 @NullMarked
 final class RatisNode {
+  /// The size of a log segment, and the unit of the other buffers between the network and the
+  /// engine. Ratis caches whole segments on the heap, and they have to fit in the reserve.
+  static final long BUFFER_BYTES =
+      Math.clamp(MemoryCeiling.ofHostJvm().reserveBytes() / 16, 2 << 20, 16 << 20);
+
+  /// The most that Ratis puts into one AppendEntries request.
+  private static final long REQUEST_BYTES = 4 << 20;
+
   /// [RaftCompaction] decides when to take a snapshot and purges the log as soon as it is complete.
   /// By default Ratis would purge only 1,024 entries or more, and cache 200 MB of log on the heap.
   static final AgreedLogs.Customizer SETTINGS =
@@ -45,7 +55,11 @@ final class RatisNode {
           RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
           RatisReplication.configure(properties);
           RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
-          RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("32MB"));
+          RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(BUFFER_BYTES));
+          RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
+              properties, SizeInBytes.valueOf(2 * BUFFER_BYTES));
+          GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(
+              properties, (int) Math.max(2, 2 * BUFFER_BYTES / REQUEST_BYTES));
         }
       };
 
@@ -111,7 +125,7 @@ final class RatisNode {
             .setServerId(division.getId())
             .setGroupId(division.getMemberId().getGroupId())
             .setCallId(lastCall.incrementAndGet())
-            .setMessage(Message.valueOf(ByteString.copyFrom(entry)))
+            .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
             .setType(RaftClientRequest.writeRequestType())
             .build();
     return ((RaftClientAsynchronousProtocol) division)

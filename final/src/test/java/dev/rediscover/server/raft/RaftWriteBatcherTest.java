@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.consensus.Place;
+import dev.rediscover.replication.CommandBytes;
+import dev.rediscover.resp.Words;
+import dev.rediscover.storage.Spool;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Which round a reply waits for, and how a batch is split into log entries and reassembled.
 class RaftWriteBatcherTest {
@@ -99,12 +104,14 @@ class RaftWriteBatcherTest {
   }
 
   @Test
-  void largeBatch_isReassembled_andTheIncompleteOneOfADeposedLeaderIsDropped() {
-    byte[] large = new byte[2_500_000];
-    new Random(7).nextBytes(large);
+  void largeBatch_isReassembled_andTheIncompleteOneOfADeposedLeaderIsDropped(
+      @TempDir Path folder) {
+    byte[] value = new byte[2_500_000];
+    new Random(7).nextBytes(value);
+    byte[] large = new CommandBytes().of(Words.of(Slice.of("ECHO"), Slice.of(value))).toBytes();
     List<byte[]> lost = split(1, large);
     List<byte[]> complete = split(2, large);
-    var assembler = new EntryChunks.Assembler();
+    var assembler = new EntryChunks.Assembler(new Spool(() -> folder, () -> 0));
     assertThat(lost).hasSize(3);
     assertThat(assembler.add(lost.get(0))).isNull();
     assertThat(assembler.add(complete.get(0))).isNull();

@@ -7,6 +7,8 @@ import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.Place;
 import dev.rediscover.server.raft.RaftSession.State;
 import dev.rediscover.server.raft.RaftSession.Status;
+import dev.rediscover.storage.Spool;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -67,7 +69,8 @@ final class SimulatedRaftMember {
 
   /// One opening of the log.
   private final class Node implements RaftSession.Effects {
-    final RaftSession session = new RaftSession(SELF, this, () -> nanos += 1_000);
+    final Spool spool = new Spool(() -> Path.of("unused"), () -> Long.MAX_VALUE);
+    final RaftSession session = new RaftSession(SELF, this, () -> nanos += 1_000, spool);
     int applied = onDisk.index() + 1;
     int electedAt;
     long sessionTerm;
