@@ -72,7 +72,12 @@ public final class WriteLogs implements WriteLog {
 
   /// Adds a log that receives every change, whatever a script selects with `redis.set_repl`.
   public void addMandatory(WriteLog log) {
-    addMandatory(log, RAFT_COPIES, () -> 0);
+    addMandatory(log, () -> 0);
+  }
+
+  /// @param bufferedBytes the memory that it holds now for earlier writes
+  public void addMandatory(WriteLog log, LongSupplier bufferedBytes) {
+    addMandatory(log, RAFT_COPIES, bufferedBytes);
   }
 
   /// As [#addMandatory(WriteLog)], with the costs of [#add(WriteLog, int, LongSupplier)].

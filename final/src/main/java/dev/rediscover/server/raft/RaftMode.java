@@ -134,7 +134,8 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
               public void append(int database, Slice resp) {
                 session().onWrite(database, resp);
               }
-            });
+            },
+            () -> driver == null ? 0 : session().bufferedBytes());
     if (shards.count() > 1) {
       routes.start(self);
     }
