@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.cluster.ClusterNode;
 import dev.rediscover.cluster.Flags;
 import dev.rediscover.engine.JvmMemoryLimits;
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.migration.SlotExport;
 import dev.rediscover.migration.SlotExportEffects;
 import dev.rediscover.resp.RespValue;
@@ -81,6 +82,12 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
 
   /// The size of the largest value in the snapshot, which is buffered in one piece.
   private long largestValueBytes;
+
+  private boolean inTransaction;
+  private long transactionBytes;
+
+  /// The target can read nothing while a transaction runs, so that is buffered whole as well.
+  private long largestTransactionBytes;
 
   /// Starts the export by connecting to the target.
   ExportJob(
@@ -225,12 +232,22 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
     return isIn(State.SNAPSHOT) || isIn(State.STREAM) || isIn(State.PAUSED);
   }
 
+  /// Marks the start or the end of a transaction's or script's writes.
+  void setInTransaction(boolean begins) {
+    inTransaction = begins;
+    transactionBytes = 0;
+  }
+
   /// Forwards a write to one of the slots. The bytes are valid only during the call.
   void written(Slice command) {
     if (!forwardsWrites()) {
       return;
     }
     boolean isDeferred = isIn(State.SNAPSHOT);
+    if (inTransaction) {
+      transactionBytes += command.length() + WRITE_OVERHEAD_BYTES;
+      largestTransactionBytes = Math.max(largestTransactionBytes, transactionBytes);
+    }
     if (bufferedBytes() + command.length() > bufferLimit()) {
       fail(isDeferred ? "the migration buffer overflowed during the snapshot transfer" : TOO_SLOW);
       return;
@@ -251,10 +268,15 @@ final class ExportJob implements SlotExportEffects<byte[]>, SlotLink.Listener {
   }
 
   private long bufferLimit() {
-    long memory =
-        Math.min(
-            context.engine().budget().ceiling().bytes(), JvmMemoryLimits.ofThisJvm().directBytes());
-    return Math.min(MAX_BUFFERED_BYTES, memory / 4) + largestValueBytes;
+    MemoryCeiling ceiling = context.engine().budget().ceiling();
+    long direct = JvmMemoryLimits.ofThisJvm().directBytes();
+    long limit = Math.min(MAX_BUFFERED_BYTES, Math.min(ceiling.bytes(), direct) / 4);
+    // At the ceiling, it is better that the migration fails than that the script does.
+    if (ceiling.usedBytes() <= ceiling.bytes()) {
+      // The link's buffers may be only half full.
+      limit = Math.min(limit + largestTransactionBytes, direct / 8 * 3);
+    }
+    return limit + largestValueBytes;
   }
 
   /// Returns whether a value of the snapshot may be sent. If not, the migration fails.

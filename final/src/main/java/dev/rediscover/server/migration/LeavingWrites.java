@@ -57,6 +57,11 @@ final class LeavingWrites implements WriteLog {
         leaving.forEach(each -> each.fail("the dataset was flushed"));
         return;
       }
+      if (CommandTraits.has(command, Trait.STARTS_TRANSACTION)) {
+        leaving.forEach(each -> each.setInTransaction(true));
+      } else if (CommandTraits.has(command, Trait.EXECUTES_TRANSACTION)) {
+        leaving.forEach(each -> each.setInTransaction(false));
+      }
       slot = NO_KEY;
       command.keys().forEach(words, (position, _) -> slot = Slots.of(words.word(position)));
       for (ExportJob each : leaving) {

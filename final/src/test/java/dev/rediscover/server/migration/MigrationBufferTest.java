@@ -36,6 +36,17 @@ final class MigrationBufferTest {
         "180000");
   }
 
+  /// Gives the source all slots, and returns the ID of the target.
+  private static String meet(RunningServer source, int sourceBus, Wire wire, Wire toTarget) {
+    wire.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+    toTarget.ask("CLUSTER", "MEET", "127.0.0.1", "" + source.port(), "" + sourceBus);
+    String id = toTarget.ask("CLUSTER", "MYID").lines().toList().get(1);
+    Poll.soon("the nodes meet", () -> wire.ask("CLUSTER", "NODES").contains(id));
+    Poll.soon("the source serves", () -> wire.ask("CLUSTER", "INFO").contains("state:ok"));
+    Poll.soon("the target serves", () -> toTarget.ask("CLUSTER", "INFO").contains("state:ok"));
+    return id;
+  }
+
   @Test
   void frozenTarget_bufferIsCountedAndBounded_andTheSlotsStay() throws IOException {
     int sourceBus = FreePorts.next();
@@ -44,12 +55,7 @@ final class MigrationBufferTest {
         RunningServer target = node("target", FreePorts.next());
         Wire wire = source.connect();
         Wire toTarget = target.connect()) {
-      wire.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-      toTarget.ask("CLUSTER", "MEET", "127.0.0.1", "" + source.port(), "" + sourceBus);
-      String id = toTarget.ask("CLUSTER", "MYID").lines().toList().get(1);
-      Poll.soon("the nodes meet", () -> wire.ask("CLUSTER", "NODES").contains(id));
-      Poll.soon("the source serves", () -> wire.ask("CLUSTER", "INFO").contains("state:ok"));
-      Poll.soon("the target serves", () -> toTarget.ask("CLUSTER", "INFO").contains("state:ok"));
+      String id = meet(source, sourceBus, wire, toTarget);
       String value = "v".repeat(200_000);
       for (int i = 0; i < 100; i++) {
         wire.ask("SET", "k" + i, value);
@@ -77,6 +83,37 @@ final class MigrationBufferTest {
       } finally {
         thaw.complete(null);
       }
+    }
+  }
+
+  @Test
+  void scriptLargerThanTheBuffer_reachesTheTarget() throws IOException {
+    int sourceBus = FreePorts.next();
+    CompletableFuture<Void> thaw = new CompletableFuture<>();
+    try (RunningServer source = node("source", sourceBus);
+        RunningServer target = node("target", FreePorts.next());
+        Wire wire = source.connect();
+        Wire toTarget = target.connect()) {
+      String id = meet(source, sourceBus, wire, toTarget);
+      wire.ask("SET", "k", "v".repeat(200_000));
+      source.runOnEngine(() ->
+          source.node().engine.budget().setCeiling(MemoryCeiling.fixed(CEILING / 8, CEILING / 8)));
+      target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
+      try {
+        wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
+        Poll.soon(
+            "the source forwards writes",
+            () -> source.onEngine(() -> source.node().writeLogs.isOn()));
+        String script =
+            "for i = 1, 80 do redis.call('SET', KEYS[1], string.rep('v', 50000 + i)) end";
+        assertThat(wire.ask("EVAL", script, "1", "k")).isEqualTo("$-1\r\n");
+      } finally {
+        thaw.complete(null);
+      }
+      Poll.eventually(
+          "the migration ends",
+          () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
+      assertThat(toTarget.ask("STRLEN", "k")).isEqualTo(":50080\r\n");
     }
   }
 
