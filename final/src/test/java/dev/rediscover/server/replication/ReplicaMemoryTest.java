@@ -1,0 +1,120 @@
+package dev.rediscover.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.FakeReplica;
+import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.ServerProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What a replica buffers of its primary's writes.
+@Timeout(180)
+final class ReplicaMemoryTest {
+  private static final String OVERWRITE =
+      "local v = string.rep('v', 50000) for i = 1, ARGV[1] do redis.call('SET', 'k', v .. i) end";
+
+  @TempDir private Path primaryDir;
+  @TempDir private Path replicaDir;
+
+  private RunningServer primary() {
+    return RunningServer.started("dir", primaryDir.toString(), "repl-diskless-sync", "no");
+  }
+
+  private static void follow(Wire replica, RunningServer primary) {
+    replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
+    Poll.eventually("the link is up", () -> replica.ask("INFO").contains("link_status:up"));
+    Poll.eventually(
+        "the AOF has its base",
+        () -> {
+          String info = replica.ask("INFO");
+          return info.contains("aof_rewrite_in_progress:0")
+              && info.contains("aof_rewrite_scheduled:0");
+        });
+  }
+
+  private static void overwrite(Wire primary, int times, Wire replica) {
+    assertThat(primary.ask("EVAL", OVERWRITE, "0", "" + times)).isEqualTo("$-1\r\n");
+    Poll.eventually(
+        "the replica has the last value",
+        () -> replica.ask("GET", "k").equals(primary.ask("GET", "k")));
+  }
+
+  @Test
+  void transactionLargerThanTheHeap_isAppliedAndLogged() {
+    List<String> heap = List.of("env", "_JAVA_OPTIONS=-Xmx48m -Xmn4m");
+    try (RunningServer primary = primary();
+        Wire wire = primary.connect();
+        ServerProcess replica =
+            ServerProcess.startBy(
+                heap, "--port", "0", "--dir", replicaDir.toString(), "--appendonly", "yes");
+        Wire toReplica = replica.connect(replica.port())) {
+      follow(toReplica, primary);
+      overwrite(wire, 1100, toReplica);
+      assertThat(primary.info("sync_full")).isEqualTo("1");
+      assertThat(toReplica.ask("INFO")).contains("aof_last_write_status:ok");
+    }
+  }
+
+  /// Recovery takes a checksum line inside an unfinished transaction for corruption.
+  @Test
+  void transactionWrittenInParts_hasNoChecksumInside_andIsReplayed() throws IOException {
+    String[] settings = {
+      "dir", replicaDir.toString(), "appendonly", "yes", "appendfsync", "always"
+    };
+    String last;
+    try (RunningServer primary = primary();
+        Wire wire = primary.connect();
+        RunningServer replica = RunningServer.started(settings);
+        Wire toReplica = replica.connect()) {
+      limit(replica, 4 << 20);
+      follow(toReplica, primary);
+      overwrite(wire, 100, toReplica);
+      last = wire.ask("GET", "k");
+    }
+    try (Stream<Path> files = Files.list(replicaDir.resolve("appendonlydir"))) {
+      Path file = files.filter(path -> path.toString().endsWith(".incr.aof")).toList().getFirst();
+      String log = Files.readString(file, StandardCharsets.ISO_8859_1);
+      assertThat(log.indexOf("#SUM", log.indexOf("MULTI"))).isGreaterThan(log.indexOf("EXEC"));
+    }
+    try (RunningServer restarted = RunningServer.started(settings);
+        Wire wire = restarted.connect()) {
+      assertThat(wire.ask("GET", "k")).isEqualTo(last);
+    }
+  }
+
+  @Test
+  void stalledReplicaOfAReplica_isDisconnectedAtTheCeiling() {
+    int ceiling = 8 << 20;
+    try (RunningServer primary = primary();
+        Wire wire = primary.connect();
+        RunningServer replica =
+            RunningServer.started("dir", replicaDir.toString(), "repl-diskless-sync-delay", "0");
+        Wire toReplica = replica.connect()) {
+      follow(toReplica, primary);
+      limit(replica, ceiling);
+      try (FakeReplica _ = new FakeReplica(replica.port())) {
+        for (int i = 0; i < 10; i++) {
+          overwrite(wire, 60 + i, toReplica);
+        }
+        assertThat(replica.info("connected_slaves")).isEqualTo("0");
+        assertThat(Long.parseLong(replica.info("repl_backlog_histlen"))).isLessThan(ceiling);
+      }
+    }
+  }
+
+  private static void limit(RunningServer server, long ceiling) {
+    server.runOnEngine(
+        () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, ceiling / 4)));
+  }
+}
