@@ -3,6 +3,7 @@ package dev.rediscover.server.replication;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Outcome;
 import dev.rediscover.command.WriteLog;
+import dev.rediscover.engine.MemoryBudget;
 import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.replication.AppliedLog;
 import dev.rediscover.replication.CommandBytes;
@@ -313,6 +314,9 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     if (pluginFailure != null) {
       throw forceFullResync();
     }
+    if (largeEntry.size() > 0) {
+      dropReplicasUnlessRoomFor(largeEntry.size());
+    }
   }
 
   private void execute(Words command) {
@@ -404,15 +408,22 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     }
   }
 
-  /// The backlog keeps what this node's own replicas have not read, which the primary has not
-  /// charged for. A large entry is about to add its size to the backlog, and perhaps to the data.
+  /// The backlog keeps what this node's own replicas have not read, and the primary has not charged
+  /// its writes for that.
   private void dropReplicasIfTooFarBehind() {
     MemoryCeiling ceiling = context.node().engine().budget().ceiling();
     long lag = stream.backlog().size() - stream.backlog().capacity();
-    if (lag > ceiling.reserveBytes() / 4
-        && ceiling.usedBytes() + 2 * largeEntry.size() > ceiling.bytes()) {
-      LOG.warn("Disconnecting replicas: one is {} bytes behind and memory is at the ceiling", lag);
-      streamChanged.run();
+    if (lag > ceiling.reserveBytes() / 4 && ceiling.usedBytes() > ceiling.bytes()) {
+      node.dropReplicas("a replica is " + lag + " bytes behind and memory is at the ceiling");
+    }
+  }
+
+  /// A large entry enters the backlog all at once, before any replica can read it.
+  private void dropReplicasUnlessRoomFor(long entryBytes) {
+    MemoryBudget budget = context.node().engine().budget();
+    if (node.hasReplicas()
+        && !budget.canAllocate(entryBytes + budget.ceiling().reserveBytes() / 32)) {
+      node.dropReplicas("there is no memory to forward a write of " + entryBytes + " bytes");
     }
   }
 

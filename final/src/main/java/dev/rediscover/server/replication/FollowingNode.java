@@ -16,6 +16,12 @@ interface FollowingNode {
   /// A full resync has replaced the dataset, and no later command has been applied yet.
   void fullResyncCompleted();
 
+  /// Whether this node has replicas of its own.
+  boolean hasReplicas();
+
+  /// Disconnects them, which frees the part of the backlog that they have not read.
+  void dropReplicas(String reason);
+
   /// The link has ended.
   void isRefused(String reason);
 }

@@ -317,6 +317,16 @@ public final class Replication implements FailoverNode, FollowingNode {
   }
 
   @Override
+  public boolean hasReplicas() {
+    return !replicas.primary().replicas().isEmpty();
+  }
+
+  @Override
+  public void dropReplicas(String reason) {
+    replicas.primary().closeAll(reason);
+  }
+
+  @Override
   public void fullResyncCompleted() {
     fullResyncListeners.forEach(Runnable::run);
   }
