@@ -310,7 +310,13 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   public void apply(List<Words> commands) {
     requireReplayable(commands);
     pluginFailure = null;
-    applied.write(commands, connection.client().database(), this::execute);
+    if (context.node().writeLogs().isOn()) {
+      applied.write(commands, connection.client().database(), this::execute);
+    } else {
+      for (int i = 0; i < commands.size(); i++) {
+        execute(commands.get(i));
+      }
+    }
     if (pluginFailure != null) {
       throw forceFullResync();
     }
@@ -351,7 +357,8 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   /// Ends the link before a write goes to the wrong database, or is skipped for lack of a plugin.
   /// The offset stays before this entry.
   private void requireReplayable(List<Words> commands) {
-    for (Words command : commands) {
+    for (int i = 0; i < commands.size(); i++) {
+      Words command = commands.get(i);
       String missing =
           ReplayLimits.missingDatabase(command, context.node().engine().databases().count());
       if (missing == null) {
