@@ -57,7 +57,8 @@ public final class StreamValue implements Value {
   public StreamValue copy() {
     StreamValue copy = new StreamValue(entries.copy());
     copy.note(first, last, lastDeleted, added);
-    groups().forEach((name, group) -> group.copyTo(copy.addGroup(name, group.last(), group.read())));
+    groups()
+        .forEach((name, group) -> group.copyTo(copy.addGroup(name, group.last(), group.read())));
     return copy;
   }
 
