@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// out of sparse pages: see [CellEvacuation]. No caller may hold a slice of a stored value.
 ///
 /// A pass starts when the free cells exceed what the caller tolerates. It leaves one partly used
-/// page of each cell size, so a data set of constant size causes no further passes.
+/// page of each cell size, so a data set of constant size causes no further passes. It visits every
+/// key, but moves only about as many bytes as it reclaims.
 ///
 /// Thread: engine.
 @NullMarked
@@ -53,6 +54,9 @@ final class Defragmenter {
               && Math.abs(stranded - unreachableBytes) > STRANDED_BYTES_MIN;
       hasMoved = false;
       strandedAtStart = stranded;
+      if (isRunning) {
+        CellEvacuation.choosePages(arena);
+      }
     }
     boolean wasRunning = isRunning;
     for (long step = 0; step < steps && isRunning; step++) {

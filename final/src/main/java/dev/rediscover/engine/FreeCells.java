@@ -12,7 +12,11 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: engine.
 @NullMarked
 final class FreeCells {
-  private static final int STEPS = 1000;
+  /// Takes about as long as one batch of evictions.
+  private static final int STEPS = 8192;
+
+  /// Bounds the pause of a large write. The periodic task continues a pass that has begun.
+  private static final int SHARE_STEPS_MAX = 32 * STEPS;
 
   private final MemoryUse memory;
   private final Keyspaces keyspaces;
@@ -46,7 +50,8 @@ final class FreeCells {
     long room = Math.max(0, roomBytes);
     if (strandedBytes() > room) {
       double share = Math.min(1, writtenBytes / (room + marginBytes / 2.0 + 1));
-      keyspaces.defragment(1 + (long) (share * memory.arena().cells()), marginBytes / 2);
+      long steps = 1 + (long) (share * memory.arena().cells());
+      keyspaces.defragment(Math.min(steps, SHARE_STEPS_MAX), marginBytes / 2);
     }
   }
 

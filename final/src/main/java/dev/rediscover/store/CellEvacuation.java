@@ -17,7 +17,12 @@ public final class CellEvacuation {
     return arena.strandedBytes();
   }
 
-  /// Moves a live record's cell unless its page is full, which invalidates slices of it.
+  /// Begins a pass: chooses just enough pages that their cells fill the gaps in the others.
+  public static void choosePages(ByteArena arena) {
+    arena.choosePagesToDrain();
+  }
+
+  /// Moves a live record's cell if its page was chosen, which invalidates slices of it.
   ///
   /// @return whether the cell has moved
   public static boolean evacuate(ByteArena arena, Dict table, int handle) {
