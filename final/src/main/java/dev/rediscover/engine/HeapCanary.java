@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// which lets the running command finish. The next check finds the canary gone, measures the free
 /// heap, and sets a limit that keeps twice the canary's size free.
 ///
+/// Free space is normally measured with a **probe**, a trial allocation. A probe leaves garbage and
+/// may clear the canary, so it is avoided if the free space is known to be contiguous.
+///
 /// Thread: any.
 @NullMarked
 final class HeapCanary {
@@ -27,13 +30,16 @@ final class HeapCanary {
   private static final int RECHECK_FACTOR = 50;
 
   private final long heapBytes;
+  private final boolean isContiguous;
   private final long bytes;
   private volatile @Nullable SoftReference<List<byte[]>> canary;
   private volatile long limitBytes = Long.MAX_VALUE;
   private volatile long recheckNanos = System.nanoTime();
 
-  HeapCanary(long heapBytes) {
+  /// @param isContiguous whether one array can take all free bytes of the heap
+  HeapCanary(long heapBytes, boolean isContiguous) {
     this.heapBytes = heapBytes;
+    this.isContiguous = isContiguous;
     this.bytes = Math.min(Math.clamp(heapBytes / 16, 4L << 20, 64L << 20), heapBytes / 8);
   }
 
@@ -89,7 +95,8 @@ final class HeapCanary {
     // The totals miss space that the collector wastes. The probe also finds the young generation,
     // where large arrays may not go. So the lower figure counts.
     System.gc();
-    long free = Math.min(heapBytes - occupiedBytes(), probe(4 * bytes, PIECE_BYTES));
+    long unused = heapBytes - occupiedBytes();
+    long free = isContiguous ? unused : Math.min(unused, probe(4 * bytes, PIECE_BYTES));
     long spare = free - 2 * bytes;
     // Half of what is spare, because new data may waste as much again.
     limitBytes = free >= 4 * bytes ? Long.MAX_VALUE : countedBytes + Math.min(spare, spare / 2);
@@ -101,6 +108,15 @@ final class HeapCanary {
   boolean hasRoom(long wanted) {
     if (occupiedBytes() + wanted < heapBytes / 2) {
       return true;
+    }
+    if (isContiguous) {
+      // A large array that has to wait for a collection would clear the canary. This does not.
+      if (!isUnused(wanted)) {
+        System.gc();
+      }
+      if (isUnused(wanted)) {
+        return true;
+      }
     }
     // Rounded up, or an odd size would take a third piece.
     int pieceBytes = (int) Math.clamp(Math.ceilDiv(wanted, 2), PIECE_BYTES, PIECE_BYTES_MAX);

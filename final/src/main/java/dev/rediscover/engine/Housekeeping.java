@@ -29,6 +29,9 @@ import java.util.stream.IntStream;
 ///
 /// Thread: engine.
 public final class Housekeeping {
+  /// The batches of 500 evictions in one step of a large eviction, which takes a few milliseconds.
+  static final int BATCHES_PER_STEP = 16;
+
   private final CachedClock clock;
   private final LongSupplier usedBytes;
   private final ExpiryCycle expiryCycle = new ExpiryCycle(System::nanoTime, ExpiryTuning.DEFAULT);
@@ -113,9 +116,8 @@ public final class Housekeeping {
     if (activeExpiry) {
       expire();
     }
-    if (evictsByItself()) {
-      makeRoom();
-    }
+    int batches = evictsByItself() ? BATCHES_PER_STEP : 0;
+    while (batches-- > 0 && makeRoom() == Room.MORE_TO_DO) {}
   }
 
   private void expire() {

@@ -24,6 +24,12 @@ public record JvmMemoryLimits(long heapBytes, long directBytes, long systemBytes
     return ThisJvm.LIMITS;
   }
 
+  /// Returns whether this JVM uses the serial collector, which keeps its free space in one piece.
+  public static boolean isSerialGc() {
+    var vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return vm != null && Boolean.parseBoolean(vm.getVMOption("UseSerialGC").getValue());
+  }
+
   /// Returns how much memory the process can fill with data and buffers.
   public long capacityBytes() {
     long besideNative = Math.max(systemBytes / 2, systemBytes - systemBytes / 16 - NATIVE_BYTES);

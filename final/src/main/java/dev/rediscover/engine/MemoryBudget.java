@@ -1,8 +1,7 @@
 package dev.rediscover.engine;
 
 import dev.rediscover.command.Databases;
-import dev.rediscover.store.ByteArena;
-import dev.rediscover.store.Keyspace;
+import dev.rediscover.engine.MemoryAccount.Limit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,10 +12,11 @@ import org.jspecify.annotations.NullMarked;
 /// from the ceiling, and a write only subtracts its estimated cost from that. The allowance shrinks
 /// near the ceiling, where an estimate that is too low would matter.
 ///
-/// The arena's limit on the number of cells is enforced in the same way: see [#arenaRoom(Limit)].
+/// A write that would need a long eviction does one **step** of it and leaves the rest as a debt,
+/// which [#cron()] repays step by step. The debt is bounded, so sustained large writes soon have to
+/// do all of their own eviction.
 ///
 /// Thread: engine.
-/// Invariant: `reportedBytes` is this server's part of [MemoryCeiling#usedBytes()].
 @NullMarked
 public final class MemoryBudget {
   private static final long ALLOWANCE_MAX = 256 << 10;
@@ -25,31 +25,18 @@ public final class MemoryBudget {
   /// a table, without reaching the ceiling within one allowance.
   private static final int ALLOWANCE_DIVISOR = 256;
 
-  private static final long ALLOWANCE_KEYS = ALLOWANCE_MAX / (2 * WriteCost.ELEMENT_BYTES);
-
   /// An allocation up to this size is never checked against the real heap.
   private static final long SMALL_BYTES = 64 << 10;
 
   /// An allocation above this size, or above a sixteenth of the reserve, always is.
   private static final long LARGE_BYTES = 32 << 20;
 
-  /// An estimate includes at least this much for each key or element that a write adds.
-  private static final int CELL_BYTES_MIN = 32;
+  /// A write with many keys takes long anyway, so its step has one more batch for this many.
+  private static final int KEYS_PER_BATCH = 100;
 
-  private static final long SPARE_BYTES_KEPT = 1 << 20;
   private static final int HEAP_ROUNDS = 4;
   private static final int SCAN_STEPS = 1000;
   private static final int RELEASE_STEPS = 1000;
-
-  /// How far a request may go.
-  enum Limit {
-    /// Up to the ceiling.
-    CEILING,
-    /// Up to the ceiling plus the overdraft.
-    OVERDRAFT,
-    /// As long as the heap has room. No key is evicted.
-    HEAP
-  }
 
   private final MemoryUse memory;
   private final Keyspaces keyspaces;
@@ -58,18 +45,11 @@ public final class MemoryBudget {
   private final FreeCells freeCells;
   private final LargestValue largestValue;
   private final SnapshotCopies snapshot = new SnapshotCopies();
-  private MemoryCeiling ceiling = MemoryCeiling.fixed(Long.MAX_VALUE / 4, 0);
-  private LongSupplier bufferBytes = () -> 0;
+  private final MemoryAccount account;
   private Runnable shedBuffers = () -> {};
-  private long reportedBytes;
   private long allowance;
   private long replayedBytes;
   private boolean isTight;
-  private long ceilingBeforeSnapshot;
-
-  /// The part of the buffers that holds the DELs of evicted keys. Evicting for those would log
-  /// more of them.
-  private long evictionLogBytes;
 
   MemoryBudget(MemoryUse memory, Keyspaces keyspaces, Housekeeping housekeeping) {
     this.memory = memory;
@@ -78,18 +58,19 @@ public final class MemoryBudget {
     this.housekeeping = housekeeping;
     this.freeCells = new FreeCells(memory, keyspaces);
     this.largestValue = new LargestValue(databases);
+    this.account =
+        new MemoryAccount(memory, keyspaces, freeCells, largestValue, snapshot, ALLOWANCE_MAX);
   }
 
   /// Moves this server under a ceiling. A new engine has none.
   public void setCeiling(MemoryCeiling newCeiling) {
-    close();
-    ceiling = newCeiling;
+    allowance = 0;
     freeCells.setCeiling(newCeiling);
-    report(dataBytes());
+    account.open(newCeiling);
   }
 
   public MemoryCeiling ceiling() {
-    return ceiling;
+    return account.ceiling();
   }
 
   /// Returns where a background snapshot registers itself.
@@ -101,18 +82,19 @@ public final class MemoryBudget {
   ///
   /// @param shed frees those that can be given up; it runs before a write is refused
   public void setBuffers(LongSupplier bytes, Runnable shed) {
-    bufferBytes = bytes;
+    account.setBuffers(bytes);
     shedBuffers = shed;
   }
 
   /// Returns this server's share to the ceiling.
   public void close() {
     allowance = 0;
-    report(0);
+    account.close();
   }
 
   /// Returns whether a temporary buffer of this size can be allocated. It may use the reserve.
   public boolean canAllocate(long bytes) {
+    MemoryCeiling ceiling = ceiling();
     if (bytes <= SMALL_BYTES
         || (bytes < Math.min(LARGE_BYTES, ceiling.reserveBytes() / 16)
             && ceiling.usedBytes() <= ceiling.bytes() + ceiling.overdraftBytes())) {
@@ -126,13 +108,13 @@ public final class MemoryBudget {
 
   /// As [#canAllocate(long)], but evicts keys if necessary. Call it between commands only.
   public boolean makeRoomForRequest(long bytes) {
-    return canAllocate(bytes) || (bytes < ceiling.bytes() / 2 && makeRoomOnHeap(bytes));
+    return canAllocate(bytes) || (bytes < ceiling().bytes() / 2 && makeRoomOnHeap(bytes));
   }
 
   /// Returns whether a write with this estimate exceeds the arena's limit on the number of cells,
   /// so that a larger heap would not help.
   public boolean lacksCells(long bytes) {
-    return bytes > arenaRoom(Limit.CEILING);
+    return bytes > account.arenaRoom(Limit.CEILING);
   }
 
   /// Accounts for a write whose size was not known in advance, such as a plugin's.
@@ -141,7 +123,7 @@ public final class MemoryBudget {
   public void noteStored(long growthBytes, long valueBytes) {
     largestValue.note(valueBytes);
     if (!tryTake(growthBytes)) {
-      excess(MemoryDemand.NONE, Limit.CEILING);
+      account.excess(MemoryDemand.NONE, Limit.CEILING);
     }
   }
 
@@ -157,7 +139,7 @@ public final class MemoryBudget {
 
   /// Notes that the running snapshot may copy a string of this size.
   void noteCopy(long bytes) {
-    if (snapshot.note(bytes, ceiling.reserveBytes() / 16)) {
+    if (snapshot.note(bytes, ceiling().reserveBytes() / 16)) {
       allowance = 0;
     }
   }
@@ -180,27 +162,46 @@ public final class MemoryBudget {
     noteCopy(Math.max(peak, ALLOWANCE_MAX));
     // Lazy freeing must keep up with new data: each write frees about as much as it may take.
     keyspaces.release(Math.max(peak, ALLOWANCE_MAX) / WriteCost.ELEMENT_BYTES);
+    boolean hasLargeRequest = demand.requestBytes() > SMALL_BYTES;
+    if (hasLargeRequest) {
+      account.setSpentRequest(0);
+    }
+    if (peak > SMALL_BYTES && limit == Limit.CEILING) {
+      keepPaceWithMaxmemory(demand.keptBytes() + demand.requestBytes());
+    }
     boolean fits;
     if (limit == Limit.HEAP) {
-      while (excess(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
+      while (account.excess(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
       fits = canAllocate(peak);
     } else {
-      fits = (excess(demand, limit) <= 0 || makeRoom(demand, limit)) && makeRoomOnHeap(peak);
+      boolean isWithinLimit = account.excess(demand, limit) <= 0 || makeRoom(demand, limit);
+      fits = isWithinLimit && makeRoomOnHeap(peak);
     }
     if (!fits) {
-      excess(MemoryDemand.NONE, limit);
+      account.excess(MemoryDemand.NONE, limit);
       return false;
     }
+    if (hasLargeRequest) {
+      account.setSpentRequest(demand.requestBytes());
+    }
     largestValue.note(demand.valueBytes());
-    long total = ceiling.usedBytes();
-    isTight = total > ceiling.bytes() / 2;
-    long room = Math.min(ceiling.bytes() - total, arenaRoom(Limit.CEILING) - peak);
+    long total = ceiling().usedBytes();
+    isTight = total > ceiling().bytes() / 2;
+    long room = Math.min(ceiling().bytes() - total, account.arenaRoom(Limit.CEILING) - peak);
     allowance = Math.clamp(room / ALLOWANCE_DIVISOR, 0, ALLOWANCE_MAX);
-    report(reportedBytes + allowance);
+    account.promise(allowance);
     if (limit != Limit.HEAP) {
-      freeCells.keepPace(demand.keptBytes() + allowance, ceiling.bytes() - total);
+      freeCells.keepPace(demand.keptBytes() + allowance, ceiling().bytes() - total);
     }
     return true;
+  }
+
+  /// Above `maxmemory` each command evicts one batch, which a large write outruns. So once eviction
+  /// is two such writes behind, the write evicts up to twice its size.
+  private void keepPaceWithMaxmemory(long bytes) {
+    long maxBytes = housekeeping.memoryLimit().maxBytes();
+    long goal = Math.max(maxBytes + 2 * bytes, memory.limitedBytes() - 2 * bytes);
+    while (maxBytes > 0 && memory.limitedBytes() > goal && evict(memory.limitedBytes() - goal)) {}
   }
 
   /// Reclaims free space for a write from a log or a primary, as admission did when the write was
@@ -213,9 +214,9 @@ public final class MemoryBudget {
     MemoryDemand demand = MemoryDemand.of(bytes);
     noteCopy(replayedBytes);
     keyspaces.release(replayedBytes / WriteCost.ELEMENT_BYTES);
-    freeCells.keepPace(replayedBytes, -excess(demand, Limit.CEILING));
+    freeCells.keepPace(replayedBytes, -account.excess(demand, Limit.CEILING));
     replayedBytes = 0;
-    while (excess(demand, Limit.CEILING) > 0
+    while (account.excess(demand, Limit.CEILING) > 0
         && (keyspaces.release(RELEASE_STEPS)
             || keyspaces.compactSome()
             || freeCells.reclaim()
@@ -256,52 +257,29 @@ public final class MemoryBudget {
     return evictable > 0 && canAllocate(bytes - evictable - freeCells.reclaimableBytes());
   }
 
-  /// Reports the usage with a demand added, and returns by how much the total exceeds the limit.
-  private long excess(MemoryDemand demand, Limit limit) {
-    long saving = savingBytes(largestValue.bytes());
-    long own = dataBytes() + bufferedBytes() + copiedBytes() + tableGrowth(demand.keys());
-    report(own + saving);
-    if (!snapshot.isRunning()) {
-      ceilingBeforeSnapshot = ceiling.bytes();
-    }
-    ceiling.checkHeap();
-    // A write's temporary copies are gone before a snapshot needs memory for the next value.
-    long afterwards = demand.keptBytes() + Math.max(saving, savingBytes(demand.valueBytes()));
-    // Reported before the comparison, so that two servers cannot be granted the same memory.
-    long total = report(own + Math.max(demand.peakBytes(), afterwards));
-    if (memory.spareBytes() > SPARE_BYTES_KEPT && total + memory.spareBytes() > ceiling.bytes()) {
-      memory.releaseSpare();
-    }
-    long allowed = ceiling.bytes() + (limit == Limit.OVERDRAFT ? ceiling.overdraftBytes() : 0);
-    return Math.max(total - allowed, demand.peakBytes() - arenaRoom(limit));
-  }
-
-  /// Returns the highest estimate for which the arena is sure to have enough cells.
-  ///
-  /// An eighth of the cells is a reserve, half of which is the overdraft. The other half is for
-  /// cells that no estimate covers, such as those of a listpack that becomes a table.
-  private long arenaRoom(Limit limit) {
-    ByteArena arena = memory.arena();
-    int reserve = arena.cellsMax() / (limit == Limit.OVERDRAFT ? 16 : 8);
-    return (arena.cellsMax() - reserve - arena.cells()) * CELL_BYTES_MIN;
-  }
-
   /// Frees garbage first, and evicts only for what defragmentation cannot reclaim. That runs last,
-  /// so that one pass also reclaims the cells of the evicted keys.
+  /// so that one pass also reclaims the cells of the evicted keys. After one step, it borrows what
+  /// these two are sure to free later.
   private boolean makeRoom(MemoryDemand demand, Limit limit) {
-    excess(MemoryDemand.NONE, limit);
-    ceiling.recheckHeap();
-    if (bufferedBytes() + memory.clientBytes() > ceiling.bytes() / 4) {
+    account.recheckHeap();
+    if (account.bufferedBytes() + memory.clientBytes() > ceiling().bytes() / 4) {
       shedBuffers.run();
     }
     boolean isEvicting = false;
-    while (excess(demand, limit) > 0) {
+    int batches = Housekeeping.BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
+    while (account.excess(demand, limit) > 0) {
       if (keyspaces.release(RELEASE_STEPS) || relieveSnapshot()) {
         continue;
       }
-      long excess = excess(demand, limit);
+      long excess = account.excess(demand, limit);
       long missing = excess - freeCells.reclaimableBytes();
-      if (excess <= 0 || (missing <= 0 && freeCells.reclaim())) {
+      if (--batches < 0
+          && limit == Limit.CEILING
+          && (isEvicting || missing <= 0)
+          && account.borrow(excess)) {
+        continue;
+      }
+      if (excess <= 0 || ((missing <= 0 || isLogOutgrowingHeap()) && freeCells.reclaim())) {
         continue;
       }
       long bytes = missing > 0 ? missing : excess;
@@ -309,104 +287,58 @@ public final class MemoryBudget {
       if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {
         // The evicted keys may have left free cells that no pass reclaims. The overdraft covers
         // them.
-        return isEvicting && excess(demand, Limit.OVERDRAFT) <= 0;
+        return isEvicting && account.excess(demand, Limit.OVERDRAFT) <= 0;
       }
     }
     return true;
   }
 
-  /// A snapshot holds copies and flushed keys. What no counter sees shows as a lower ceiling.
-  private boolean relieveSnapshot() {
-    boolean holdsMemory =
-        copiedBytes() + keyspaces.guardedBytes() > 0 || ceiling.bytes() < ceilingBeforeSnapshot;
-    return holdsMemory && snapshot.relieve();
+  /// The DELs of a long eviction fill the logs' buffers, but scattered free cells return nothing to
+  /// the heap. So defragmentation cannot wait until the end.
+  private boolean isLogOutgrowingHeap() {
+    long margin = ceiling().reserveBytes() / 16;
+    return account.evictionLogBytes() > margin && freeCells.reclaimableBytes() > margin;
   }
 
-  private long copiedBytes() {
-    return Math.max(0, snapshot.bytes() - ceiling.reserveBytes() / 8);
+  private boolean relieveSnapshot() {
+    return account.isHeldBySnapshot() && snapshot.relieve();
   }
 
   /// It takes the rest of one pass and a whole second one to find that out.
   private boolean isLargestValueGone() {
-    long before = savingBytes(largestValue.bytes());
+    long before = account.savingBytes();
     if (before > 0) {
       largestValue.scan(SCAN_STEPS);
       largestValue.scan(SCAN_STEPS);
     }
-    return savingBytes(largestValue.bytes()) < before;
+    return account.savingBytes() < before;
   }
 
   /// No key is evicted for a write that cannot fit anyway, or to make room for a stalled log.
   private boolean isWorthEvicting(long bytes, MemoryDemand demand) {
-    return bufferedBytes() <= ceiling.bytes() / 4
+    return account.bufferedBytes() <= ceiling().bytes() / 4
         && housekeeping.evictableBytes(bytes) >= bytes
         && (demand.peakBytes() <= SMALL_BYTES || fitsHeapAfterEviction(demand.peakBytes()));
   }
 
   private boolean evict(long excess) {
-    long before = bufferBytes.getAsLong();
-    boolean evicted = housekeeping.evict(excess);
+    boolean evicted = account.whileEvicting(() -> housekeeping.evict(excess));
     noteCopy(excess);
-    evictionLogBytes += Math.max(0, bufferBytes.getAsLong() - before);
     return evicted;
   }
 
-  /// Reports the usage, which also changes through replication, loading and expiry.
+  /// Repays a part of the debt, and reports the usage, which also changes through replication,
+  /// loading and expiry.
   void cron() {
-    if (isTight || savingBytes(largestValue.bytes()) > 0) {
+    if (account.recallDebt()) {
+      makeRoom(MemoryDemand.NONE, Limit.CEILING);
+    }
+    if (isTight || account.savingBytes() > 0) {
       largestValue.scan(SCAN_STEPS);
     }
     snapshot.count();
-    while (excess(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
-    isTight = ceiling.usedBytes() > ceiling.bytes() / 2;
+    while (account.excess(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
+    isTight = ceiling().usedBytes() > ceiling().bytes() / 2;
     allowance = 0;
-  }
-
-  /// Returns the memory of the data and the clients.
-  private long dataBytes() {
-    long used = memory.limitedBytes() + keyspaces.lazyFreeBytes();
-    return used + freeCells.countedBytes();
-  }
-
-  /// Returns the new bucket arrays that this many keys, and those of one allowance, may cause,
-  /// plus the links that a change to `allkeys-lru` would add to every record.
-  private long tableGrowth(int keys) {
-    long sum = 0;
-    for (int i = 0; i < databases.count(); i++) {
-      sum += tableGrowth(databases.get(i), keys + ALLOWANCE_KEYS);
-      sum += databases.get(i).spareInts().deferredBytes();
-    }
-    return sum;
-  }
-
-  /// Growth in proportion to the new keys is part of their cost already.
-  private static long tableGrowth(Keyspace keyspace, long newKeys) {
-    int size = keyspace.size();
-    if (size < ALLOWANCE_KEYS) {
-      return 0;
-    }
-    long beside =
-        keyspace.expiry().bytes() + keyspace.eviction().bytes() + keyspace.index().bytes();
-    long bucketBytes = keyspace.overheadBytes() - beside - (long) size * keyspace.recordBytes();
-    return WriteCost.bucketGrowth(size + Math.min(newKeys, size), bucketBytes / Integer.BYTES);
-  }
-
-  /// Saving holds a compressed copy of a value. Loading holds that and the decompressed one.
-  private long savingBytes(long valueBytes) {
-    return Math.max(0, 2 * valueBytes - ceiling.reserveBytes() / 4);
-  }
-
-  /// The reserve covers the usual size of the buffers.
-  private long bufferedBytes() {
-    long bytes = bufferBytes.getAsLong();
-    evictionLogBytes = Math.min(evictionLogBytes, bytes);
-    return Math.max(0, bytes - evictionLogBytes - ceiling.reserveBytes() / 8);
-  }
-
-  /// Returns the total of all servers.
-  private long report(long bytes) {
-    long total = ceiling.add(bytes - reportedBytes);
-    reportedBytes = bytes;
-    return total;
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.engine;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each server reports its usage here, so Raft shards share one ceiling. The overdraft is a quarter
 /// of the reserve. It lets a transaction or script finish, and admits the writes that Redis also
-/// allows above `maxmemory`, such as EXPIRE.
+/// allows above `maxmemory`, such as EXPIRE. [MemoryAccount] borrows from the reserve as well.
 ///
 /// Thread: any.
 @NullMarked
@@ -26,6 +27,7 @@ public final class MemoryCeiling {
   private final long reserveBytes;
   private final @Nullable HeapCanary canary;
   private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicInteger servers = new AtomicInteger();
 
   private MemoryCeiling(long capacityBytes, long reserveBytes, @Nullable HeapCanary canary) {
     this.capacityBytes = capacityBytes;
@@ -77,8 +79,32 @@ public final class MemoryCeiling {
 
   /// Returns how far some writes may exceed the ceiling.
   long overdraftBytes() {
-    boolean isLowered = canary != null && bytes() < capacityBytes - reserveBytes;
-    return canary != null && isLowered ? canary.bytes() / 2 : reserveBytes / 4;
+    return canary != null && isLowered() ? canary.bytes() / 2 : reserveBytes / 4;
+  }
+
+  /// Returns how much of the reserve one server may have in use when it adds temporary copies.
+  /// They never take the fixed part, and none at all while the heap is fuller than counted.
+  long temporaryBytesMax() {
+    long spare = Math.min(reserveBytes / 2, reserveBytes - FIXED_RESERVE_BYTES);
+    return isLowered() ? 0 : shareOf(Math.max(0, spare));
+  }
+
+  /// Returns how much eviction one server may leave for later.
+  long debtBytesMax() {
+    return shareOf(overdraftBytes() / 2);
+  }
+
+  private long shareOf(long bytes) {
+    return bytes / Math.max(1, servers.get());
+  }
+
+  /// Changes the number of servers that share the reserve.
+  void addServers(int count) {
+    servers.addAndGet(count);
+  }
+
+  private boolean isLowered() {
+    return bytes() < capacityBytes - reserveBytes;
   }
 
   /// Changes the usage and returns the new total.
@@ -87,16 +113,18 @@ public final class MemoryCeiling {
   }
 
   /// Lowers the ceiling if the heap has run full since the last call.
-  void checkHeap() {
+  ///
+  /// @param borrowedBytes what the caller has on the heap besides its reported usage
+  void checkHeap(long borrowedBytes) {
     if (canary != null) {
-      canary.check(usedBytes());
+      canary.check(usedBytes() + borrowedBytes);
     }
   }
 
   /// Raises a lowered ceiling if the heap has room again.
-  void recheckHeap() {
-    if (canary != null && bytes() < capacityBytes - reserveBytes) {
-      canary.recheck(usedBytes());
+  void recheckHeap(long borrowedBytes) {
+    if (canary != null && isLowered()) {
+      canary.recheck(usedBytes() + borrowedBytes);
     }
   }
 
@@ -117,8 +145,9 @@ public final class MemoryCeiling {
     private static MemoryCeiling measure(boolean hasCanary) {
       JvmMemoryLimits limits = JvmMemoryLimits.ofThisJvm();
       long capacity = limits.capacityBytes();
-      return new MemoryCeiling(
-          capacity, reserveFor(capacity), hasCanary ? new HeapCanary(limits.heapBytes()) : null);
+      HeapCanary canary =
+          hasCanary ? new HeapCanary(limits.heapBytes(), JvmMemoryLimits.isSerialGc()) : null;
+      return new MemoryCeiling(capacity, reserveFor(capacity), canary);
     }
   }
 }

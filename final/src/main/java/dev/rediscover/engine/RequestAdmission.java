@@ -1,6 +1,6 @@
 package dev.rediscover.engine;
 
-import dev.rediscover.engine.MemoryBudget.Limit;
+import dev.rediscover.engine.MemoryAccount.Limit;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.transaction.TransactionCommands;
 import org.jspecify.annotations.NullMarked;

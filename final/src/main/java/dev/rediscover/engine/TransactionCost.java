@@ -22,9 +22,10 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: engine.
 ///
 /// @param bytes the estimate
+/// @param logBytes the part of it that is copies of the arguments for the write logs
 /// @param addsData whether one of the commands has the flag `denyoom`
 @NullMarked
-record TransactionCost(long bytes, boolean addsData) {
+record TransactionCost(long bytes, long logBytes, boolean addsData) {
   private record Target(int database, Slice key) {}
 
   static TransactionCost of(
@@ -32,13 +33,16 @@ record TransactionCost(long bytes, boolean addsData) {
     Map<Target, Long> growth = new HashMap<>();
     int database = firstDatabase;
     long sum = 0;
+    long logBytes = 0;
     boolean addsData = false;
     for (Transaction.Queued queued : transaction.commands()) {
       Command command = queued.command();
       Words words = queued.words();
       if (command.isWrite()) {
         addsData |= command.is(CommandFlag.DENYOOM);
-        sum += WriteCost.ofRequest(words, logCopies);
+        long request = WriteCost.ofRequest(words, logCopies);
+        sum += request;
+        logBytes += request - WriteCost.ofRequest(words, 0);
         long more =
             WriteCost.ofGrowth(
                 CommandTraits.cost(command), words, databases.get(database), logCopies);
@@ -53,7 +57,7 @@ record TransactionCost(long bytes, boolean addsData) {
     for (long more : growth.values()) {
       sum += more;
     }
-    return new TransactionCost(sum, addsData);
+    return new TransactionCost(sum, logBytes, addsData);
   }
 
   private static Slice writtenKey(Command command, Words words) {

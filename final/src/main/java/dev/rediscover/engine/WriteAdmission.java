@@ -7,7 +7,7 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.command.traits.Trait;
-import dev.rediscover.engine.MemoryBudget.Limit;
+import dev.rediscover.engine.MemoryAccount.Limit;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.resp.RespError;
@@ -120,19 +120,20 @@ public final class WriteAdmission {
     if (kind == CostModel.RESTORE && DumpPayload.isString(words.word(3))) {
       valueBytes = Math.max(valueBytes, growth / 2);
     }
-    long kept = WriteCost.ofRequest(words, 0) + growth - freedBytes(call, growth);
+    long request = Math.min(words.wordBytes(), memory.clientBytes());
+    long kept = WriteCost.ofRequest(words, 0) + growth - request - replacedBytes(call, growth);
     Limit limit = limitOf(kind, call);
     long stored = limit == Limit.HEAP ? 0 : valueBytes;
-    require(budget.take(new MemoryDemand(bytes, kept, stored, words.count() / 2), limit), bytes);
+    var demand = new MemoryDemand(bytes, kept, stored, words.count() / 2, request);
+    require(budget.take(demand, limit), bytes);
   }
 
-  /// Returns what is counted now but gone after the command: its request, and a replaced string.
-  private long freedBytes(Call call, long growth) {
-    long request = Math.min(call.words().wordBytes(), memory.clientBytes());
+  /// Returns the size of a string that is counted now but gone after the command.
+  private static long replacedBytes(Call call, long growth) {
     CommandGroup group = call.command().group();
     boolean replaces = group == CommandGroup.STRING || group == CommandGroup.BITMAP;
     long replaced = replaces ? WriteCost.stringLength(call.keyspace(), call.word(1)) : 0;
-    return request + Math.min(replaced, call.words().wordBytes() + growth);
+    return Math.min(replaced, call.words().wordBytes() + growth);
   }
 
   private static Limit limitOf(CostModel kind, Call call) {
@@ -154,7 +155,8 @@ public final class WriteAdmission {
     } else if (!CommandTraits.has(call, Trait.ENDS_TRANSACTION) && !transaction.isDoomed()) {
       boolean addsData = call.command().is(CommandFlag.DENYOOM);
       Limit other = transaction.queuedBytes() < SHORT_QUEUE_BYTES ? Limit.HEAP : Limit.OVERDRAFT;
-      take(call.words().copyBytes(), addsData ? Limit.CEILING : other);
+      long bytes = call.words().copyBytes();
+      take(bytes, bytes, addsData ? Limit.CEILING : other);
     }
   }
 
@@ -163,7 +165,10 @@ public final class WriteAdmission {
       TransactionCost cost =
           TransactionCost.of(
               transaction, call.databases(), call.session().database(), logCopySource.getAsInt());
-      take(cost.bytes(), cost.addsData() ? Limit.CEILING : Limit.HEAP);
+      // The overdraft stays free for commands that need more than their estimate.
+      long lent = budget.ceiling().temporaryBytesMax() - budget.ceiling().overdraftBytes();
+      long kept = cost.bytes() - Math.min(cost.logBytes(), Math.max(0, lent));
+      take(cost.bytes(), kept, cost.addsData() ? Limit.CEILING : Limit.HEAP);
     }
   }
 
@@ -173,8 +178,8 @@ public final class WriteAdmission {
     return budget.tryTake(1 << 10) || budget.take(1 << 10, Limit.CEILING);
   }
 
-  private void take(long bytes, Limit limit) {
-    require(budget.tryTake(bytes) || budget.take(bytes, limit), bytes);
+  private void take(long bytes, long keptBytes, Limit limit) {
+    require(budget.tryTake(bytes) || budget.take(MemoryDemand.of(bytes, keptBytes), limit), bytes);
   }
 
   private void require(boolean granted, long bytes) {

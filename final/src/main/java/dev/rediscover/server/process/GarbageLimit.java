@@ -1,6 +1,7 @@
 package dev.rediscover.server.process;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.rediscover.engine.JvmMemoryLimits;
 import dev.rediscover.engine.MemoryCeiling;
 import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
@@ -83,7 +84,7 @@ public final class GarbageLimit {
     /// The heap never shrinks below `-Xms`. Other collectors schedule their own work.
     private static long read() {
       var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-      return jvm != null && Boolean.parseBoolean(jvm.getVMOption("UseSerialGC").getValue())
+      return jvm != null && JvmMemoryLimits.isSerialGc()
           ? Long.parseLong(jvm.getVMOption("InitialHeapSize").getValue())
           : Long.MAX_VALUE;
     }

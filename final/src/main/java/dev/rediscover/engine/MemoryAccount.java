@@ -1,0 +1,261 @@
+package dev.rediscover.engine;
+
+import dev.rediscover.command.Databases;
+import dev.rediscover.store.ByteArena;
+import dev.rediscover.store.Keyspace;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/// Adds up what one server counts against the [MemoryCeiling], and reports it there. The arena's
+/// limit on the number of cells is enforced in the same way: see [#arenaRoom(Limit)].
+///
+/// Two kinds of memory are borrowed from the reserve instead, each up to a bound:
+///
+/// - **Temporary copies** of writes, which are gone once the logs have passed them on. Evicting
+///   keys for those would leave the memory unused a moment later.
+/// - The **debt**: memory that eviction or defragmentation has yet to free for accepted writes.
+///
+/// Thread: engine.
+/// Invariant: `reportedBytes` is this server's part of [MemoryCeiling#usedBytes()].
+@NullMarked
+final class MemoryAccount {
+  /// An estimate includes at least this much for each key or element that a write adds.
+  private static final int CELL_BYTES_MIN = 32;
+
+  private static final long SPARE_BYTES_KEPT = 1 << 20;
+
+  /// How far a request may go.
+  enum Limit {
+    /// Up to the ceiling.
+    CEILING,
+    /// Up to the ceiling plus the overdraft.
+    OVERDRAFT,
+    /// As long as the heap has room. No key is evicted.
+    HEAP
+  }
+
+  private final MemoryUse memory;
+  private final Keyspaces keyspaces;
+  private final Databases databases;
+  private final FreeCells freeCells;
+  private final LargestValue largestValue;
+  private final SnapshotCopies snapshot;
+  private final long allowanceKeys;
+  private MemoryCeiling ceiling = MemoryCeiling.fixed(Long.MAX_VALUE / 4, 0);
+  private LongSupplier bufferBytes = () -> 0;
+  private boolean isOpen;
+  private long reportedBytes;
+  private long debtBytes;
+  private long borrowedBytes;
+  private long ceilingBeforeSnapshot;
+
+  /// The part of the buffers that holds the DELs of evicted keys. Evicting for those would log
+  /// more of them.
+  private long evictionLogBytes;
+
+  /// The request of the last large write. It is temporary, because the write has stored its own
+  /// copy, but it is part of the clients' memory until that is counted again.
+  private long spentRequestBytes;
+
+  private long clientBytesWithRequest;
+
+  /// @param allowanceBytes the most that is written between two reports
+  MemoryAccount(
+      MemoryUse memory,
+      Keyspaces keyspaces,
+      FreeCells freeCells,
+      LargestValue largestValue,
+      SnapshotCopies snapshot,
+      long allowanceBytes) {
+    this.memory = memory;
+    this.keyspaces = keyspaces;
+    this.databases = keyspaces.databases();
+    this.freeCells = freeCells;
+    this.largestValue = largestValue;
+    this.snapshot = snapshot;
+    this.allowanceKeys = allowanceBytes / (2 * WriteCost.ELEMENT_BYTES);
+  }
+
+  /// Moves this server under a ceiling.
+  void open(MemoryCeiling newCeiling) {
+    close();
+    ceiling = newCeiling;
+    ceiling.addServers(1);
+    isOpen = true;
+    report(dataBytes());
+  }
+
+  /// Returns this server's share to the ceiling.
+  void close() {
+    ceiling.addServers(isOpen ? -1 : 0);
+    isOpen = false;
+    debtBytes = 0;
+    report(0);
+  }
+
+  MemoryCeiling ceiling() {
+    return ceiling;
+  }
+
+  void setBuffers(LongSupplier bytes) {
+    bufferBytes = bytes;
+  }
+
+  /// Notes the request of a write that was admitted, in place of the previous one.
+  void setSpentRequest(long bytes) {
+    spentRequestBytes = bytes;
+    clientBytesWithRequest = memory.clientBytes();
+  }
+
+  /// Reports the usage with a demand added, and returns by how much the total exceeds the limit.
+  long excess(MemoryDemand demand, Limit limit) {
+    if (!snapshot.isRunning()) {
+      ceilingBeforeSnapshot = ceiling.bytes();
+    }
+    if (memory.clientBytes() != clientBytesWithRequest) {
+      spentRequestBytes = 0;
+    }
+    long saving = savingBytes();
+    long buffered = bufferedBytes();
+    long temporary = buffered + spentRequestBytes;
+    long lasting =
+        dataBytes() - spentRequestBytes + copiedBytes() + tableGrowth(demand.keys()) - debtBytes;
+    // The debt is a part of the overdraft.
+    long overdraft = limit == Limit.OVERDRAFT ? ceiling.overdraftBytes() - debtBytes : 0;
+    long lent = Math.max(0, temporaryRoom(buffered) - overdraft);
+    report(lasting + saving + Math.max(0, temporary - lent));
+    borrowedBytes = debtBytes + Math.min(temporary, lent);
+    ceiling.checkHeap(borrowedBytes);
+    // A write's temporary copies are gone before a snapshot needs memory for the next value.
+    long afterwards = demand.keptBytes() + Math.max(saving, savingBytes(demand.valueBytes()));
+    long peak = temporary + Math.max(demand.peakBytes(), afterwards);
+    // Reported before the comparison, so that two servers cannot be granted the same memory.
+    long total = report(lasting + Math.max(peak - lent, afterwards));
+    if (memory.spareBytes() > SPARE_BYTES_KEPT
+        && total + debtBytes + Math.min(lent, peak - afterwards) + memory.spareBytes()
+            > ceiling.bytes()) {
+      memory.releaseSpare();
+    }
+    return Math.max(total - ceiling.bytes() - overdraft, demand.peakBytes() - arenaRoom(limit));
+  }
+
+  /// Raises a lowered ceiling if the heap has room again.
+  void recheckHeap() {
+    excess(MemoryDemand.NONE, Limit.CEILING);
+    ceiling.recheckHeap(borrowedBytes);
+  }
+
+  /// Returns what the reserve can lend to temporary copies beside everything else that it covers.
+  private long temporaryRoom(long bufferedBytes) {
+    long covered =
+        debtBytes
+            + (memory.freeCellBytes() - freeCells.countedBytes())
+            + (snapshot.bytes() - copiedBytes())
+            + (bufferBytes.getAsLong() - bufferedBytes);
+    return ceiling.temporaryBytesMax() - covered;
+  }
+
+  /// Adds as much of this to the debt as its bound allows, and returns whether that was anything.
+  boolean borrow(long bytes) {
+    long granted = Math.max(0, Math.min(bytes, ceiling.debtBytesMax() - debtBytes));
+    debtBytes += granted;
+    return granted > 0;
+  }
+
+  /// Counts the debt against the ceiling again, and returns whether there was one.
+  boolean recallDebt() {
+    boolean hadDebt = debtBytes > 0;
+    debtBytes = 0;
+    return hadDebt;
+  }
+
+  /// Adds memory that writes may take without another report.
+  void promise(long bytes) {
+    report(reportedBytes + bytes);
+  }
+
+  /// Returns the highest estimate for which the arena is sure to have enough cells.
+  ///
+  /// An eighth of the cells is a reserve, half of which is the overdraft. The other half is for
+  /// cells that no estimate covers, such as those of a listpack that becomes a table.
+  long arenaRoom(Limit limit) {
+    ByteArena arena = memory.arena();
+    int reserve = arena.cellsMax() / (limit == Limit.OVERDRAFT ? 16 : 8);
+    return (arena.cellsMax() - reserve - arena.cells()) * CELL_BYTES_MIN;
+  }
+
+  /// A snapshot holds copies and flushed keys. What no counter sees shows as a lower ceiling.
+  boolean isHeldBySnapshot() {
+    return copiedBytes() + keyspaces.guardedBytes() > 0 || ceiling.bytes() < ceilingBeforeSnapshot;
+  }
+
+  private long copiedBytes() {
+    return Math.max(0, snapshot.bytes() - ceiling.reserveBytes() / 8);
+  }
+
+  /// Runs an eviction and returns its result. What it adds to the buffers is not counted.
+  boolean whileEvicting(BooleanSupplier eviction) {
+    long before = bufferBytes.getAsLong();
+    boolean evicted = eviction.getAsBoolean();
+    evictionLogBytes += Math.max(0, bufferBytes.getAsLong() - before);
+    return evicted;
+  }
+
+  long evictionLogBytes() {
+    return evictionLogBytes;
+  }
+
+  /// Returns the memory of the data and the clients.
+  private long dataBytes() {
+    long used = memory.limitedBytes() + keyspaces.lazyFreeBytes();
+    return used + freeCells.countedBytes();
+  }
+
+  /// Returns the new bucket arrays that this many keys, and those of one allowance, may cause,
+  /// plus the links that a change to `allkeys-lru` would add to every record.
+  private long tableGrowth(int keys) {
+    long sum = 0;
+    for (int i = 0; i < databases.count(); i++) {
+      sum += tableGrowth(databases.get(i), keys + allowanceKeys);
+      sum += databases.get(i).spareInts().deferredBytes();
+    }
+    return sum;
+  }
+
+  /// Growth in proportion to the new keys is part of their cost already.
+  private long tableGrowth(Keyspace keyspace, long newKeys) {
+    int size = keyspace.size();
+    if (size < allowanceKeys) {
+      return 0;
+    }
+    long beside =
+        keyspace.expiry().bytes() + keyspace.eviction().bytes() + keyspace.index().bytes();
+    long bucketBytes = keyspace.overheadBytes() - beside - (long) size * keyspace.recordBytes();
+    return WriteCost.bucketGrowth(size + Math.min(newKeys, size), bucketBytes / Integer.BYTES);
+  }
+
+  /// Returns the memory that is kept free for saving and loading the largest value.
+  long savingBytes() {
+    return savingBytes(largestValue.bytes());
+  }
+
+  /// Saving holds a compressed copy of a value. Loading holds that and the decompressed one.
+  private long savingBytes(long valueBytes) {
+    return Math.max(0, 2 * valueBytes - ceiling.reserveBytes() / 4);
+  }
+
+  /// Returns the size of the buffers beyond their usual size, which the reserve always covers.
+  long bufferedBytes() {
+    long bytes = bufferBytes.getAsLong();
+    evictionLogBytes = Math.min(evictionLogBytes, bytes);
+    return Math.max(0, bytes - evictionLogBytes - ceiling.reserveBytes() / 8);
+  }
+
+  /// Returns the total of all servers.
+  private long report(long bytes) {
+    long total = ceiling.add(bytes - reportedBytes);
+    reportedBytes = bytes;
+    return total;
+  }
+}
