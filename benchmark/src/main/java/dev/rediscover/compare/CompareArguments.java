@@ -33,7 +33,7 @@ import picocli.CommandLine.ParseResult;
       "  collections  memory of hashes, sets, lists and sorted sets",
       "  footprint    startup, resident memory, and latency while loading data",
       "  pause        garbage collections and the slowest reply under sustained SET",
-      "  eviction     the hit rate of a full cache while value sizes change",
+      "  eviction     the hit rate of a full cache, and the cost of one large SET",
       "  log          writes with the AOF enabled, and loading an AOF",
       "  snapshot     SAVE, BGSAVE and loading an RDB file",
       "  replication  writes with a replica, full resync and manual failover",

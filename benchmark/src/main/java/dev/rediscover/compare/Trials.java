@@ -10,10 +10,18 @@ final class Trials {
   static final TrialSection EVICTION =
       new TrialSection(
           "Eviction",
-          List.of(HitRateTrial.of("allkeys-lru"), HitRateTrial.of("allkeys-lfu")),
+          List.of(
+              HitRateTrial.of("allkeys-lru"),
+              HitRateTrial.of("allkeys-lfu"),
+              LargeWriteTrial.logged(false),
+              LargeWriteTrial.logged(true),
+              LargeWriteTrial.amongSmallKeys()),
           List.of(
               "GET, and SET after a miss, on 200,000 keys (Zipf, exponent 0.9) with `maxmemory 32mb`.",
-              "New values have 1,000, 4,000, 300 and 2,000 bytes in turn."));
+              "New values have 1,000, 4,000, 300 and 2,000 bytes in turn.",
+              "SET of 4 MiB: values of 1,000 bytes, `allkeys-lru`, `-Xmx256m`.",
+              "SET of 8 MiB: values of 16 bytes, `allkeys-random`, `-Xmx512m`.",
+              "The peer has no memory ceiling, so it is always full at `maxmemory`."));
 
   static final TrialSection LOG =
       new TrialSection(
