@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks the rules for memory pressure in docs/memory.md after every write, under an injected
-/// ceiling. Each run ends with a load of its log and of a snapshot under the same ceiling.
+/// ceiling. Each run ends with a load of its log and of a snapshot under the same ceiling, as at a
+/// restart. `ReplicatedMemoryTest` covers nodes that already hold data when they load.
 ///
 /// `-DmemorySeeds=200` runs more seeds, and `-Dseed` sets the first.
 final class MemoryModelTest {
@@ -232,13 +233,11 @@ final class MemoryModelTest {
         });
     new RdbSave(out, server.formats(), RdbSave.Uses.NONE)
         .writeAll(new RdbInfo("", 0, 0, false, null), engine.databases());
-    // As on a replica, the snapshot replaces other data.
-    restarted.ask("FLUSHALL", "SYNC");
+    LoggedEngine loaded = start();
     var in = new RdbReader(Slice.of(file.toByteArray()));
-    new RdbLoad(in, restarted.engine().databases(), restarted.formats(), RdbLoad.KEEP_ALL)
-        .readAll();
-    assertFits(restarted.engine(), "after loading a snapshot");
-    assertSameContents(restarted);
+    new RdbLoad(in, loaded.engine().databases(), loaded.formats(), RdbLoad.KEEP_ALL).readAll();
+    assertFits(loaded.engine(), "after loading a snapshot");
+    assertSameContents(loaded);
   }
 
   private void assertSameContents(LoggedEngine restarted) {

@@ -21,6 +21,8 @@ public record ServerBuild(String classPath, List<String> jvmOptions) {
       List.of(
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC",
+          // As in final/jvm-flags, or a JVM with those flags would reject the tests' AOT cache.
+          "-XX:+UseCompactObjectHeaders",
           "-XX:-UsePerfData",
           "-Xmx384m",
           // An AOT cache must work on another CPU. See final/jvm-flags.
