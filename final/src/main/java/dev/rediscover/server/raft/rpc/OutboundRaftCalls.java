@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -100,8 +101,13 @@ final class OutboundRaftCalls implements ClientInterceptor {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // A request is replaced by another of its type.
     public void sendMessage(Q message) {
       switch (message) {
+        case InstallSnapshotRequestProto _ -> {
+          SnapshotChunks.sendWith(complete -> send((Q) complete));
+          return;
+        }
         case AppendEntriesRequestProto append -> {
           if (policy.catchUp().isCatchingUp()) {
             policy.catchUp().finish();
@@ -113,6 +119,10 @@ final class OutboundRaftCalls implements ClientInterceptor {
         case RequestVoteRequestProto vote -> voteRequest = vote;
         default -> {}
       }
+      send(message);
+    }
+
+    private void send(Q message) {
       whenAuthenticated(() -> super.sendMessage(message));
     }
 

@@ -3,6 +3,7 @@ package dev.rediscover.server.raft.rpc;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,5 +30,8 @@ public final class RatisReplication {
     GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
     // By default the leader lets a millisecond pass between two requests to a follower.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
+    // By default a snapshot travels in chunks of 16 MB, each of which the follower holds twice.
+    RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
+        properties, SizeInBytes.valueOf("512KB"));
   }
 }
