@@ -31,7 +31,7 @@ final class ReplicatedMemoryTest {
   /// The first three begin with the cases in which version 1.4.0 exits: a replica full of hashes
   /// resynchronizes, a leader full of hashes is deposed, and a replica applies a large script. The
   /// last one runs a cluster. Choose them again after changing how a seed is used.
-  private static final long[] DEFAULT_SEEDS = {185, 442, 101, 3};
+  private static final long[] DEFAULT_SEEDS = {185, 442, 344, 3};
 
   static LongStream seeds() {
     if (System.getProperty("seed") == null && System.getProperty("memorySeeds") == null) {
