@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -74,9 +75,14 @@ final class HeavyWorkload {
   List<Step> writes() {
     return List.of(
         new Step("FLUSHALL ASYNC", _ -> flush()),
-        new Step("UNLINK and a large string", this::largeString),
-        new Step("UNLINK and a large transaction", this::transaction),
-        new Step("UNLINK and a script with many effects", this::script));
+        new Step("UNLINK and a large string", applied(this::largeString)),
+        new Step("UNLINK and a large transaction", applied(this::transaction)),
+        new Step("UNLINK and a script with many effects", applied(this::script)));
+  }
+
+  /// More writes would make a primary disconnect a replica that is still receiving the large one.
+  private Consumer<SplittableRandom> applied(Consumer<SplittableRandom> write) {
+    return write.andThen(_ -> topology.awaitCaughtUp());
   }
 
   /// Writes large collections, mostly of one type, until the node refuses or evicts at its ceiling.
