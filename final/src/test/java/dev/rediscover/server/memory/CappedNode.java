@@ -93,7 +93,7 @@ final class CappedNode {
     long logBytes = log.toFile().length();
     if (logBytes > checkedLogBytes) {
       checkedLogBytes = logBytes;
-      if (logLines().stream().anyMatch(line -> line.contains("OutOfMemoryError"))) {
+      if (countInLog("OutOfMemoryError") > 0) {
         throw new AssertionError(this + " ran out of memory");
       }
     }
@@ -157,7 +157,11 @@ final class CappedNode {
     return call("DEBUG", "DIGEST").getFirst();
   }
 
-  List<String> logLines() {
+  long countInLog(String text) {
+    return logLines().stream().filter(line -> line.contains(text)).count();
+  }
+
+  private List<String> logLines() {
     try {
       return Files.exists(log) ? Files.readAllLines(log, ISO_8859_1) : List.of();
     } catch (IOException unreadable) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RaftTopology extends Topology {
   private static final String RELOAD_MESSAGE = "Reloading the data from the Raft snapshot";
+  private static final String LOAD_MESSAGE = "DB loaded from snapshot";
+  private static final String PADDING = "p".repeat(30_000);
   private static final String APPLIED = "raft_applied_index:";
 
   private CappedNode leader = nodes.getFirst();
@@ -69,27 +71,33 @@ final class RaftTopology extends Topology {
         "a leader is deposed with a write in flight",
         () -> {
           CappedNode deposed = writer();
-          long before = reloads(deposed);
+          long before = deposed.countInLog(RELOAD_MESSAGE);
           isolate(deposed);
           // PUBLISH goes through the log like a write, but a full member does not refuse it.
           await("the leader steps down", () -> !deposed.ask("PUBLISH", "c", "m").startsWith(":"));
           heal();
           awaitCaughtUp();
-          return reloads(deposed) > before;
+          return deposed.countInLog(RELOAD_MESSAGE) > before;
         });
-  }
-
-  private static long reloads(CappedNode node) {
-    return node.logLines().stream().filter(line -> line.contains(RELOAD_MESSAGE)).count();
   }
 
   /// The leader replaces half of its data and compacts its log while a follower is cut off.
   private void leaveBehind(HeavyWorkload workload, SplittableRandom random) {
-    isolate(after(writer()));
-    workload.unlink(random, 50);
-    workload.fill(random);
-    snapshot();
-    heal();
+    await(
+        "a follower installs a snapshot",
+        () -> {
+          CappedNode follower = after(writer());
+          long before = follower.countInLog(LOAD_MESSAGE);
+          isolate(follower);
+          workload.unlink(random, 50);
+          workload.fill(random);
+          // The log is compacted only up to its open segment, so this completes one.
+          writer().send(Collections.nCopies(100, new String[] {"PUBLISH", "c", PADDING}));
+          snapshot();
+          heal();
+          awaitCaughtUp();
+          return follower.countInLog(LOAD_MESSAGE) > before;
+        });
   }
 
   private void isolate(CappedNode member) {
