@@ -71,9 +71,6 @@ final class ClusterTopology extends Topology {
   private void migrate(HeavyWorkload workload, SplittableRandom random, boolean runsScript) {
     CappedNode target = other();
     HeavyWorkload targetData = ownData.get(nodes.indexOf(target));
-    // An import that evicts would make the digests incomparable.
-    String policy = target.info("memory", "maxmemory_policy");
-    nodes.forEach(node -> node.call("CONFIG", "SET", "maxmemory-policy", "noeviction"));
     if (runsScript) {
       workload.unlink(random, 40);
     }
@@ -104,7 +101,6 @@ final class ClusterTopology extends Topology {
               .isEqualTo(sourceDigest.xor(targetDigest));
           return owner.equals(target);
         });
-    nodes.forEach(node -> node.call("CONFIG", "SET", "maxmemory-policy", policy));
   }
 
   /// Runs a write on the source, unless that refuses it or has already handed the slot over.

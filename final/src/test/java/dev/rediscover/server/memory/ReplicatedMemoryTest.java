@@ -56,13 +56,17 @@ final class ReplicatedMemoryTest {
           case 3 -> new ClusterTopology(newNode);
           default -> new ReplicaTopology(newNode);
         };
-    List<String> flags = flags(random);
+    String aof = random.nextBoolean() ? "yes" : "no";
+    String compression = random.nextInt(4) == 0 ? "yes" : "no";
+    String policy = random.nextInt(3) == 0 ? "allkeys-lru" : "noeviction";
+    List<String> flags =
+        List.of("--appendonly", aof, "--rdbcompression", compression, "--maxmemory-policy", policy);
     List<String> done = new ArrayList<>();
     try {
       done.add("start with " + heap + " " + String.join(" ", flags));
       topology.start(flags);
       topology.awaitCaughtUp();
-      for (Step step : steps(topology, random)) {
+      for (Step step : steps(topology, policy, random)) {
         done.add(step.name());
         step.action().accept(random.split());
       }
@@ -79,27 +83,30 @@ final class ReplicatedMemoryTest {
     return build.with("@jvm-flags");
   }
 
-  private static List<String> flags(SplittableRandom random) {
-    return List.of(
-        "--appendonly",
-        random.nextBoolean() ? "yes" : "no",
-        "--rdbcompression",
-        random.nextInt(4) == 0 ? "yes" : "no",
-        "--maxmemory-policy",
-        random.nextInt(3) == 0 ? "allkeys-lru" : "noeviction");
-  }
-
   /// Every kind of write and every event runs once, in a random order. The digests are compared
-  /// before each event too, because a full resynchronization would hide a difference.
-  private static List<Step> steps(Topology topology, SplittableRandom random) {
+  /// before each event too, because a full resynchronization would hide a difference. Eviction is off
+  /// during comparisons and events, where it would change the digests.
+  private static List<Step> steps(Topology topology, String policy, SplittableRandom random) {
     var workload = new HeavyWorkload(topology, topology::writer, HeavyWorkload.TAG);
     List<Step> writes = new ArrayList<>(workload.writes());
     List<Step> events = new ArrayList<>(topology.events(workload));
     Collections.shuffle(writes, random);
     Collections.shuffle(events, random);
     Step fill = new Step("fill", workload::fill);
-    Step check = new Step("compare digests", _ -> topology.checkDigests());
-    Step settle = new Step("catch up", _ -> topology.awaitCaughtUp());
+    Step check =
+        new Step(
+            "compare digests",
+            _ -> {
+              topology.setPolicy("noeviction");
+              topology.checkDigests();
+            });
+    Step settle =
+        new Step(
+            "catch up",
+            _ -> {
+              topology.awaitCaughtUp();
+              topology.setPolicy(policy);
+            });
     List<Step> steps = new ArrayList<>(List.of(fill));
     for (Step write : writes) {
       if (!events.isEmpty()) {

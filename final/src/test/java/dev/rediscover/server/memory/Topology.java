@@ -54,6 +54,10 @@ abstract class Topology {
         });
   }
 
+  final void setPolicy(String policy) {
+    nodes.forEach(node -> node.call("CONFIG", "SET", "maxmemory-policy", policy));
+  }
+
   final void awaitLoaded(CappedNode node) {
     await(node + " has loaded its data", () -> node.reports("persistence", "loading:0"));
   }
