@@ -104,8 +104,7 @@ class RaftWriteBatcherTest {
   }
 
   @Test
-  void largeBatch_isReassembled_andTheIncompleteOneOfADeposedLeaderIsDropped(
-      @TempDir Path folder) {
+  void largeBatch_isReassembled_andTheIncompleteOneOfADeposedLeaderIsDropped(@TempDir Path folder) {
     byte[] value = new byte[2_500_000];
     new Random(7).nextBytes(value);
     byte[] large = new CommandBytes().of(Words.of(Slice.of("ECHO"), Slice.of(value))).toBytes();
