@@ -48,6 +48,9 @@ public abstract class AbstractKeyspace {
   /// Objects that no key holds any more, but that have not freed all of their memory.
   private final Deque<Value> dropped = new ArrayDeque<>();
 
+  /// The sum of the sizes of the [#dropped] objects.
+  private long droppedBytes;
+
   AbstractKeyspace(Dict dict) {
     this.dict = dict;
     this.spareInts = new SpareInts(dict.records());
@@ -401,6 +404,7 @@ public abstract class AbstractKeyspace {
   public final void drop(Value object) {
     if (object.release(RELEASE_AT_ONCE)) {
       dropped.add(object);
+      droppedBytes += object.bytes();
     }
   }
 
@@ -409,10 +413,21 @@ public abstract class AbstractKeyspace {
   /// @param steps the maximum number of cells to free
   /// @return whether more steps remain
   public final boolean release(int steps) {
-    if (!dropped.isEmpty() && !dropped.getFirst().release(steps)) {
-      dropped.removeFirst();
+    for (int left = steps; left > 0 && !dropped.isEmpty(); left -= RELEASE_AT_ONCE) {
+      Value first = dropped.getFirst();
+      droppedBytes -= first.bytes();
+      if (first.release(Math.min(left, RELEASE_AT_ONCE))) {
+        droppedBytes += first.bytes();
+      } else {
+        dropped.removeFirst();
+      }
     }
     return !dropped.isEmpty();
+  }
+
+  /// Returns the heap bytes that [#release(int)] has yet to free. They are not in [#usedBytes()].
+  public final long droppedBytes() {
+    return droppedBytes;
   }
 
   /// Presizes an empty keyspace for a bulk load, so that its table need not grow step by step.
@@ -452,6 +467,9 @@ public abstract class AbstractKeyspace {
       throw new AssertionError(
           String.format(
               Locale.ROOT, "the objects take %d bytes, counted are %d", bytes[0], objectBytes));
+    }
+    if (dropped.stream().mapToLong(Value::bytes).sum() != droppedBytes) {
+      throw new AssertionError("the dropped objects do not take " + droppedBytes + " bytes");
     }
   }
 

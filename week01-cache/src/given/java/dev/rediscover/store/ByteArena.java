@@ -56,6 +56,9 @@ public final class ByteArena {
     /// Where the part begins that was never handed out.
     int fresh;
 
+    /// Whether [ByteArena#evacuate(int)] moves its cells to other pages.
+    boolean isDraining;
+
     Page next;
     Page previous;
 
@@ -232,13 +235,28 @@ public final class ByteArena {
     return bytes;
   }
 
-  /// Moves a cell to the page that its size is filling, unless its own page is full. This
-  /// never takes a new page.
+  /// Chooses the pages that [#evacuate(int)] empties: for each size, as many as its free cells add
+  /// up to, and one for the remainder. They are the last on the list, so they are filled last.
+  void choosePagesToDrain() {
+    for (Page first : roomy) {
+      long live = 0;
+      for (Page page = first; page != null; page = page.next) {
+        live += page.live;
+      }
+      for (Page page = first; page != null; page = page.next) {
+        live -= PAGE_BYTES / page.cellBytes;
+        page.isDraining = live < 0;
+      }
+    }
+  }
+
+  /// Moves a cell to the page that its size is filling, if its own page was chosen by
+  /// [#choosePagesToDrain()]. This never takes a new page.
   ///
   /// @return the cell's address afterwards
   int evacuate(int address) {
     Page page = address > NOWHERE ? pages[address >>> PAGE_BITS] : null;
-    if (page == null || !page.hasRoom() || page == roomy[sizeClass(page.cellBytes)]) {
+    if (page == null || !page.isDraining || page == roomy[sizeClass(page.cellBytes)]) {
       return address;
     }
     int moved = allocate(page.cellBytes);
@@ -359,6 +377,7 @@ public final class ByteArena {
     }
     page.next = null;
     page.previous = null;
+    page.isDraining = false;
   }
 
   private int allocateOwn(int size) {

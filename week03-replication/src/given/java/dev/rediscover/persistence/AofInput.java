@@ -124,16 +124,30 @@ final class AofInput {
 
   /// Moves the record to the front of a buffer that has space for `count` bytes.
   private void compact(int count) {
+    if (count > buffer.length) {
+      grow(count);
+      return;
+    }
     byte[] old = buffer;
-    if (count > old.length) {
-      buffer = new byte[(int) Math.min(Integer.MAX_VALUE - 8L, Math.max(count, 2L * old.length))];
-    } else if (old.length > BUFFER_BYTES && Math.max(count, end - start) <= BUFFER_BYTES) {
+    if (old.length > BUFFER_BYTES && Math.max(count, end - start) <= BUFFER_BYTES) {
       buffer = new byte[BUFFER_BYTES];
     }
     System.arraycopy(old, start, buffer, 0, end - start);
     bufferOffset += start;
     end -= start;
     start = 0;
+  }
+
+  /// Grows in small steps and reads the record again instead of copying it, so that a large record
+  /// takes little more memory than its size.
+  private void grow(int count) {
+    long length = Math.max((long) count + BUFFER_BYTES, buffer.length + buffer.length / 8L);
+    bufferOffset += start;
+    start = 0;
+    end = 0;
+    // The old buffer must be garbage before the new one is allocated.
+    buffer = new byte[0];
+    buffer = new byte[(int) Math.min(Integer.MAX_VALUE - 8L, length)];
   }
 
   @Override

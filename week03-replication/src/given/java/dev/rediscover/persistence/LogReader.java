@@ -39,6 +39,8 @@ public final class LogReader {
   private static final RespLimits LIMITS =
       new RespLimits(64 << 10, Integer.MAX_VALUE, RespLimits.ANY_MAX, RespLimits.ANY_MAX, false);
 
+  private static final byte[] NO_BYTES = new byte[0];
+
   private final AofInput input;
   private final AofParser records;
 
@@ -100,6 +102,8 @@ public final class LogReader {
     findName();
     if (tally != null && !is("SELECT") && findKey()) {
       tally.add(key);
+      // The key must not keep a large buffer alive while the next one is allocated.
+      key.set(NO_BYTES, 0, 0);
     }
     return Found.ENTRY;
   }

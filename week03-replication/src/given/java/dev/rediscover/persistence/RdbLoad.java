@@ -63,6 +63,19 @@ public final class RdbLoad {
     this.arrivals = new Arrivals(0, keyspace);
   }
 
+  /// Reads only the auxiliary fields at the start of a snapshot.
+  ///
+  /// @throws RdbException if they are damaged
+  public static RdbInfo readInfo(RdbReader in) {
+    Databases unused = new Databases(1, _ -> Keyspace.standalone());
+    RdbLoad header = new RdbLoad(in, unused, ValueFormat.NONE, KEEP_ALL);
+    header.readHeader();
+    while (in.octet() == RdbType.AUX) {
+      header.readAbout();
+    }
+    return header.info;
+  }
+
   /// Reads with no look at the checksum: `rdbchecksum no`.
   public RdbLoad withoutChecksum() {
     in.withoutChecksum();

@@ -4,6 +4,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.resp.Words;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Puts what comes from a primary into this node's own log, as it came: a replica's log has the effects that
 /// its primary's has.
@@ -23,7 +24,13 @@ public final class AppliedLog {
 
   /// @param commands of one entry; a SELECT among them is not an effect, but where those behind it are
   public void write(List<Words> commands, int database) {
+    write(commands, database, _ -> {});
+  }
+
+  /// As [#write(List, int)], and gives each command to `logged` before it logs the next one.
+  public void write(List<Words> commands, int database, Consumer<Words> logged) {
     if (!log.isOn()) {
+      commands.forEach(logged);
       return;
     }
     boolean together = commands.size() > 1;
@@ -37,6 +44,7 @@ public final class AppliedLog {
       } else if (!isMessage(command)) {
         log.append(where, bytes.of(command));
       }
+      logged.accept(command);
     }
     if (together) {
       log.append(where, EXEC);

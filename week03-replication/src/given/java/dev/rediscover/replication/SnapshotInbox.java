@@ -75,6 +75,19 @@ public final class SnapshotInbox implements AutoCloseable {
     received += bytes.length();
   }
 
+  /// Estimates the memory that the complete snapshot needs: what its header says the sender used,
+  /// but at least its length. Call it before the load begins.
+  public long memoryBytes() {
+    try {
+      return Math.max(received, RdbLoad.readInfo(new RdbReader(this::read)).usedBytes());
+    } catch (RdbException | UncheckedIOException unreadable) {
+      // The load meets the same fault and reports it.
+      return received;
+    } finally {
+      readBytes = 0;
+    }
+  }
+
   /// Whether it is being loaded.
   public boolean loads() {
     return load != null;

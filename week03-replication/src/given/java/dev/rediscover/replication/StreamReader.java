@@ -21,21 +21,47 @@ final class StreamReader {
   private static final RespLimits LIMITS =
       new RespLimits(64 << 10, Integer.MAX_VALUE, RespLimits.ANY_MAX, RespLimits.ANY_MAX, false);
 
-  private final RespReader reader = new RespReader(LIMITS);
-  private final Words words = new Words();
+  /// An unfinished entry above this size goes to the [LargeEntry], if there is one.
+  private static final int LARGE_BYTES = 128 << 10;
+
+  private RespReader reader = new RespReader(LIMITS);
+  private Words words = new Words();
   private final List<Words> queued = new ArrayList<>();
   private boolean inTransaction;
 
   /// Bytes that have come and were not handed over yet: the beginning of an entry.
   private ByteArrayOutputStream waiting = new ByteArrayOutputStream();
 
+  /// What is receiving the current entry instead of this reader, or null.
+  private LargeEntry large;
+
   /// Hands over what is whole.
   ///
   /// @param entries takes the commands of one entry; valid during the call only
-  /// @param applied takes the bytes of all these entries, after the last: in two pieces, if the first of them
-  ///     had begun before
+  /// @param applied takes the bytes of all these entries, after the last: in several pieces, if
+  ///     the first of them had begun before
   /// @throws ProtocolException if the stream is not one
   void take(Slice bytes, Consumer<List<Words>> entries, Consumer<Slice> applied) {
+    int taken = large == null ? 0 : large.take(bytes, entries, applied);
+    if (taken < 0) {
+      return;
+    }
+    large = null;
+    Slice rest = Slice.of(bytes.array(), bytes.offset() + taken, bytes.length() - taken);
+    parse(rest, entries, applied);
+    if (waiting.size() > LARGE_BYTES && LargeEntry.RECEIVER.isBound()) {
+      Slice begun = Slice.of(waiting.toByteArray());
+      waiting = new ByteArrayOutputStream();
+      reader = new RespReader(LIMITS);
+      words = new Words();
+      queued.clear();
+      inTransaction = false;
+      large = LargeEntry.RECEIVER.get();
+      large.take(begun, entries, applied);
+    }
+  }
+
+  private void parse(Slice bytes, Consumer<List<Words>> entries, Consumer<Slice> applied) {
     reader.feed(bytes.array(), bytes.offset(), bytes.offset() + bytes.length());
     int done = 0;
     try {
