@@ -4,7 +4,6 @@ import dev.rediscover.bytes.Slice;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ final class StreamGroups {
 
   private final TreeMap<Slice, StreamGroup> byName = new TreeMap<>();
   private long bytes;
-  private final LongConsumer onGrowth = growth -> bytes += growth;
 
   /// Returns a read-only view, sorted by name.
   Map<Slice, StreamGroup> byName() {
@@ -36,7 +34,7 @@ final class StreamGroups {
     if (byName.containsKey(name)) {
       return null;
     }
-    StreamGroup group = new StreamGroup(last, read, onGrowth);
+    StreamGroup group = new StreamGroup(last, read, growth -> bytes += growth);
     byName.put(name.copy(), group);
     bytes += bytesOf(name, group);
     return group;

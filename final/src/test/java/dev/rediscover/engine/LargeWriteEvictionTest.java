@@ -178,6 +178,7 @@ final class LargeWriteEvictionTest {
 
     assertThat(engine.keyspaces().defragment(2L * keys, 0)).isTrue();
 
+    @SuppressWarnings("ReferenceEquality") // A page is identified by its array.
     long moved =
         IntStream.range(removed, keys).filter(i -> pageOf(i) != pages.get(i - removed)).count();
     assertThat(moved).isBetween(1L, 2L * removed);
