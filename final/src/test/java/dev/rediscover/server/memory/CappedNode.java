@@ -52,6 +52,14 @@ final class CappedNode {
     return String.join(" ", nodes.stream().map(node -> "127.0.0.1:" + node.port).toList());
   }
 
+  void writeFile(String name, String text) {
+    try {
+      Files.writeString(Files.createDirectories(folder).resolve(name), text);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
   /// Starts the process, and does not wait for it.
   void start(List<String> serverFlags) {
     flags = serverFlags;

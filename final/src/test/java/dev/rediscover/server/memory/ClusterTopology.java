@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.server.testing.RespValues;
+import dev.rediscover.server.testing.faults.ClusterProcesses;
 import dev.rediscover.sharding.Slots;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -38,14 +40,25 @@ final class ClusterTopology extends Topology {
   void start(List<String> flags) {
     List<String> all = new ArrayList<>(flags);
     Collections.addAll(all, "--cluster-enabled", "yes", "--cluster-node-timeout", "600000");
-    nodes.forEach(node -> node.start(all));
-    for (int i = 0; i < 2; i++) {
-      CappedNode node = nodes.get(i);
-      awaitLoaded(node);
-      node.call("CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
-      node.call("CLUSTER", "ADDSLOTSRANGE", "" + i * 8192, "" + (i * 8192 + 8191));
+    for (CappedNode node : nodes) {
+      // CLUSTER MEET would take seconds of gossip.
+      String epochs = "vars currentEpoch 2 lastVoteEpoch 0\n";
+      node.writeFile("nodes.conf", nodeLine(0, node) + nodeLine(1, node) + epochs);
+      node.start(all);
     }
-    nodes.getFirst().call("CLUSTER", "MEET", "127.0.0.1", "" + nodes.getLast().port());
+  }
+
+  private String nodeLine(int index, CappedNode self) {
+    CappedNode node = nodes.get(index);
+    return String.format(
+        Locale.ROOT,
+        "%s 127.0.0.1:%d@%d %s - 0 0 %d connected %s\n",
+        ClusterProcesses.id(index),
+        node.port(),
+        node.port() + 10_000,
+        node.equals(self) ? "myself,master" : "master",
+        index + 1,
+        index == 0 ? "0-8191" : "8192-16383");
   }
 
   @Override
@@ -87,7 +100,7 @@ final class ClusterTopology extends Topology {
             targetData.flush();
           }
           BigInteger targetDigest = number(target.digest());
-          String id = target.call("CLUSTER", "MYID").getFirst();
+          String id = ClusterProcesses.id(nodes.indexOf(target));
           owner.call("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", SLOT, SLOT, "NODE", id);
           if (runsScript) {
             await("the migration begins", () -> !migrationState().equals("connecting"));

@@ -69,8 +69,7 @@ final class ReplicaTopology extends Topology {
   @Override
   void checkDigests() {
     awaitCaughtUp();
-    List<String> digests = nodes.parallelStream().map(CappedNode::digest).toList();
-    assertThat(digests.getLast()).as("digest of the replica").isEqualTo(digests.getFirst());
+    assertThat(replica.digest()).as("digest of the replica").isEqualTo(primary.digest());
   }
 
   private boolean agreesOn(String field) {

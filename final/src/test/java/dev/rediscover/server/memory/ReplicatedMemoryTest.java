@@ -13,6 +13,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// their leadership, import a slot or restart. No process may exit, and their digests must agree.
 ///
 /// A seed fixes the topology, the settings and the steps, but not their timing. `-DmemorySeeds=50`
-/// runs more seeds, `-Dseed` sets the first, and `-DserverJar` tests another build.
+/// runs more seeds, `-Dseed` sets the first, and `-DserverJar` tests another build. `.ci/soak`
+/// has the options that run one seed on each core.
 ///
 /// Thread: one.
 @NullMarked
@@ -43,6 +46,7 @@ final class ReplicatedMemoryTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Execution(ExecutionMode.CONCURRENT)
   @Timeout(900)
   void nodesAtTheCeiling_surviveAndAgree(
       long seed, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
