@@ -31,9 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ReplicatedMemoryTest {
   private static final String SERVER_JAR = System.getProperty("serverJar", "");
 
-  /// The first three begin with the cases in which version 1.4.0 exits: a replica full of hashes
-  /// resynchronizes, a leader full of hashes is deposed, and a replica applies a large script. The
-  /// last one runs a cluster. Choose them again after changing how a seed is used.
+  /// In the first three, a replica full of hashes resynchronizes, a leader full of hashes is
+  /// deposed, and a replica applies a large script. The last one runs a cluster. Choose them again
+  /// after changing how a seed is used.
   private static final long[] DEFAULT_SEEDS = {185, 442, 344, 3};
 
   static LongStream seeds() {
@@ -88,8 +88,8 @@ final class ReplicatedMemoryTest {
   }
 
   /// Every kind of write and every event runs once, in a random order. The digests are compared
-  /// before each event too, because a full resynchronization would hide a difference. Eviction is off
-  /// during comparisons and events, where it would change the digests.
+  /// before each event too, because a full resynchronization would hide a difference. Eviction is
+  /// off during comparisons and events, where it would change the digests.
   private static List<Step> steps(Topology topology, String policy, SplittableRandom random) {
     var workload = new HeavyWorkload(topology, topology::writer, HeavyWorkload.TAG);
     List<Step> writes = new ArrayList<>(workload.writes());
