@@ -194,8 +194,12 @@ public final class Housekeeping {
   /// Returns how much eviction is sure to free, but at most `wanted`. Tables are left out, because
   /// they shrink later.
   long evictableBytes(long wanted) {
-    if (!evictsByItself() || memory.policy() == EvictionPolicy.NOEVICTION) {
+    if (!evictsByItself()) {
       return 0;
+    }
+    long abandoned = importEviction.abandonedBytes(wanted);
+    if (memory.policy() == EvictionPolicy.NOEVICTION) {
+      return Math.min(abandoned, wanted);
     }
     long sum = 0;
     for (int i = 0; i < keyspaces.size() && sum < wanted; i++) {
@@ -209,14 +213,21 @@ public final class Housekeeping {
         sum += keyspace.usedBytes() - keyspace.overheadBytes();
       }
     }
-    return Math.min(sum, wanted);
+    // The policy's candidates may include the abandoned keys.
+    return Math.min(Math.max(sum, abandoned), wanted);
+  }
+
+  ImportEviction importEviction() {
+    return importEviction;
   }
 
   /// Evicts keys of about this size, whatever `maxmemory` is, in a bounded batch.
   ///
   /// @return whether any key was removed
   boolean evict(long bytes) {
-    if (!evictsByItself() || memory.policy() == EvictionPolicy.NOEVICTION) {
+    if (!evictsByItself()
+        || (memory.policy() == EvictionPolicy.NOEVICTION
+            && importEviction.abandonedBytes(1) == 0)) {
       return false;
     }
     long startNanos = System.nanoTime();

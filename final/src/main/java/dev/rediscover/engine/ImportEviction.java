@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Enforces `maxmemory` while a cluster node holds keys of slots that it does not own. Only the
 /// source may evict those, so this class samples the node's own keys and evicts the one that the
 /// policy ranks highest. At other times it leaves the choice to the policy.
+/// [AbandonedKeys] always go first.
 ///
 /// Thread: engine.
 @NullMarked
@@ -31,6 +33,7 @@ final class ImportEviction {
   private final LongSupplier usedBytes;
   private final RandomGenerator random;
   private final List<Tenant> tenants = new ArrayList<>();
+  private @Nullable AbandonedKeys abandoned;
   private int draws;
 
   ImportEviction(MemoryLimit limit, LongSupplier usedBytes, RandomGenerator random) {
@@ -44,8 +47,20 @@ final class ImportEviction {
     tenants.add(new Tenant(keyspace, Candidates.all(keyspace), withDeadline));
   }
 
+  void setAbandoned(AbandonedKeys keys) {
+    abandoned = keys;
+  }
+
+  /// See [AbandonedKeys#bytes(long)].
+  long abandonedBytes(long wanted) {
+    return abandoned == null ? 0 : abandoned.bytes(wanted);
+  }
+
   /// As [MemoryLimit#makeRoom()], for a limit other than 0.
   Room makeRoom() {
+    if (abandoned != null && abandoned.deleteSome()) {
+      return usedBytes.getAsLong() > limit.maxBytes() ? Room.MORE_TO_DO : Room.ENOUGH;
+    }
     if (limit.policy() == EvictionPolicy.NOEVICTION || !hasHiddenSlots()) {
       return limit.makeRoom();
     }

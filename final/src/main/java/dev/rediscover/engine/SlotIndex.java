@@ -62,6 +62,11 @@ public final class SlotIndex implements KeyIndex {
     return first[slot];
   }
 
+  /// Returns the next key of the same slot, or [Keyspace#NONE].
+  int next(int handle) {
+    return links.get(handle, NEXT);
+  }
+
   /// Shows some keys of a slot, the newest first. The visitor must not change the keyspace.
   ///
   /// @param most how many at most

@@ -1,12 +1,14 @@
 package dev.rediscover.server.migration;
 
 import dev.rediscover.connection.gate.Pause;
+import dev.rediscover.engine.AbandonedKeys;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.sharding.SlotSet;
 import org.jspecify.annotations.NullMarked;
 
 /// Deletes the keys of exported slots and of failed imports incrementally, between other clients'
-/// commands. Call [#finish()] before one of these slots can return to this node.
+/// commands, and sooner if a write needs their memory. Call [#finish()] before one of these slots
+/// can return to this node.
 ///
 /// Thread: engine.
 @NullMarked
@@ -28,6 +30,15 @@ final class MigratedKeyCleanup {
     this.pause = pause;
     this.ownership = ownership;
     this.onChange = onChange;
+    AbandonedKeys.register(context.engine(), this::deletableSlots);
+  }
+
+  /// Also called outside cluster mode, where there are no slots and no role to check.
+  private SlotSet deletableSlots() {
+    if (!slots.isEmpty()) {
+      abandonIfReplica();
+    }
+    return slots;
   }
 
   /// Returns a copy of the slots that may still have keys.
