@@ -51,7 +51,7 @@ final class MemoryAccount {
   private long ceilingBeforeSnapshot;
 
   /// The part of the buffers that holds the DELs of evicted keys. Evicting for those would log
-  /// more of them.
+  /// more of them, so the reserve covers them up to [MemoryCeiling#evictionLogBytesMax()].
   private long evictionLogBytes;
 
   /// The request of the last large write. It is temporary, because the write has stored its own
@@ -194,7 +194,7 @@ final class MemoryAccount {
     return Math.max(0, snapshot.bytes() - ceiling.reserveBytes() / 8);
   }
 
-  /// Runs an eviction and returns its result. What it adds to the buffers is not counted.
+  /// Runs an eviction and returns its result. What it adds to the buffers is noted as its DELs.
   boolean whileEvicting(BooleanSupplier eviction) {
     long before = bufferBytes.getAsLong();
     boolean evicted = eviction.getAsBoolean();
@@ -203,7 +203,13 @@ final class MemoryAccount {
   }
 
   long evictionLogBytes() {
+    evictionLogBytes = Math.min(evictionLogBytes, bufferBytes.getAsLong());
     return evictionLogBytes;
+  }
+
+  /// Returns whether the DELs in the logs' buffers have used up their part of the reserve.
+  boolean isEvictionLogFull() {
+    return evictionLogBytes() > ceiling.evictionLogBytesMax();
   }
 
   /// Returns the memory of the data and the clients.
@@ -249,7 +255,8 @@ final class MemoryAccount {
   long bufferedBytes() {
     long bytes = bufferBytes.getAsLong();
     evictionLogBytes = Math.min(evictionLogBytes, bytes);
-    return Math.max(0, bytes - evictionLogBytes - ceiling.reserveBytes() / 8);
+    long covered = Math.min(evictionLogBytes, ceiling.evictionLogBytesMax());
+    return Math.max(0, bytes - covered - ceiling.reserveBytes() / 8);
   }
 
   /// Returns the total of all servers.

@@ -47,6 +47,7 @@ public final class MemoryBudget {
   private final SnapshotCopies snapshot = new SnapshotCopies();
   private final MemoryAccount account;
   private Runnable shedBuffers = () -> {};
+  private Runnable drainLog = () -> {};
   private long allowance;
   private long replayedBytes;
   private boolean isTight;
@@ -84,6 +85,11 @@ public final class MemoryBudget {
   public void setBuffers(LongSupplier bytes, Runnable shed) {
     account.setBuffers(bytes);
     shedBuffers = shed;
+  }
+
+  /// Sets what writes the AOF's buffer to its file in the middle of a long eviction.
+  public void setLogDrain(Runnable drain) {
+    drainLog = drain;
   }
 
   /// Returns this server's share to the ceiling.
@@ -236,10 +242,10 @@ public final class MemoryBudget {
       }
       long portion = (bytes / 4) << round;
       long goal = databases.usedBytes() - portion;
-      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes) || !housekeeping.evict(portion)) {
+      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes) || !evict(portion)) {
         return false;
       }
-      while (databases.usedBytes() > goal && housekeeping.evict(databases.usedBytes() - goal)) {}
+      while (databases.usedBytes() > goal && evict(databases.usedBytes() - goal)) {}
       keyspaces.release(bytes);
       reclaimAll();
     }
@@ -262,10 +268,13 @@ public final class MemoryBudget {
   /// these two are sure to free later.
   private boolean makeRoom(MemoryDemand demand, Limit limit) {
     account.recheckHeap();
-    if (account.bufferedBytes() + memory.clientBytes() > ceiling().bytes() / 4) {
+    if (account.bufferedBytes() + memory.clientBytes() > ceiling().bytes() / 4
+        || account.isEvictionLogFull()) {
       shedBuffers.run();
     }
     boolean isEvicting = false;
+    long usedBefore = databases.usedBytes();
+    long loggedBefore = account.evictionLogBytes();
     int batches = Housekeeping.BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
     while (account.excess(demand, limit) > 0) {
       if (keyspaces.release(RELEASE_STEPS) || relieveSnapshot()) {
@@ -283,6 +292,10 @@ public final class MemoryBudget {
         continue;
       }
       long bytes = missing > 0 ? missing : excess;
+      long logged = account.evictionLogBytes() - loggedBefore;
+      if (willLogOverflow(usedBefore - databases.usedBytes(), logged, bytes)) {
+        return false;
+      }
       isEvicting = isEvicting || isWorthEvicting(bytes, demand);
       if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {
         // The evicted keys may have left free cells that no pass reclaims. The overdraft covers
@@ -296,7 +309,7 @@ public final class MemoryBudget {
   /// The DELs of a long eviction fill the logs' buffers, but scattered free cells return nothing to
   /// the heap. So defragmentation cannot wait until the end.
   private boolean isLogOutgrowingHeap() {
-    long margin = ceiling().reserveBytes() / 16;
+    long margin = logMarginBytes();
     return account.evictionLogBytes() > margin && freeCells.reclaimableBytes() > margin;
   }
 
@@ -321,10 +334,33 @@ public final class MemoryBudget {
         && (demand.peakBytes() <= SMALL_BYTES || fitsHeapAfterEviction(demand.peakBytes()));
   }
 
+  /// Evicts one batch, and returns whether it removed any key. The DELs of small keys can take more
+  /// memory than the keys did, so a long eviction drains the AOF, and stops if the other logs hold
+  /// too many. A short one continues, or a lagging replica would cause every write to be refused.
   private boolean evict(long excess) {
+    boolean isLong = excess > SMALL_BYTES;
+    if (isLong && account.isEvictionLogFull()) {
+      return false;
+    }
     boolean evicted = account.whileEvicting(() -> housekeeping.evict(excess));
     noteCopy(excess);
+    if (isLong && account.evictionLogBytes() > logMarginBytes()) {
+      drainLog.run();
+    }
     return evicted;
+  }
+
+  /// Extrapolates from the keys that a write has evicted so far, so that one whose DELs will not
+  /// fit is refused early.
+  private boolean willLogOverflow(long freedBytes, long loggedBytes, long missingBytes) {
+    double expected = (double) missingBytes * loggedBytes / Math.max(1, freedBytes);
+    return loggedBytes > logMarginBytes()
+        && account.evictionLogBytes() + expected > ceiling().evictionLogBytesMax();
+  }
+
+  /// DELs up to this size need no attention.
+  private long logMarginBytes() {
+    return ceiling().reserveBytes() / 16;
   }
 
   /// Repays a part of the debt, and reports the usage, which also changes through replication,

@@ -89,6 +89,11 @@ public final class MemoryCeiling {
     return isLowered() ? 0 : shareOf(Math.max(0, spare));
   }
 
+  /// Returns how much of the reserve the DELs of one server's evicted keys may take in its logs.
+  long evictionLogBytesMax() {
+    return Math.max(shareOf(reserveBytes / 4), temporaryBytesMax());
+  }
+
   /// Returns how much eviction one server may leave for later.
   long debtBytesMax() {
     return shareOf(overdraftBytes() / 2);

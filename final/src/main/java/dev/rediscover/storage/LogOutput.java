@@ -140,9 +140,14 @@ public final class LogOutput implements Durability, WriteLog {
   public void makeRoom(long entryBytes) {
     long unwritten = unwritten();
     if (unwritten > SMALL_BUFFER_BYTES
-        && unwritten + entryBytes > engine.budget().ceiling().diskQueueBytesMax()
-        && !isClosed
-        && !writer.log().refusesWrites()) {
+        && unwritten + entryBytes > engine.budget().ceiling().diskQueueBytesMax()) {
+      drain();
+    }
+  }
+
+  /// Writes the buffered entries now and waits for the disk, unless the disk has failed.
+  public void drain() {
+    if (unwritten() > 0 && !isClosed && !writer.log().refusesWrites()) {
       writer.drain();
     }
   }

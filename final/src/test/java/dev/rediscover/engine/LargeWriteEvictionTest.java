@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -150,7 +151,7 @@ final class LargeWriteEvictionTest {
   void longEviction_returnsPagesToTheHeap_whileItsDeletionsFillTheLogs() {
     fill(80_000, 200);
     engine.housekeeping().useEviction(EvictionPolicy.ALLKEYS_RANDOM, EvictionSettings.DEFAULT);
-    engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, 4 * MB));
+    engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, 26 * MB));
     engine.admission().setLogCopies(() -> 12);
     LongAccumulator peak = new LongAccumulator(Math::max, 0);
     LongSupplier buffers =
@@ -162,6 +163,43 @@ final class LargeWriteEvictionTest {
     engine.budget().setBuffers(buffers, () -> {});
     assertThat(set("large", MB)).isGreaterThan(50_000);
     assertThat(peak.get()).isLessThan(ceiling + 3 * MB);
+  }
+
+  @Test
+  void longEviction_stopsEarlyIfItsDeletionsWillNotFit() {
+    fill(40_000, 200);
+    engine.admission().setLogCopies(() -> 12);
+    engine.budget().setBuffers(() -> 2000 * engine.evictedKeys(), () -> {});
+
+    assertThat(server.ask("SET", "large", "v".repeat(2 * MB))).startsWith("-OOM ");
+
+    assertThat(2000 * engine.evictedKeys()).isLessThan(RESERVE / 8);
+    set("small", 16);
+  }
+
+  @Test
+  void deletionsThatAStalledLogHolds_areBounded_butSmallWritesContinue() {
+    fill(40_000, 200);
+    engine.admission().setLogCopies(() -> AOF_COPIES);
+    engine.budget().setBuffers(() -> 2000 * engine.evictedKeys(), () -> {});
+
+    for (int i = 0; i < 30; i++) {
+      server.ask("SET", "large" + i, "v".repeat(MB / 4));
+    }
+
+    assertThat(2000 * engine.evictedKeys()).isBetween(RESERVE / 4L, RESERVE / 2L + MB);
+    set("small", 16);
+  }
+
+  @Test
+  void longEviction_continuesIfTheLogCanBeDrained() {
+    fill(40_000, 200);
+    engine.admission().setLogCopies(() -> 12);
+    AtomicLong drainedKeys = new AtomicLong();
+    engine.budget().setBuffers(() -> 2000 * (engine.evictedKeys() - drainedKeys.get()), () -> {});
+    engine.budget().setLogDrain(() -> drainedKeys.set(engine.evictedKeys()));
+
+    assertThat(2000 * set("large", 2 * MB)).isGreaterThan(RESERVE);
   }
 
   @Test

@@ -72,6 +72,7 @@ public record Persistence(
             lock::isHeld);
     lock.register(SnapshotLock.User.AOF_REWRITE, aof::isRewriting);
     context.writeLogs().addFile(aof.output(), aof.output()::bufferedBytes);
+    engine.budget().setLogDrain(aof.output()::drain);
     var startup = new Startup(engine, loading, aof, formats, disk);
     return new Persistence(
         formats, loading, snapshots, aof, startup, diskThread, isLoadingFromPrimary);
