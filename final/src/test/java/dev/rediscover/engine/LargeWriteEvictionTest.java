@@ -40,6 +40,8 @@ final class LargeWriteEvictionTest {
     for (int i = 0; i < keys; i++) {
       keyspace.put(key(i), value);
     }
+    // Later writes must be more recent, or eviction may choose one of their large values.
+    server.advance(10_000);
     ceiling = used() + 1000;
     engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, RESERVE));
   }
@@ -145,6 +147,7 @@ final class LargeWriteEvictionTest {
       assertThat(used()).isLessThan(ceiling + 4 * MB);
     }
     assertThat(tick()).isEqualTo(KEYS_PER_STEP);
+    assertThat(server.ask("EXISTS", "large0", "large1", "large2")).isEqualTo(":3\r\n");
   }
 
   @Test
