@@ -73,6 +73,8 @@ public final class Keyspaces {
   /// By the number of the database.
   private final KeyspaceEvents[] events;
 
+  private Runnable beforeEmptying = () -> {};
+
   /// @param effects hears of keys that no command has removed
   Keyspaces(
       int databaseCount,
@@ -110,7 +112,13 @@ public final class Keyspaces {
     memory.countLazyFree(() -> retired.bytes() + compaction.pendingBytes());
   }
 
+  /// Sets what runs before a flush or a load empties a database.
+  public void beforeEmptying(Runnable listener) {
+    beforeEmptying = listener;
+  }
+
   private Keyspace empty(Keyspace keyspace) {
+    beforeEmptying.run();
     Keyspace emptied = retired.empty(keyspace);
     if (!retired.isLazy()) {
       releaseAll();

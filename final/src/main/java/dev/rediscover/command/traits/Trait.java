@@ -43,8 +43,6 @@ public enum Trait {
   MIGRATES_KEYS,
   /// Changes the connection's database.
   SELECTS_DATABASE,
-  /// Deletes all keys of a database.
-  FLUSHES_KEYS,
   /// Does not use up a CLIENT CACHING.
   KEEPS_CLIENT_CACHING,
   /// Is not meant for applications; COMMAND DOCS shows this as `syscmd`.

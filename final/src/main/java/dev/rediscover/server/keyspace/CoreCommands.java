@@ -108,11 +108,9 @@ public final class CoreCommands {
         .changed("7.0.0", ACCEPTS_CONDITION).emits("expire").costs(CostModel.PLAIN);
     extend("EXPIRETIME").syntax("key");
     extend("FLUSHALL").wrap(async).syntax("[flush-type=(ASYNC @4.0.0 | SYNC @6.2.0)]")
-        .changed("4.0.0", "Accepts `ASYNC`.").changed("6.2.0", "Accepts `SYNC`.")
-        .traits(Trait.FLUSHES_KEYS);
+        .changed("4.0.0", "Accepts `ASYNC`.").changed("6.2.0", "Accepts `SYNC`.");
     extend("FLUSHDB").wrap(async).syntax("[flush-type=(ASYNC @4.0.0 | SYNC @6.2.0)]")
-        .changed("4.0.0", "Accepts `ASYNC`.").changed("6.2.0", "Accepts `SYNC`.")
-        .traits(Trait.FLUSHES_KEYS);
+        .changed("4.0.0", "Accepts `ASYNC`.").changed("6.2.0", "Accepts `SYNC`.");
     extend("KEYS").syntax("pattern");
     extend("MOVE").syntax("key db=integer").traits(Trait.SOURCE_EVENT_FIRST).emits("move_to")
         .emitsOnDelete("move_from").costs(CostModel.MOVE);

@@ -53,10 +53,6 @@ final class LeavingWrites implements WriteLog {
   private void tell(Slice resp) {
     while (reader.next(words)) {
       Command command = table.resolve(words).command();
-      if (CommandTraits.has(command, Trait.FLUSHES_KEYS)) {
-        leaving.forEach(each -> each.fail("the dataset was flushed"));
-        return;
-      }
       if (CommandTraits.has(command, Trait.STARTS_TRANSACTION)) {
         leaving.forEach(each -> each.setInTransaction(true));
       } else if (CommandTraits.has(command, Trait.EXECUTES_TRANSACTION)) {

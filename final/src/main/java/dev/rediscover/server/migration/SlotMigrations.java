@@ -71,6 +71,7 @@ final class SlotMigrations implements SlotMigrationHooks {
     this.links = links;
     cleanup = new MigratedKeyCleanup(context, pause, ownership, this::updateJournal);
     context.writeLogs().add(new LeavingWrites(context.engine().table(), exports));
+    context.engine().keyspaces().beforeEmptying(this::failRunningExports);
     context.engine().memory().countMigrations(this::bufferedBytes);
     persistence
         .snapshotLock()
@@ -86,6 +87,15 @@ final class SlotMigrations implements SlotMigrationHooks {
     Config config = context.config();
     journal.recoverAfterRestart(
         config.general.dir.get().resolve(config.cluster.clusterConfigFile.get()));
+  }
+
+  /// The target's copy is now stale, and an export's snapshot would keep the old dataset in memory.
+  private void failRunningExports() {
+    for (ExportJob job : exports) {
+      if (job.forwardsWrites()) {
+        job.fail("the dataset was flushed");
+      }
+    }
   }
 
   private long bufferedBytes() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LeavingWritesTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
-  /// FLUSHALL ends the moves that are under way. There may be others later.
+  /// FLUSHALL has no key, and must not disturb the writes that follow it.
   @Test
   void writesBehindAFlushAll_areHeard_too() {
     var writes = new LeavingWrites(server.node().table, List.of());

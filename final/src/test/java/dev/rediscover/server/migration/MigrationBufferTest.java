@@ -117,6 +117,36 @@ final class MigrationBufferTest {
     }
   }
 
+  @Test
+  void loadDuringTheSnapshot_failsTheExport_andHoldsOneDataSet() throws IOException {
+    int sourceBus = FreePorts.next();
+    CompletableFuture<Void> thaw = new CompletableFuture<>();
+    try (RunningServer source = node("source", sourceBus);
+        RunningServer target = node("target", FreePorts.next());
+        Wire wire = source.connect();
+        Wire toTarget = target.connect()) {
+      String id = meet(source, sourceBus, wire, toTarget);
+      for (int i = 0; i < 150; i++) {
+        wire.ask("SETRANGE", "k" + i, "200000", "v");
+      }
+      long before = source.onEngine(() -> source.node().engine.memory().arena().usedBytes());
+      target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
+      try {
+        wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
+        Poll.soon(
+            "the snapshot begins",
+            () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
+        assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
+        assertThat(source.onEngine(() -> source.node().engine.memory().arena().usedBytes()))
+            .isLessThan(before * 5 / 4);
+        assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("the dataset was flushed");
+        assertThat(wire.ask("DBSIZE")).isEqualTo(":150\r\n");
+      } finally {
+        thaw.complete(null);
+      }
+    }
+  }
+
   private record FreezingLog(CompletableFuture<Void> thaw) implements WriteLog {
     @Override
     public boolean isOn() {
