@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.lint;
 
 import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.JavaStyle;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 /// sources must be `@NullMarked`, which makes NullAway check them. All files must be formatted,
 /// and all but the learner's must pass [ForbiddenApis].
 ///
-/// Thread: main. The format check runs on a second thread.
+/// Thread: main. A second thread checks the format, and then compiles the server's files.
 @NullMarked
 public final class Lint {
   private static final int COLUMNS_MAX = 100;
@@ -60,7 +61,13 @@ public final class Lint {
     Path output = Repository.root().resolve("target/lint");
     TemporaryFiles.delete(output);
     Files.createDirectories(output);
-    boolean compiles = compile(files, output);
+    Path server = Repository.root().resolve("final");
+    List<Path> ofServer = files.stream().filter(file -> file.startsWith(server)).toList();
+    List<Path> others = files.stream().filter(file -> !file.startsWith(server)).toList();
+    CompletableFuture<Boolean> serverCompiles =
+        format.thenApplyAsync(_ -> Unchecked.get(() -> compile(ofServer, output)));
+    boolean othersCompile = compile(others, output);
+    boolean compiles = serverCompiles.join() && othersCompile;
     // Some new files, such as the acceptance tests, are compiled only here.
     findings.addAll(ForbiddenApis.check(output));
     for (String folder : classFolders()) {
