@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,9 +51,18 @@ class TermTest {
     publishHandout();
     work();
     releaseNextWeek();
-    int ann = pointsOnBoard("ann");
-    int ben = pointsOnBoard("ben");
-    int cleo = pointsOnBoard("cleo");
+    int ann;
+    int ben;
+    int cleo;
+    // Each student builds the course in a clone of their own, which keeps one core busy.
+    try (var students = Executors.newCachedThreadPool()) {
+      Future<Integer> ofAnn = students.submit(() -> pointsAfter("./course update", "ann"));
+      Future<Integer> ofCleo =
+          students.submit(() -> pointsAfter("./course update ../host.git", "cleo"));
+      ben = pointsOnBoard("ben");
+      ann = ofAnn.get();
+      cleo = ofCleo.get();
+    }
     assertThat(ben).isEqualTo(ann);
     assertThat(cleo).isPositive().isLessThan(ann);
 
@@ -115,10 +126,12 @@ class TermTest {
         .succeed(manual("handout", "autumn-27 --week 3").replace("--week 3", "--week 4"));
     // The updater commits this work.
     solve("ann", Set.of("4.0", "4.1"));
-    at("ann", NEXT_WEEK).succeed("./course update");
-    at("cleo", NEXT_WEEK).succeed("./course update ../host.git");
-    assertThat(folder.resolve("ann/" + MODULE + "/week4")).exists();
-    assertThat(folder.resolve("cleo/" + MODULE + "/week4")).exists();
+  }
+
+  private int pointsAfter(String update, String student) throws Exception {
+    at(student, NEXT_WEEK).succeed(update);
+    assertThat(folder.resolve(student + "/" + MODULE + "/week4")).exists();
+    return pointsOnBoard(student);
   }
 
   /// The machine kills git whenever it reads Ben's clone, as it might when memory runs out.
