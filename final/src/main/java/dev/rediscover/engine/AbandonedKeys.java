@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Thread: engine.
 @NullMarked
-public final class AbandonedKeys {
+public final class AbandonedKeys implements ImportEviction.Abandoned {
   private static final int BATCH_KEYS = 500;
 
   private final Keyspaces keyspaces;
@@ -27,14 +27,14 @@ public final class AbandonedKeys {
     engine.housekeeping().importEviction().setAbandoned(keys);
   }
 
-  /// Deletes a batch, and returns whether there were any.
-  boolean deleteSome() {
+  @Override
+  public boolean deleteSome() {
     SlotSet abandoned = slots.get();
     return !abandoned.isEmpty() && keyspaces.remove(abandoned, BATCH_KEYS) > 0;
   }
 
-  /// Returns their memory, but counts no further once it has reached `wanted`.
-  long bytes(long wanted) {
+  @Override
+  public long bytes(long wanted) {
     SlotSet abandoned = slots.get();
     if (abandoned.isEmpty()) {
       return 0;

@@ -16,11 +16,20 @@ import org.jspecify.annotations.Nullable;
 /// Enforces `maxmemory` while a cluster node holds keys of slots that it does not own. Only the
 /// source may evict those, so this class samples the node's own keys and evicts the one that the
 /// policy ranks highest. At other times it leaves the choice to the policy.
-/// [AbandonedKeys] always go first.
+/// [Abandoned] keys always go first.
 ///
 /// Thread: engine.
 @NullMarked
 final class ImportEviction {
+  /// Keys that no client can see and that wait to be deleted.
+  interface Abandoned {
+    /// Deletes a batch, and returns whether there were any.
+    boolean deleteSome();
+
+    /// Returns their memory, but counts no further once it has reached `wanted`.
+    long bytes(long wanted);
+  }
+
   /// The random draws for one victim. If all of them hit hidden keys, there is no room.
   private static final int MAX_DRAWS = 4096;
 
@@ -33,7 +42,7 @@ final class ImportEviction {
   private final LongSupplier usedBytes;
   private final RandomGenerator random;
   private final List<Tenant> tenants = new ArrayList<>();
-  private @Nullable AbandonedKeys abandoned;
+  private @Nullable Abandoned abandoned;
   private int draws;
 
   ImportEviction(MemoryLimit limit, LongSupplier usedBytes, RandomGenerator random) {
@@ -47,11 +56,11 @@ final class ImportEviction {
     tenants.add(new Tenant(keyspace, Candidates.all(keyspace), withDeadline));
   }
 
-  void setAbandoned(AbandonedKeys keys) {
+  void setAbandoned(Abandoned keys) {
     abandoned = keys;
   }
 
-  /// See [AbandonedKeys#bytes(long)].
+  /// See [Abandoned#bytes(long)].
   long abandonedBytes(long wanted) {
     return abandoned == null ? 0 : abandoned.bytes(wanted);
   }
