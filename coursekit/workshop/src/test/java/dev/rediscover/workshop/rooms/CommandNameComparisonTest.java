@@ -34,11 +34,13 @@ class CommandNameComparisonTest {
           "CommandTraits.java",
           "RowWriter.java",
           // These read raw arguments for which no row has been resolved.
+          "CommandScanner.java",
           "HttpRequest.java",
           "LogFilesLoad.java",
           "PluginReplay.java",
           "ReplayLimits.java",
           "Secrets.java",
+          "SpooledCommands.java",
           // Puts the name into an error message.
           "SortedSetAlgebraCommands.java");
 
