@@ -36,6 +36,7 @@ public final class WriteAdmission {
   private final MemoryUse memory;
   private IntSupplier logCopySource = () -> 0;
   private LongConsumer refusalListener = _ -> {};
+  private Runnable limitLog = () -> {};
 
   /// Read again whenever the allowance is used up, which every large request does.
   private int logCopies;
@@ -58,6 +59,12 @@ public final class WriteAdmission {
   /// Sets the listener that gets the estimated cost of each refused command.
   public void onRefusal(LongConsumer listener) {
     refusalListener = listener;
+  }
+
+  /// Sets what keeps the AOF's buffer small during a script or transaction, which cannot be paused
+  /// like a client. The buffer doubles when it is full, and no check of the heap precedes that.
+  public void setLogLimit(Runnable limit) {
+    limitLog = limit;
   }
 
   /// Admits a write command.
@@ -109,6 +116,9 @@ public final class WriteAdmission {
   }
 
   private void admitSlowly(CostModel kind, Call call, long knownGrowth) {
+    if (call.isNested()) {
+      limitLog.run();
+    }
     Words words = call.words();
     logCopies = logCopySource.getAsInt();
     long growth = kind == CostModel.INSERT ? growth(kind, call) : knownGrowth;

@@ -73,6 +73,7 @@ public record Persistence(
     lock.register(SnapshotLock.User.AOF_REWRITE, aof::isRewriting);
     context.writeLogs().addFile(aof.output(), aof.output()::bufferedBytes);
     engine.budget().setLogDrain(aof.output()::drain);
+    engine.admission().setLogLimit(() -> aof.output().makeRoom(0));
     var startup = new Startup(engine, loading, aof, formats, disk);
     return new Persistence(
         formats, loading, snapshots, aof, startup, diskThread, isLoadingFromPrimary);
