@@ -111,7 +111,7 @@ final class EntryChunks {
     /// Adds a chunk. The incomplete batch of a deposed leader is dropped.
     ///
     /// @return a complete batch, or null if more chunks follow. It is valid until the next call,
-    ///     and is divided anew into chunks of whole commands, whose headers may be blank
+    ///     and is divided again into chunks of whole commands, whose headers may be blank
     @Nullable List<byte[]> add(byte[] chunk) {
       if (isComplete || author != author(chunk)) {
         clear();
