@@ -507,7 +507,7 @@ public final class Engine {
   /// What is to be done again and again: dead keys, tables that change their size, memory.
   public void cron() {
     failStop.guard(keyspaces::cron);
-    failStop.guard(housekeeping::cron);
+    failStop.guard(() -> housekeeping.cron(memory.clientBytes()));
     readAhead.clear();
     budget.cron();
     memory.peakBytes();

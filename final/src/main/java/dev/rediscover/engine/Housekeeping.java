@@ -112,12 +112,17 @@ public final class Housekeeping {
   }
 
   /// Removes dead keys for a limited time, and others as long as memory is above its limit.
-  void cron() {
+  ///
+  /// @param clientBytes what clients hold. Only one batch is evicted for that, because the buffer
+  ///     of a large request is up to twice its size, and is gone a moment later
+  void cron(long clientBytes) {
     if (activeExpiry) {
       expire();
     }
     int batches = evictsByItself() ? BATCHES_PER_STEP : 0;
-    while (batches-- > 0 && makeRoom() == Room.MORE_TO_DO) {}
+    while (batches-- > 0
+        && makeRoom() == Room.MORE_TO_DO
+        && usedBytes.getAsLong() - clientBytes > memory.maxBytes()) {}
   }
 
   private void expire() {

@@ -151,6 +151,15 @@ final class LargeWriteEvictionTest {
   }
 
   @Test
+  void arrivingRequest_causesOneBatchOfEvictionsPerTickAtMaxmemory() {
+    fill(16_000, 1000);
+    engine.budget().setCeiling(MemoryCeiling.fixed(1L << 40, RESERVE));
+    engine.housekeeping().memoryLimit().setMaxBytes(ceiling);
+    engine.memory().clientBytes(8 * MB);
+    assertThat(tick()).isEqualTo(500);
+  }
+
+  @Test
   void longEviction_returnsPagesToTheHeap_whileItsDeletionsFillTheLogs() {
     fill(80_000, 200);
     engine.housekeeping().useEviction(EvictionPolicy.ALLKEYS_RANDOM, EvictionSettings.DEFAULT);
