@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +23,8 @@ public final class GitObjects implements AutoCloseable {
   private static final long LIMIT_SECONDS = 120;
   private static final int BYTES_MAX = 128 << 20;
   private static final int MESSAGE_BYTES = 500;
+  private static final String ID = "[0-9a-f]{40,64}";
+  private static final String BRANCH = "^refs/(heads|remotes)/";
 
   /// The clone does not tell its history. Unlike a [GraderFailure], it never will.
   public static final class Unreadable extends Exception {
@@ -31,6 +35,7 @@ public final class GitObjects implements AutoCloseable {
     }
   }
 
+  private final Path real;
   private final List<String> shallow;
   private final Path own;
 
@@ -40,7 +45,7 @@ public final class GitObjects implements AutoCloseable {
         || !Files.isDirectory(git.resolve("objects"), NOFOLLOW_LINKS)) {
       throw new Unreadable("its .git does not contain the history");
     }
-    Path real = git.toRealPath();
+    real = git.toRealPath();
     String head = head(real);
     shallow = text(real.resolve("shallow")).lines().toList();
     own = Files.createTempDirectory("rediscover-commit");
@@ -59,6 +64,18 @@ public final class GitObjects implements AutoCloseable {
   /// Whether the clone lacks this commit's parents.
   public boolean isShallow(String commit) {
     return shallow.contains(commit);
+  }
+
+  /// The commit of each local and remote branch, by a name such as `origin/main`.
+  public Map<String, String> branches() throws IOException {
+    var branches = new TreeMap<String, String>();
+    refs(real)
+        .forEach((name, commit) -> {
+          if (name.matches(BRANCH + ".+") && commit.matches(ID)) {
+            branches.put(name.replaceFirst(BRANCH, ""), commit);
+          }
+        });
+    return branches;
   }
 
   /// Returns the output of a command that reads these lines.
@@ -109,23 +126,30 @@ public final class GitObjects implements AutoCloseable {
 
   private static String head(Path git) throws IOException, Unreadable {
     String head = text(git.resolve("HEAD")).strip();
-    if (head.startsWith("ref: refs/") && !head.contains("..") && !head.contains("\0")) {
-      String name = head.substring("ref: ".length());
-      head = text(git.resolve(name)).strip();
-      if (head.isEmpty()) {
-        head =
-            text(git.resolve("packed-refs"))
-                .lines()
-                .filter(line -> line.endsWith(" " + name))
-                .map(line -> line.substring(0, line.indexOf(' ')))
-                .findFirst()
-                .orElse("");
-      }
+    if (head.startsWith("ref: ")) {
+      head = refs(git).getOrDefault(head.substring("ref: ".length()), "");
     }
-    if (!head.matches("[0-9a-f]{40,64}")) {
+    if (Files.isDirectory(git.resolve("reftable"))) {
+      throw new Unreadable("it uses reftable, so clone it again with --ref-format=files");
+    }
+    if (!head.matches(ID)) {
       throw new Unreadable("its HEAD names no commit that the grader can read");
     }
     return head;
+  }
+
+  private static Map<String, String> refs(Path git) throws IOException {
+    var refs = new TreeMap<String, String>();
+    for (String line : text(git.resolve("packed-refs")).lines().toList()) {
+      String[] words = line.split(" ", 2);
+      refs.put(words[words.length - 1], words[0]);
+    }
+    if (Files.isDirectory(git.resolve("refs"), NOFOLLOW_LINKS)) {
+      for (Path file : Texts.walk(git.resolve("refs"))) {
+        refs.put(git.relativize(file).toString().replace('\\', '/'), text(file).strip());
+      }
+    }
+    return refs;
   }
 
   private static String text(Path file) throws IOException {

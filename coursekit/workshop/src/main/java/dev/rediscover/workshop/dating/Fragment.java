@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// The unit of code that is dated: a method or field without comments and layout, or a whole file
+/// The unit of code that is compared: a method or field without comments and layout, or a whole file
 /// in another language.
 @NullMarked
-record Fragment(String file, MemberKey key, String code) {
+public record Fragment(String file, MemberKey key, String code) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("UnsupportedOperationException \\( \"exercise ([\\w.-]+):");
   private static final Pattern ACCESS = Pattern.compile("^(public|protected|private) ");
@@ -30,11 +30,6 @@ record Fragment(String file, MemberKey key, String code) {
     return new Member(file, key);
   }
 
-  /// The same in every version of the fragment, even if the course adds a parameter.
-  String name() {
-    return file + "#" + key.type() + "." + key.name() + (key.commas() < 0 ? "" : "()");
-  }
-
   /// A later exercise in a subclass may need wider access to a member, which changes no result.
   Fragment withoutAccess() {
     return new Fragment(file, key, ACCESS.matcher(code).replaceFirst(""));
@@ -43,9 +38,5 @@ record Fragment(String file, MemberKey key, String code) {
   /// The exercises whose placeholders it contains.
   List<String> placeholders() {
     return PLACEHOLDER.matcher(code).results().map(match -> match.group(1)).toList();
-  }
-
-  List<String> statements() {
-    return List.of(withoutAccess().code.split("(?<=[;{}]) "));
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /// Selects the code that a student wrote for some exercises: the methods that they ask for, and
 /// what those use. Uses are found by name, because a submission need not compile.
 @NullMarked
-final class GradedCode {
+public final class GradedCode {
   private static final Pattern STRING_OR_WORD =
       Pattern.compile("\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|'\\\\?.'|[\\w$]++");
   private static final Pattern OVERRIDE = Pattern.compile("@Override\\s[^(@]*?\\s(\\w++)\\s*+\\(");
@@ -34,7 +34,9 @@ final class GradedCode {
   /// The fragments that a word may refer to.
   private final Map<String, List<Fragment>> byWord = new HashMap<>();
 
-  GradedCode(Map<String, String> files, Map<String, String> starterFiles) {
+  /// @param files the submitted texts by their path under the source root
+  /// @param starterFiles the course's texts by the same paths
+  public GradedCode(Map<String, String> files, Map<String, String> starterFiles) {
     this.files = files;
     starterFiles.forEach((file, text) -> {
       for (Fragment fragment : Fragment.in(file, text)) {
@@ -59,9 +61,25 @@ final class GradedCode {
     }
   }
 
-  /// The course's own code.
-  Collection<Fragment> starter() {
-    return starter.values();
+  /// The code of these exercises or stages, in a form that is equal for two versions that differ
+  /// only in other code, comments, layout or access modifiers.
+  public Set<Fragment> comparable(Set<String> ids) {
+    return of(ids).stream().map(Fragment::withoutAccess).collect(Collectors.toSet());
+  }
+
+  /// Whether an exercise or stage can earn points, because its code is no longer the starter's.
+  public boolean isStarted(String id) {
+    if (!of(Set.of(id)).isEmpty()) {
+      return true;
+    }
+    // A solution of an earlier release may declare its methods differently.
+    return files.keySet().stream().anyMatch(file -> exercisesIn(file).contains(id))
+        && submitted.stream().noneMatch(one -> one.placeholders().contains(id));
+  }
+
+  /// The exercises that a file of the starter has.
+  public Set<String> exercisesIn(String file) {
+    return exercisesByFile.getOrDefault(file, Set.of());
   }
 
   /// Everything that differs from the starter.
@@ -76,23 +94,11 @@ final class GradedCode {
 
   /// The student's code for all other exercises of the module.
   List<Fragment> solvedApartFrom(List<Fragment> work) {
-    Set<Fragment> others = ofExercises(exercisesApartFrom(Set.of()));
+    Set<Fragment> others =
+        ofExercises(
+            exercisesByFile.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
     work.forEach(others::remove);
     return changed(others);
-  }
-
-  /// The members that the student has added and that other exercises than these use.
-  List<Fragment> helpersApartFrom(Set<String> ids) {
-    return ofExercises(exercisesApartFrom(ids)).stream()
-        .filter(one -> !starter.containsKey(one.member()))
-        .toList();
-  }
-
-  private Set<String> exercisesApartFrom(Set<String> ids) {
-    return exercisesByFile.values().stream()
-        .flatMap(Set::stream)
-        .filter(id -> !ids.contains(id))
-        .collect(Collectors.toSet());
   }
 
   private List<Fragment> changed(Collection<Fragment> fragments) {
@@ -182,10 +188,6 @@ final class GradedCode {
       }
     }
     return found;
-  }
-
-  private Set<String> exercisesIn(String file) {
-    return exercisesByFile.getOrDefault(file, Set.of());
   }
 
   private Set<String> wordsIn(String file) {

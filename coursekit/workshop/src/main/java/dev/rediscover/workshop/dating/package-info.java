@@ -1,5 +1,5 @@
-/// Dates a submission by the last change to its graded code.
+/// Tells when a version of a submission was written.
 ///
-/// `GradedCode` selects that code, `CodeHistory` finds the first commit or attempt that has all of
-/// it, and `SubmissionDates` turns that or the times of the files into a `SubmissionTime`.
+/// A commit or an upload has its own `SubmissionTime`. `FileDates` derives one for a folder or zip
+/// from the files that `GradedCode` selects.
 package dev.rediscover.workshop.dating;

@@ -1,9 +1,12 @@
 package dev.rediscover.workshop.grade;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.grade.GradescopeMetadata.Attempt;
 import dev.rediscover.workshop.roster.Extensions;
 import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.ExerciseGrade;
@@ -19,6 +22,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
@@ -39,13 +43,33 @@ public final class Autograder {
       return;
     }
     var metadata = GradescopeMetadata.read(home.resolve("submission_metadata.json"));
-    Optional<String> failure = grade(home, home.resolve(SUBMISSION), metadata).failure();
+    Grades grades = grade(home, home.resolve(SUBMISSION), metadata);
+    Optional<String> failure = grades.failure();
     if (failure.isPresent()) {
       System.out.println("not graded: " + failure.get());
       System.exit(1);
     }
-    Path results = home.resolve("source/report/learners/" + SUBMISSION + "/gradescope");
-    Texts.write(home.resolve("results/results.json"), Texts.read(results.resolve("results.json")));
+    Path report = home.resolve("source/report/learners/" + SUBMISSION + "/gradescope/results.json");
+    JsonObject results = JsonParser.parseString(Texts.read(report)).getAsJsonObject();
+    metadata.bestAttempt().ifPresent(best -> keepBetter(results, best, grades.pointsMax()));
+    Texts.write(home.resolve("results/results.json"), results.toString());
+  }
+
+  /// Gradescope counts the latest upload, so that upload must carry the best score.
+  private static void keepBetter(JsonObject results, Attempt earlier, double pointsMax) {
+    double own = results.get("score").getAsDouble();
+    double kept = Math.min(earlier.points(), pointsMax);
+    if (kept > own) {
+      String note =
+          String.format(
+              Locale.ROOT,
+              "This upload earns %s points, so you keep the %s points of your upload of %s.",
+              Grades.number(own),
+              Grades.number(kept),
+              earlier.submissionTime());
+      results.addProperty("score", kept);
+      results.addProperty("output", (note + "\n" + results.get("output").getAsString()).strip());
+    }
   }
 
   private static void prepare(Path home) throws IOException {

@@ -3,14 +3,15 @@ package dev.rediscover.workshop.grade;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.grade.VersionGrading.Outcome;
 import dev.rediscover.workshop.report.ClassFindings;
 import dev.rediscover.workshop.report.Mistakes;
 import dev.rediscover.workshop.roster.Extensions;
 import dev.rediscover.workshop.roster.Lateness;
 import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.roster.Student;
+import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Settings;
-import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity.Match;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -18,12 +19,14 @@ import dev.rediscover.workshop.submission.ServerSources;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Collects what a run finds out without running code: lateness, copies of the reference, known
@@ -44,6 +47,8 @@ final class ClassReview {
   /// The uploads that every module so far has left out, by submission.
   private final Map<String, List<String>> unused = new TreeMap<>();
 
+  private final Map<CourseModule, Map<String, Map<String, String>>> counted = new HashMap<>();
+
   /// Starts a review.
   ///
   /// @param strays the files that belong to no submission
@@ -60,25 +65,32 @@ final class ClassReview {
   }
 
   /// Reviews one module. The three lists are parallel.
-  ///
-  /// @param graded the exercises that count
   void add(
       CourseModule module,
       StarterTree tree,
       List<Submission> submissions,
       List<Sources> sources,
-      List<WeekGrade> grades,
-      Set<String> graded) {
+      List<Outcome> outcomes) {
     var similarity = new ReferenceSimilarity(module, tree);
     for (int i = 0; i < submissions.size(); i++) {
       String name = submissions.get(i).name();
       Sources own = sources.get(i);
-      for (Match match : similarity.flagged(ServerSources.without(own.files()))) {
-        if (module.isProject() || graded.contains(match.exercise())) {
-          copies.computeIfAbsent(name, _ -> new ArrayList<>()).add(match);
-        }
+      Outcome outcome = outcomes.get(i);
+      List<ExerciseGrade> exercises = outcome.grade().exercises();
+      // A copy may have earned its points in a commit that a later one replaced.
+      var matches = new LinkedHashMap<String, Match>();
+      Stream.concat(exercises.stream().map(outcome::filesOf), Stream.of(own.files()))
+          .distinct()
+          .flatMap(files -> similarity.flagged(ServerSources.without(files)).stream())
+          .forEach(match -> matches.putIfAbsent(match.exercise(), match));
+      if (!module.isProject()) {
+        matches.keySet().retainAll(exercises.stream().map(ExerciseGrade::exercise).toList());
       }
-      grades.get(i).exercises().forEach(one -> mistakes.diagnose(module, name, one, own.files()));
+      matches
+          .values()
+          .forEach(one -> copies.computeIfAbsent(name, _ -> new ArrayList<>()).add(one));
+      exercises.forEach(one -> mistakes.diagnose(module, name, one, outcome.filesOf(one)));
+      counted.computeIfAbsent(module, _ -> new LinkedHashMap<>()).put(name, outcome.files());
       unused.computeIfAbsent(name, _ -> new ArrayList<>(own.leftOut())).retainAll(own.leftOut());
     }
   }
@@ -116,6 +128,11 @@ final class ClassReview {
 
   Optional<String> otherTrack(Submission submission) {
     return Optional.ofNullable(otherTrack.get(submission.name()));
+  }
+
+  /// The version that counted for a module's core path, by submission.
+  Map<String, Map<String, String>> counted(CourseModule module) {
+    return counted.getOrDefault(module, Map.of());
   }
 
   Lateness lateness() {

@@ -36,8 +36,11 @@ record EitherTrack(List<WeekGrade> guided, List<WeekGrade> project) {
     for (int i = 0; i < submissions.size(); i++) {
       WeekGrade exercises = guided.get(i);
       WeekGrade stages = project.get(i);
-      boolean hasExercises = OtherTrack.hasWork(submissions.get(i), modules.getFirst());
-      boolean hasStages = OtherTrack.hasWork(submissions.get(i), modules.getLast());
+      // The points may come from an earlier commit than the submitted files.
+      boolean hasExercises =
+          exercises.points() > 0 || OtherTrack.hasWork(submissions.get(i), modules.getFirst());
+      boolean hasStages =
+          stages.points() > 0 || OtherTrack.hasWork(submissions.get(i), modules.getLast());
       if (hasStages && (!hasExercises || rank(stages) > rank(exercises))) {
         String note = "Graded on the project track.";
         chosen.add(with(stages, weight, hasExercises ? note + other("guided", exercises) : note));

@@ -69,7 +69,7 @@ public final class Grade {
       if (!Options.text("alike", "no").matches("(?i)no|false")) {
         // It may fail, without a network for example: the grades are there already.
         System.out.println("checking submissions for similarity");
-        run.compare(modules, submissions);
+        run.compare(modules);
         run.write(grades, modules);
       }
       long failed = grades.stream().filter(one -> one.failure().isPresent()).count();
@@ -281,9 +281,9 @@ public final class Grade {
     }
 
     /// Looks for submissions that resemble each other.
-    void compare(List<CourseModule> modules, Path folder) throws IOException {
+    void compare(List<CourseModule> modules) throws IOException {
       for (CourseModule module : modules) {
-        alike.addAll(Resemblance.find(course.root(), module, submissions(folder)));
+        alike.addAll(Resemblance.find(course.root(), module, review.counted(module)));
       }
     }
 

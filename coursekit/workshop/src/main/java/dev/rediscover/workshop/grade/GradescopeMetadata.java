@@ -15,16 +15,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The parts of Gradescope's `submission_metadata.json` that decide lateness.
+/// The parts of Gradescope's `submission_metadata.json` that affect the score.
 @NullMarked
 record GradescopeMetadata(
-    @Nullable String createdAt, @Nullable Assignment assignment, @Nullable List<User> users) {
-  static final GradescopeMetadata NONE = new GradescopeMetadata(null, null, null);
+    @Nullable String createdAt,
+    @Nullable Assignment assignment,
+    @Nullable List<User> users,
+    @Nullable List<Attempt> previousSubmissions) {
+  static final GradescopeMetadata NONE = new GradescopeMetadata(null, null, null, null);
 
   record Assignment(@Nullable String dueDate) {}
 
   /// A member of the submitting group. Their own `assignment` reflects an extension.
   record User(@Nullable String email, @Nullable Assignment assignment) {}
+
+  /// An earlier upload. Its files are not available, and its score includes its late penalty.
+  record Attempt(@Nullable String submissionTime, @Nullable Double score) {
+    double points() {
+      return score == null ? 0 : score;
+    }
+  }
 
   /// Reads the file, which exists only while Gradescope grades a submission.
   static GradescopeMetadata read(Path file) {
@@ -49,6 +59,13 @@ record GradescopeMetadata(
         .flatMap(own -> Stream.ofNullable(own.dueDate()))
         .map(time -> OffsetDateTime.parse(time).toInstant())
         .max(Comparator.naturalOrder());
+  }
+
+  /// The earlier upload with the highest score.
+  Optional<Attempt> bestAttempt() {
+    return Stream.ofNullable(previousSubmissions)
+        .flatMap(List::stream)
+        .max(Comparator.comparingDouble(Attempt::points));
   }
 
   /// The first member's email address, or an empty string.

@@ -1,31 +1,21 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.Records.Judged;
 import dev.rediscover.workshop.grade.Records.Tried;
+import dev.rediscover.workshop.grade.VersionGrading.Outcome;
 import dev.rediscover.workshop.judge.Court;
-import dev.rediscover.workshop.judge.Limits;
 import dev.rediscover.workshop.proof.Workbench;
-import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Grades;
-import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
-import dev.rediscover.workshop.submission.Compiler;
-import dev.rediscover.workshop.submission.Intake;
-import dev.rediscover.workshop.submission.ProjectIntake;
-import dev.rediscover.workshop.submission.ServerSources;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
-import dev.rediscover.workshop.submission.Workpiece;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,14 +25,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Grades the submissions of one module.
 ///
@@ -58,13 +47,9 @@ final class Grading {
   private final Path report;
   private final Records records;
   private final Progress progress;
-  private final List<Listed> tests;
-  private final boolean isWholeModule;
-  private final ClassPoints classPoints;
-  private final Path testClasses;
+  private final GradedTests tests;
   private final Workbench bench;
-  private final Map<String, List<Listed>> byExercise = new TreeMap<>(ExerciseId.IN_ORDER);
-  private final Map<String, List<Listed>> retiredTests;
+  private final String testsPrint;
   private String held = "";
 
   /// @param draws the words that tests draw their numbers from: see [dev.rediscover.lessons.Cohort]
@@ -85,27 +70,8 @@ final class Grading {
     this.report = report;
     this.records = new Records(report.resolve("records").resolve(assignment.recordsFolder(module)));
     this.progress = progress;
-    List<Listed> all =
-        bench.tests(module).stream().filter(test -> !test.exercise().isEmpty()).toList();
-    Predicate<String> isGraded = assignment.isGraded();
-    this.tests =
-        module.isProject()
-            ? StageGrading.select(all, isGraded)
-            : all.stream().filter(test -> isGraded.test(test.exercise())).toList();
-    isWholeModule = assignment.week() == 0 && tests.size() == all.size();
-    classPoints = PointLists.forGrading(module.root());
-    if (tests.isEmpty() && assignment.week() > 0) {
-      throw new IllegalArgumentException(
-          "nothing of " + module.name() + " is selected in week " + assignment.week());
-    }
-    this.testClasses = bench.testClasses(module);
-    tests.forEach(
-        test -> byExercise.computeIfAbsent(test.exercise(), unused -> new ArrayList<>()).add(test));
-    retiredTests =
-        bench.retiredTests(module).stream()
-            .filter(_ -> !module.retired().isWithheld())
-            .filter(test -> byExercise.containsKey(test.exercise()))
-            .collect(Collectors.groupingBy(Listed::exercise));
+    tests = GradedTests.of(module, bench, assignment);
+    testsPrint = testsPrint();
   }
 
   /// What submissions are kept from here, in a sentence; empty if nobody had to run.
@@ -116,80 +82,140 @@ final class Grading {
   /// Grades them, as many at once as there are workers.
   List<WeekGrade> grade(List<Submission> submissions, ClassReview review, int workers)
       throws IOException {
-    String testsPrint = testsPrint();
-    List<Sources> sources = submissions.stream().map(one -> one.sources(module)).toList();
-    Map<String, String> faults = records.tried(testsPrint).map(Tried::faults).orElse(Map.of());
-    List<String> needed = namesWithout(faults);
-    Judged[] judged = new Judged[submissions.size()];
-    var left = new ArrayList<Integer>();
-    for (int i = 0; i < judged.length; i++) {
-      String print = Records.print(testsPrint, sources.get(i).files(), sources.get(i).problem());
-      String name = submissions.get(i).name();
-      judged[i] =
-          records
-              .judged(name, print)
-              .filter(known -> covers(known, needed))
-              .orElse(new Judged(print, null, "", List.of()));
-      if (judged[i].results() == null) {
-        left.add(i);
-      } else {
-        progress.done(name, true);
-      }
+    List<Student> students =
+        submissions.stream().map(one -> new Student(one, one.sources(module), review)).toList();
+    Optional<Tried> tried = records.tried(testsPrint);
+    Map<String, String> faults = tried.map(Tried::faults).orElse(Map.of());
+    if (tried.isPresent()) {
+      gradeAll(students, scoring(faults), Optional.empty(), workers);
     }
-    if (!left.isEmpty()) {
+    if (!left(students).isEmpty()) {
       Files.createDirectories(report);
-      List<Path> hidden =
-          List.of(report, submissions.getFirst().place().toAbsolutePath().getParent());
-      Limits limits = settings.limits();
-      var both = new ArrayList<>(tests);
-      retiredTests.values().forEach(both::addAll);
-      try (var court =
-          module.isProject()
-              ? StageGrading.court(module, tests, testClasses, limits, draws, hidden)
-              : new Court(module, both, testClasses, limits, draws, hidden)) {
+      try (var court = court(submissions.getFirst().place().toAbsolutePath().getParent())) {
         held = court.sandbox().describe();
-        faults = tryOut(court, testsPrint);
-        if (left.size() >= MANY) {
+        faults = tryOut(court);
+        if (left(students).size() >= MANY) {
           court.startFaster(records.classList());
         }
         progress.begins();
-        judge(court, submissions, sources, judged, left, workers);
-        // One at a time, because the other workers may have caused the failures.
-        left.removeIf(i -> judged[i].results() != null);
-        left.forEach(i ->
+        try (var runner =
+            new VersionRunner(module, bench.tree(module), tests, court, !draws.isEmpty())) {
+          gradeAll(left(students), scoring(faults), Optional.of(runner), workers);
+          // One at a time, because the other workers may have caused the failures.
+          for (Student one : left(students)) {
+            String why = one.failure.lines().findFirst().orElse("");
             progress.says(
-                submissions.get(i).name()
-                    + ": grading again, because "
-                    + judged[i].problem().lines().findFirst().orElse("")));
-        judge(court, submissions, sources, judged, left, 1);
+                one.submission.name() + ": grading again, because the grader failed: " + why);
+          }
+          gradeAll(left(students), scoring(faults), Optional.of(runner), 1);
+        }
       } catch (GraderFailure | UncheckedIOException e) {
-        left.forEach(i -> judged[i] = Judged.failed("", GraderFailure.describe(e)));
+        left(students).forEach(one -> one.failure = GraderFailure.describe(e));
       }
     }
-    for (Listed test : tests) {
+    for (Listed test : tests.current()) {
       if (faults.containsKey(test.test())) {
         progress.says(review.exclude(test, faults.get(test.test())));
       }
     }
-    var grades = new ArrayList<WeekGrade>();
-    var late = new LateGrading(module, bench.tree(module), review.lateness());
-    for (int i = 0; i < judged.length; i++) {
-      Submission submission = submissions.get(i);
-      Sources own = sources.get(i);
-      WeekGrade grade =
-          grade(own, explained(judged[i], own, review.otherTrack(submission)), faults);
-      try {
-        grades.add(GraderFailure.retryOnce(() -> late.apply(grade, submission, own)));
-      } catch (GraderFailure e) {
-        grades.add(grade(own, Judged.failed("", GraderFailure.describe(e)), faults));
-      }
+    for (Student one : left(students)) {
+      WeekGrade failed = scoring(faults).failed(one.sources, one.failure);
+      one.outcome = new Outcome(failed, one.sources.files(), Map.of());
     }
-    review.add(module, bench.tree(module), submissions, sources, grades, byExercise.keySet());
-    return grades;
+    List<Outcome> outcomes = students.stream().map(one -> one.outcome).toList();
+    List<Sources> sources = students.stream().map(one -> one.sources).toList();
+    review.add(module, bench.tree(module), submissions, sources, outcomes);
+    return outcomes.stream().map(Outcome::grade).toList();
   }
 
-  private List<String> namesWithout(Map<String, String> faults) {
-    return tests.stream().map(Listed::test).filter(test -> !faults.containsKey(test)).toList();
+  private static List<Student> left(List<Student> students) {
+    return students.stream().filter(one -> one.outcome == null).toList();
+  }
+
+  private Scoring scoring(Map<String, String> faults) {
+    return new Scoring(module, settings, assignment.title(module), tests, faults.keySet());
+  }
+
+  private Court court(Path submissions) throws IOException {
+    List<Path> hidden = List.of(report, submissions);
+    Path classes = bench.testClasses(module);
+    return module.isProject()
+        ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
+        : new Court(module, tests.withRetired(), classes, settings.limits(), draws, hidden);
+  }
+
+  /// @param runner absent if only the records may be used
+  private void gradeAll(
+      List<Student> students, Scoring scoring, Optional<VersionRunner> runner, int workers) {
+    try (var threads = Executors.newFixedThreadPool(workers)) {
+      var futures = new ArrayList<Future<?>>();
+      students.forEach(one -> futures.add(threads.submit(() -> one.grade(scoring, runner))));
+      for (Future<?> future : futures) {
+        future.get();
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the grader failed", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  /// The state of one submission. It has no outcome until an attempt to grade it succeeds.
+  private final class Student {
+    private final Submission submission;
+    private final Sources sources;
+    private final ClassReview review;
+    private Outcome outcome;
+    private String failure = "";
+
+    Student(Submission submission, Sources sources, ClassReview review) {
+      this.submission = submission;
+      this.sources = sources;
+      this.review = review;
+    }
+
+    void grade(Scoring scoring, Optional<VersionRunner> runner) {
+      boolean isRetry = !failure.isEmpty();
+      try {
+        if (sources.isGraderFailure()) {
+          throw new GraderFailure(sources.problem());
+        }
+        outcome =
+            new VersionGrading(module, bench.tree(module), review.lateness(), scoring.pointsMax())
+                .grade(
+                    submission,
+                    sources,
+                    (version, ids) -> {
+                      Judged judged = judged(version, ids, scoring, runner);
+                      return scoring.grade(
+                          version, explained(judged, version, review.otherTrack(submission)), ids);
+                    });
+      } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        // Without a runner, this is usually a missing record. The next attempt has one.
+        failure = runner.isPresent() ? GraderFailure.describe(e) : "";
+      }
+      if (isRetry || outcome != null) {
+        progress.done(submission.name(), runner.isEmpty());
+      }
+    }
+
+    private Judged judged(
+        Sources version, Set<String> ids, Scoring scoring, Optional<VersionRunner> runner) {
+      String whole = Records.print(testsPrint, version.files(), version.problem());
+      String print =
+          ids.containsAll(tests.exercises()) ? whole : Records.print(whole, new TreeSet<>(ids));
+      List<String> needed = ids.stream().flatMap(id -> scoring.counting(id).stream()).toList();
+      return Stream.of(whole, print)
+          .flatMap(one -> records.judged(submission.name(), one).stream())
+          .filter(known -> covers(known, needed))
+          .findFirst()
+          .orElseGet(() -> {
+            Judged judged = runner.orElseThrow().run(version, ids, print);
+            records.keep(submission.name(), judged);
+            return judged;
+          });
+    }
   }
 
   /// A record lacks the tests that were excluded at its time, and these may count now.
@@ -200,7 +226,7 @@ final class Grading {
 
   /// Adds that the work is on the other track, which says more than that the sources are missing.
   private static Judged explained(Judged judged, Sources sources, Optional<String> otherTrack) {
-    if (otherTrack.isEmpty() || judged.results() == null) {
+    if (otherTrack.isEmpty()) {
       return judged;
     }
     if (sources.files().isEmpty() && sources.problem().isEmpty()) {
@@ -217,8 +243,8 @@ final class Grading {
     SharedRaft.harnessOf(module.home())
         .forEach(file -> texts.put("harness " + file.getFileName(), Texts.read(file)));
     module.solutionSources().forEach((path, file) -> texts.put("ours " + path, Texts.read(file)));
-    if (module.isProject() || !isWholeModule) {
-      texts.put("stages", byExercise.keySet().toString());
+    if (module.isProject() || !tests.isWholeModule()) {
+      texts.put("stages", tests.exercises().toString());
     }
     if (module.retired().isWithheld()) {
       texts.put("retired", "withheld");
@@ -226,148 +252,16 @@ final class Grading {
     return Records.print(texts, settings.limits(), draws);
   }
 
-  private Map<String, String> tryOut(Court court, String print) {
-    var known = records.tried(print);
+  private Map<String, String> tryOut(Court court) {
+    var known = records.tried(testsPrint);
     if (known.isPresent()) {
       court.remember(known.get().open(), known.get().faults());
       return known.get().faults();
     }
     progress.says(module.name() + ": running its tests on the reference solution");
     Map<String, String> faults = GraderFailure.retryOnce(() -> court.tryOut(records.classList()));
-    records.keep(new Tried(print, court.openTests(), faults));
+    records.keep(new Tried(testsPrint, court.openTests(), faults));
     return faults;
-  }
-
-  private void judge(
-      Court court,
-      List<Submission> submissions,
-      List<Sources> sources,
-      Judged[] judged,
-      List<Integer> left,
-      int workers) {
-    var kit = court.kit();
-    var tree = bench.tree(module);
-    BiFunction<Map<String, String>, Compiler, Workpiece> intake =
-        module.isProject()
-            ? new ProjectIntake(module, kit::isTaken)::take
-            : (files, compiler) -> {
-              var retired = new RetiredGrading(module, files);
-              return new Intake(
-                      module, retired.addTo(tree), kit::isTaken, kit::isEarlier, !draws.isEmpty())
-                  .take(retired.submitted(), compiler);
-            };
-    var compilers = new ConcurrentLinkedQueue<Compiler>();
-    for (int i = 0; i < workers; i++) {
-      compilers.add(new Compiler(kit.compileClasspath()));
-    }
-    try (var threads = Executors.newFixedThreadPool(workers)) {
-      var futures = new ArrayList<Future<?>>();
-      for (int i : left) {
-        futures.add(
-            threads.submit(() -> {
-              String name = submissions.get(i).name();
-              boolean isRetry = !judged[i].problem().isEmpty();
-              Compiler compiler = compilers.remove();
-              try {
-                judged[i] = judge(court, intake, compiler, sources.get(i), judged[i].print());
-                records.keep(name, judged[i]);
-              } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-                // Not kept: the next run tries it again.
-                judged[i] = Judged.failed(judged[i].print(), GraderFailure.describe(e));
-              } finally {
-                compilers.add(compiler);
-              }
-              if (isRetry || judged[i].results() != null) {
-                progress.done(name, false);
-              }
-            }));
-      }
-      for (Future<?> future : futures) {
-        future.get();
-      }
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the grader failed", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    } finally {
-      compilers.forEach(Compiler::close);
-    }
-  }
-
-  private Judged judge(
-      Court court,
-      BiFunction<Map<String, String>, Compiler, Workpiece> intake,
-      Compiler compiler,
-      Sources sources,
-      String print) {
-    if (sources.isGraderFailure()) {
-      throw new GraderFailure(sources.problem());
-    }
-    if (!sources.problem().isEmpty()) {
-      return new Judged(print, List.of(), sources.problem(), List.of());
-    }
-    if (sources.files().isEmpty()) {
-      String why = "no " + module.name() + "/src/main/java in the submission";
-      return new Judged(print, List.of(), why, List.of());
-    }
-    Workpiece piece = intake.apply(ServerSources.without(sources.files()), compiler);
-    if (!piece.error().isEmpty()) {
-      return new Judged(print, List.of(), piece.error(), piece.notes());
-    }
-    ServerSources server = ServerSources.in(sources.files());
-    if (!server.files().isEmpty()) {
-      return StageGrading.judge(court, piece, server, byExercise.keySet(), print);
-    }
-    List<String> omitted = new RetiredGrading(module, sources.files()).omitted(retiredTests);
-    Map<String, TestResult> results = court.judge(piece.classes(), piece.server(), omitted);
-    return new Judged(print, List.copyOf(results.values()), "", piece.notes(), piece.broken());
-  }
-
-  private WeekGrade grade(Sources sources, Judged judged, Map<String, String> faults) {
-    Map<String, TestResult> results =
-        judged.results() == null
-            ? Map.of()
-            : judged.results().stream()
-                .collect(Collectors.toMap(TestResult::test, result -> result));
-    boolean isThere = !sources.files().isEmpty() || !sources.problem().isEmpty();
-    var exercises = new ArrayList<ExerciseGrade>();
-    var retired = new RetiredGrading(module, sources.files());
-    var counted = new ArrayList<String>();
-    byExercise.forEach((id, ofIt) -> {
-      List<String> counting =
-          ofIt.stream().map(Listed::test).filter(test -> !faults.containsKey(test)).toList();
-      double usual = classPoints.points(id, points(ofIt));
-      double points = settings.points().getOrDefault(id, usual);
-      if (judged.results() == null) {
-        exercises.add(ExerciseGrade.ourFault(id, judged.problem()));
-      } else if (!judged.problem().isEmpty() && !counting.isEmpty()) {
-        exercises.add(ExerciseGrade.notRun(id, points, counting, isThere, judged.problem()));
-      } else {
-        List<TestResult> own = counting.stream().map(results::get).toList();
-        own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
-        var grade = ExerciseGrade.of(id, points, own, settings.partialPercent());
-        List<Listed> old = retiredTests.getOrDefault(id, List.of());
-        var better = retired.better(grade, old, results, settings.partialPercent());
-        better.ifPresent(_ -> counted.add(id));
-        exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken()));
-      }
-    });
-    var notes = new ArrayList<>(sources.notes());
-    notes.addAll(judged.notes());
-    notes.addAll(retired.notes(exercises, counted, sources.origin()));
-    judged.broken().forEach(file -> notes.add(file.note()));
-    return new WeekGrade(
-        assignment.title(module),
-        settings.weights().getOrDefault(module.key(), 1.0),
-        exercises,
-        judged.problem(),
-        List.copyOf(notes),
-        Penalties.NONE);
-  }
-
-  private static int points(List<Listed> ofIt) {
-    return ofIt.stream().mapToInt(Listed::points).max().orElse(0);
   }
 
   /// Puts the modules of each submission together.

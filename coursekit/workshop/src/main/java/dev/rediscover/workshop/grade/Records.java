@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /// What was found out about each submission, on the disk: a run that was interrupted goes on from there,
 /// and one with other points needs no test to run again.
 ///
-/// A record counts as long as the submission, the tests and the limits are what they were.
+/// A record counts as long as the version of the submission, the tests and the limits are what they were.
 final class Records {
   /// Marks the records that exclude failures of the machine. Those up to release 1.2.0 lack it.
   private static final String CHECKED = "machineChecked";
@@ -65,11 +65,6 @@ final class Records {
       this(print, results, problem, notes, List.of());
     }
 
-    /// A submission that was not graded. It has no results, and is never stored.
-    static Judged failed(String print, String why) {
-      return new Judged(print, null, "the grader failed: " + why, List.of());
-    }
-
     private boolean mayBeGraderFailure() {
       // Version 1 ran no test after a compile error, and later ones only if the compiler failed.
       return problem.startsWith(BrokenFile.PREFIX)
@@ -106,7 +101,9 @@ final class Records {
   }
 
   Optional<Judged> judged(String name, String print) {
-    return read(name + ".json", Judged.class, Judged::mayBeGraderFailure)
+    // Up to release 1.4.0, a submission had only one record.
+    return read(name + "/" + print + ".json", Judged.class, Judged::mayBeGraderFailure)
+        .or(() -> read(name + ".json", Judged.class, Judged::mayBeGraderFailure))
         .filter(known -> known.print().equals(print))
         .map(known ->
             known.broken() != null
@@ -139,7 +136,7 @@ final class Records {
   }
 
   void keep(String name, Judged judged) {
-    write(name + ".json", judged);
+    write(name + "/" + judged.print() + ".json", judged);
   }
 
   void keep(Tried tried) {

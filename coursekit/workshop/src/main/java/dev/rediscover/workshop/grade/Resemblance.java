@@ -7,7 +7,6 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.report.Alike;
 import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.ServerSources;
-import dev.rediscover.workshop.submission.Submission;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +27,11 @@ final class Resemblance {
   private Resemblance() {}
 
   /// The pairs, those that resemble each other most first.
-  static List<Alike> find(Path root, CourseModule module, List<Submission> submissions)
+  ///
+  /// @param sources the files of each submission, by its name
+  static List<Alike> find(Path root, CourseModule module, Map<String, Map<String, String>> sources)
       throws IOException {
+    List<String> submissions = List.copyOf(sources.keySet());
     Path scratch = Files.createTempDirectory("rediscover-alike");
     try {
       Path given = scratch.resolve("given");
@@ -38,7 +40,7 @@ final class Resemblance {
       Path all = Files.createDirectory(scratch.resolve("submissions"));
       for (int i = 0; i < submissions.size(); i++) {
         Path own = all.resolve(String.valueOf(i));
-        ServerSources.without(submissions.get(i).sources(module).files())
+        ServerSources.without(sources.get(submissions.get(i)))
             .forEach((path, text) -> {
               String code = comparable(text);
               if (!base.containsValue(code)) {
@@ -99,15 +101,15 @@ final class Resemblance {
     return text.replaceAll("[^\\p{ASCII}]", other);
   }
 
-  private static List<Alike> pairs(List<String> lines, List<Submission> submissions) {
+  private static List<Alike> pairs(List<String> lines, List<String> submissions) {
     var pairs = new ArrayList<Alike>();
     for (String line : lines) {
       String[] words = line.split("\t");
       if (words.length == 3 && Double.parseDouble(words[0]) >= SHARE_MIN) {
         pairs.add(
             new Alike(
-                submissions.get(Integer.parseInt(words[1])).name(),
-                submissions.get(Integer.parseInt(words[2])).name(),
+                submissions.get(Integer.parseInt(words[1])),
+                submissions.get(Integer.parseInt(words[2])),
                 Double.parseDouble(words[0])));
       }
     }

@@ -67,8 +67,8 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
     return List.copyOf(reasons);
   }
 
-  /// Why the student's work may be later than it was graded, for each week in which it may.
-  List<String> undated() {
+  /// Why the student's work may be later than it was graded, or may be missing from the grade.
+  List<String> doubts() {
     var reasons = new ArrayList<String>();
     for (WeekGrade week : grades.weeks()) {
       if (!week.late().doubts().isEmpty()) {
@@ -79,6 +79,13 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
                 + (week.daysLate() > 0 ? "only the certain late days count" : "it has no penalty")
                 + ": "
                 + String.join("; ", week.late().doubts()));
+      }
+      if (!week.late().unmerged().isEmpty()) {
+        reasons.add(
+            "graded code of "
+                + week.week()
+                + " earns nothing, because its branch is not merged: "
+                + String.join(", ", week.late().unmerged()));
       }
     }
     return List.copyOf(reasons);

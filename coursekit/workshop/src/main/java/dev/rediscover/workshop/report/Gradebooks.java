@@ -71,7 +71,7 @@ final class Gradebooks {
     for (GradebookRow row : rows) {
       String name = row.student().describe();
       row.untested().forEach(why -> warnings.add(name + ": " + why.lines().findFirst().orElse("")));
-      row.undated().forEach(why -> warnings.add(name + ": " + why));
+      row.doubts().forEach(why -> warnings.add(name + ": " + why));
       if (row.isKept()) {
         kept.add(name + ": " + row.status());
       } else if (row.existing().differsFrom(row.grades().points())) {

@@ -112,25 +112,30 @@ public final class Lateness {
 
   /// Computes the penalty, for only as many days as the work is known to be late.
   ///
-  /// @param written the time that the submission itself gives
+  /// @param written the time that a version of the submission gives
   public LatePenalty of(Submission submission, CourseModule module, SubmissionTime written) {
     String name = submission.name();
     Instant listed = recorded.get(name);
-    SubmissionTime time = listed == null ? written : SubmissionTime.at(listed, "roster");
+    // A time from elsewhere does not say which version counted.
+    String version = written.source().isEmpty() ? "" : ", " + written.source();
+    SubmissionTime time = listed == null ? written : SubmissionTime.at(listed, "roster" + version);
     Double override = overrides.get(name);
     if (override != null) {
-      return penalty(time, override, "set in the grading file", "");
+      return penalty(time, override, "set in the grading file" + version, "");
     }
     Extension extension = extensions.of(name, module).orElse(null);
     if (extension instanceof DaysLate(double days)) {
-      return penalty(time, days, "set in the extensions", "");
+      return penalty(time, days, "set in the extensions" + version, "");
     }
     Settings policy = extension instanceof Deadline(Instant due) ? settings.withDue(due) : settings;
     double days = policy.daysLate(name, time.earliest());
-    String basis = TIME.format(time.earliest().atZone(settings.zone())) + ", " + time.source();
+    String basis =
+        time.earliest().equals(Instant.EPOCH)
+            ? time.source()
+            : TIME.format(time.earliest().atZone(settings.zone())) + ", " + time.source();
     var canvas = submission.sender().filter(sender -> sender.platform() == Platform.CANVAS);
     if (canvas.isPresent() && !canvas.get().isMarkedLate()) {
-      return penalty(time, 0, "", "");
+      return penalty(time, 0, basis, "");
     }
     if (canvas.isPresent() && listed == null) {
       // The marker and the times in an archive are only lower bounds.

@@ -10,16 +10,21 @@ import org.jspecify.annotations.NullMarked;
 /// The lateness of one module of a submission.
 ///
 /// @param core applies to every exercise that is not in `optional`
-/// @param optional the optional exercises that are later than the core path, by their IDs
+/// @param optional the optional exercises for which another version counts, by their IDs
 /// @param doubts why work that earned points may be later than this
+/// @param unmerged the branches with graded code that did not count
 @NullMarked
-public record Penalties(LatePenalty core, Map<String, LatePenalty> optional, List<String> doubts) {
+public record Penalties(
+    LatePenalty core,
+    Map<String, LatePenalty> optional,
+    List<String> doubts,
+    List<String> unmerged) {
   /// For work that has not been dated.
   public static final Penalties NONE = new Penalties(new LatePenalty(Instant.EPOCH, 0, 1, "", ""));
 
   /// The same penalty for all exercises.
   public Penalties(LatePenalty core) {
-    this(core, Map.of(), List.of());
+    this(core, Map.of(), List.of(), List.of());
   }
 
   public LatePenalty of(ExerciseGrade exercise) {
@@ -28,16 +33,20 @@ public record Penalties(LatePenalty core, Map<String, LatePenalty> optional, Lis
 
   /// The days of the latest part.
   public double days() {
-    return optional.values().stream().mapToDouble(LatePenalty::days).max().orElse(core.days());
+    return optional.values().stream().mapToDouble(LatePenalty::days).reduce(core.days(), Math::max);
   }
 
-  /// One line for each part that is late.
+  /// One line for each version that is late or was chosen among several.
   public List<String> lines(Function<LatePenalty, String> text) {
     var lines = new ArrayList<String>();
-    if (core.days() > 0) {
+    if (!core.basis().isEmpty()) {
       lines.add(text.apply(core));
     }
-    optional.forEach((id, penalty) -> lines.add(id + " only: " + text.apply(penalty)));
+    optional.forEach((id, penalty) -> {
+      if (!penalty.basis().isEmpty()) {
+        lines.add(id + " only: " + text.apply(penalty));
+      }
+    });
     return lines;
   }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Reads a module's sources from the uploads of one student.
 ///
-/// The latest attempt that has sources counts. Within it, the newest archive is read, and files
-/// that were uploaded beside the archive replace its versions.
+/// The latest attempt that has sources is the submitted version. Within an attempt, the newest
+/// archive is read, and files that were uploaded beside the archive replace its versions.
 @NullMarked
 final class Attempts {
   /// How deep an archive may lie in a folder of uploads.
@@ -33,7 +33,7 @@ final class Attempts {
   private final CourseModule module;
   private final ZoneId zone;
 
-  /// The uploaded files that the grade is based on.
+  /// The uploaded files that have sources.
   private final Set<Path> used = new HashSet<>();
 
   private Attempts(CourseModule module, ZoneId zone) {
@@ -53,39 +53,23 @@ final class Attempts {
     var reader = new Attempts(module, zone);
     Sources best = Submission.nothing("");
     var leftOut = new ArrayList<String>();
-    var history = new TreeMap<Instant, Map<String, String>>();
+    var all = new ArrayList<Sources>();
     for (List<Upload> attempt : attempts.values()) {
-      boolean isSuperseded = !best.files().isEmpty();
-      if (!isSuperseded) {
-        Sources found = reader.readAttempt(attempt);
-        best = !found.files().isEmpty() || best.problem().isEmpty() ? found : best;
-      }
-      Optional<Instant> time = attempt.getFirst().attempt();
-      if (time.isPresent()) {
-        history.put(time.get(), isSuperseded ? earlierFiles(attempt, module, zone) : best.files());
+      Sources found = reader.readAttempt(attempt);
+      all.add(found);
+      if (best.files().isEmpty() && (!found.files().isEmpty() || best.problem().isEmpty())) {
+        best = found;
       }
       for (Upload upload : attempt) {
         for (Path file : parts(upload)) {
           if (!reader.used.contains(file)) {
-            Path shown = file.subpath(upload.path().getNameCount() - 1, file.getNameCount());
-            leftOut.add(isSuperseded ? shown + ": an earlier attempt" : describe(shown));
+            leftOut.add(
+                describe(file.subpath(upload.path().getNameCount() - 1, file.getNameCount())));
           }
         }
       }
     }
-    Origin origin = history.isEmpty() ? best.origin() : new Origin.Uploads(history);
-    return new Sources(best.files(), best.handedIn(), origin, best.problem(), best.notes())
-        .withLeftOut(leftOut);
-  }
-
-  /// An earlier attempt is read only to date the code, so it may have been too large to grade.
-  private static Map<String, String> earlierFiles(
-      List<Upload> attempt, CourseModule module, ZoneId zone) throws IOException {
-    try {
-      return new Attempts(module, zone).readAttempt(attempt).files();
-    } catch (IllegalArgumentException tooLarge) {
-      return Map.of();
-    }
+    return best.withOthers(all, leftOut);
   }
 
   /// Names a file that was not read, and says why.
@@ -95,7 +79,7 @@ final class Attempts {
       return file + ": replaced by a newer version, or not a source of the graded weeks";
     }
     return FileNames.isArchive(name) || !name.contains(".")
-        ? file + ": replaced by a newer archive, or no readable source of the graded weeks in it"
+        ? file + ": no readable source of the graded weeks in it"
         : file + ": neither a Java source nor an archive";
   }
 
@@ -121,7 +105,12 @@ final class Attempts {
 
   private Sources readAttempt(List<Upload> attempt) throws IOException {
     Sources archived = readArchives(attempt);
-    Sources loose = readLoose(attempt);
+    Sources loose;
+    try {
+      loose = readLoose(attempt);
+    } catch (IllegalArgumentException tooLarge) {
+      return Submission.nothing(String.valueOf(tooLarge.getMessage()));
+    }
     var files = new TreeMap<>(archived.files());
     files.putAll(loose.files());
     var notes = new ArrayList<>(archived.notes());
@@ -129,20 +118,27 @@ final class Attempts {
     if (files.isEmpty()) {
       return archived.problem().isEmpty() ? loose : archived;
     }
+    Optional<Instant> time = attempt.getFirst().attempt();
+    if (time.isPresent()) {
+      return new Sources(files, time.get(), new Origin.Uploaded(time.get()), "", notes);
+    }
+    if (loose.files().isEmpty()) {
+      return archived;
+    }
     // A loose file carries the time of the download, so only an archive tells when it was written.
-    Instant time = attempt.getFirst().attempt().orElse(archived.handedIn());
     Origin origin = archived.origin();
     if (origin instanceof Origin.FileTimes(var all)) {
       var times = new TreeMap<>(all);
       times.keySet().removeAll(loose.files().keySet());
       origin = new Origin.FileTimes(times);
     }
-    return new Sources(files, time, origin, "", notes);
+    return new Sources(files, archived.handedIn(), origin, "", notes)
+        .withOthers(List.of(archived), List.of());
   }
 
   private Sources readArchives(List<Upload> attempt) throws IOException {
     Sources best = Submission.nothing("");
-    Optional<Path> chosen = Optional.empty();
+    var all = new ArrayList<Sources>();
     for (Upload upload : attempt) {
       for (Path part : parts(upload)) {
         if (!Files.isDirectory(part) && !FileNames.isArchive(UploadNames.fileName(part))) {
@@ -150,16 +146,16 @@ final class Attempts {
         }
         Sources found = new Submission("", part, List.of(), zone).readSources(module);
         boolean isNewer = upload.sequence() > 0 || !found.handedIn().isBefore(best.handedIn());
-        if (!found.files().isEmpty() && (chosen.isEmpty() || isNewer)) {
-          best = found;
-          chosen = Optional.of(part);
-        } else if (chosen.isEmpty() && best.problem().isEmpty()) {
+        if (!found.files().isEmpty()) {
+          best = best.files().isEmpty() || isNewer ? found : best;
+          all.add(found);
+          used.add(part);
+        } else if (best.files().isEmpty() && best.problem().isEmpty()) {
           best = found;
         }
       }
     }
-    chosen.ifPresent(used::add);
-    return best;
+    return best.withOthers(all, List.of());
   }
 
   private Sources readLoose(List<Upload> attempt) throws IOException {

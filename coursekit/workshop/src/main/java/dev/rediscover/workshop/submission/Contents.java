@@ -106,6 +106,17 @@ final class Contents implements Closeable {
     return contents;
   }
 
+  /// The files of a commit.
+  static Contents ofCommit(Map<String, Opener> tree) {
+    var contents = new Contents();
+    tree.forEach((path, opener) -> {
+      if (Collections.disjoint(NO_SOURCES, Arrays.asList(path.split("/")))) {
+        contents.add(plain(path), FileTime.from(Instant.EPOCH), -1, opener);
+      }
+    });
+    return contents;
+  }
+
   /// The files by path.
   Map<String, Item> files() {
     return Collections.unmodifiableMap(files);

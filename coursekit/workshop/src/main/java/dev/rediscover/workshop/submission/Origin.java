@@ -20,6 +20,6 @@ public sealed interface Origin {
   /// A folder or zip. A file that was uploaded by itself has no time.
   record FileTimes(Map<String, Instant> times) implements Origin {}
 
-  /// The texts of each attempt, by the time that the learning management system recorded.
-  record Uploads(Map<Instant, Map<String, String>> attempts) implements Origin {}
+  /// An attempt, with the time that the learning management system recorded.
+  record Uploaded(Instant time) implements Origin {}
 }

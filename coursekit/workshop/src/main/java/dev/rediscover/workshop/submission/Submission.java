@@ -47,7 +47,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   ///     the submission has no such module
   /// @param handedIn the time of the attempt or of the newest source, which orders a student's
   ///     archives; the epoch if it is unknown
-  /// @param origin what the graded code is dated by
+  /// @param origin what the files are dated by
+  /// @param earlier the attempts and archives that these sources replace
   /// @param problem why it can't be read; empty if it can
   /// @param notes what was handed in besides, and doesn't count
   /// @param leftOut the uploads that were not read for this module, each with the reason
@@ -56,6 +57,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
       Map<String, String> files,
       Instant handedIn,
       Origin origin,
+      List<Sources> earlier,
       String problem,
       List<String> notes,
       List<String> leftOut,
@@ -67,12 +69,20 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
         Origin origin,
         String problem,
         List<String> notes) {
-      this(files, handedIn, origin, problem, notes, List.of(), false);
+      this(files, handedIn, origin, List.of(), problem, notes, List.of(), false);
     }
 
-    Sources withLeftOut(List<String> uploads) {
+    /// Adds those of the other attempts that have files.
+    Sources withOthers(List<Sources> attempts, List<String> unread) {
+      var all = new ArrayList<>(earlier);
+      for (Sources attempt : attempts) {
+        if (!attempt.equals(this) && !attempt.files.isEmpty()) {
+          all.addAll(attempt.earlier);
+          all.add(attempt);
+        }
+      }
       return new Sources(
-          files, handedIn, origin, problem, notes, List.copyOf(uploads), isGraderFailure);
+          files, handedIn, origin, List.copyOf(all), problem, notes, List.copyOf(unread), false);
     }
   }
 
@@ -144,7 +154,14 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
       return GraderFailure.retryOnce(() -> readSources(module));
     } catch (GraderFailure e) {
       return new Sources(
-          Map.of(), Instant.EPOCH, Origin.NONE, e.getMessage(), List.of(), List.of(), true);
+          Map.of(),
+          Instant.EPOCH,
+          Origin.NONE,
+          List.of(),
+          e.getMessage(),
+          List.of(),
+          List.of(),
+          true);
     }
   }
 
@@ -163,9 +180,18 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
         return nothing(file + " is empty");
       }
       Sources found = read(contents, module);
-      return isFolder && found.files().isEmpty() && found.problem().isEmpty()
-          ? archiveInside(module)
-          : found;
+      if (!found.files().isEmpty()) {
+        return found;
+      }
+      found = isFolder && found.problem().isEmpty() ? archiveInside(module) : found;
+      Optional<Path> git = contents.repositoryOf(contents.files().values());
+      if (git.isEmpty() || !found.files().isEmpty()) {
+        return found;
+      }
+      // An earlier commit may have the module.
+      var clone = new Origin.Clone(git.get());
+      return new Sources(Map.of(), Instant.EPOCH, clone, found.problem(), List.of())
+          .withOthers(List.of(), found.leftOut());
     } catch (IllegalArgumentException tooMuch) {
       return nothing(tooMuch.getMessage());
     } catch (ZipException | EOFException e) {
@@ -179,8 +205,6 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   private Sources sourcesOfUploads(CourseModule module) {
     try {
       return Attempts.read(uploads, module, zone);
-    } catch (IllegalArgumentException tooMuch) {
-      return nothing(tooMuch.getMessage());
     } catch (IOException | UncheckedIOException e) {
       throw new GraderFailure("the uploads can't be read", e);
     }
@@ -191,27 +215,27 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   /// Some platforms hand out a folder for each person with the uploaded zips in it: one for each week, or a
-  /// second that replaces the first. The newest with the module counts.
+  /// second that replaces the first. The newest with the module is the submitted version.
   private Sources archiveInside(CourseModule module) {
     List<Path> archives =
         FileBytes.list(place).stream()
             .filter(one -> Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS) && isArchive(one))
             .toList();
     Sources best = nothing("");
-    var unread = new ArrayList<>(archives);
+    var all = new ArrayList<Sources>();
+    var unread = new ArrayList<String>();
     for (Path archive : archives) {
       Sources found = new Submission(name, archive, List.of(), zone).readSources(module);
       boolean isFirst = best.files().isEmpty() && !found.files().isEmpty();
       boolean isNewer = !found.files().isEmpty() && found.handedIn().isAfter(best.handedIn());
       boolean saysMore = best.files().isEmpty() && best.problem().isEmpty();
       best = isFirst || isNewer || saysMore ? found : best;
-      if (isFirst || isNewer) {
-        unread = new ArrayList<>(archives);
-        unread.remove(archive);
+      all.add(found);
+      if (found.files().isEmpty()) {
+        unread.add(name + "/" + Attempts.describe(archive.getFileName()));
       }
     }
-    return best.withLeftOut(
-        unread.stream().map(one -> name + "/" + Attempts.describe(one.getFileName())).toList());
+    return best.withOthers(all, unread);
   }
 
   /// An unchanged given file has the time of the last course update, not of the student's work.
@@ -232,12 +256,18 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
 
   private Sources read(Contents contents, CourseModule module) throws IOException {
     var finder = new SourceFinder(module, contents);
-    Map<String, Item> items = finder.find();
+    Map<String, Item> items;
+    Map<String, String> texts;
+    try {
+      items = finder.find();
+      texts = SourceFinder.texts(items);
+    } catch (IllegalArgumentException unusable) {
+      return nothing(unusable.getMessage());
+    }
     if (items.isEmpty() && contents.link().isPresent()) {
       return nothing(
           contents.link().get() + " is a link to another folder, and no link is followed");
     }
-    Map<String, String> texts = SourceFinder.texts(items);
     Map<String, Path> given = CourseModule.files(module.starterGiven().resolve("java"));
     Instant newest =
         items.entrySet().stream()

@@ -118,7 +118,7 @@ final class UnfinishedUpdate {
             .forEach((path, text) -> items.put(path, item(text)));
       }
     } catch (GitObjects.Unreadable _) {
-      // The files are graded as they are, and the dating reports the unreadable history.
+      // The files are graded as they are, and the reports name the unreadable history.
     }
   }
 

@@ -64,9 +64,8 @@ class GradedCodeTest {
             "Next.java", "class Next { void used() {} }");
 
     assertThat(new GradedCode(files, Map.of("A.java", starter)).of(Set.of("3.1")))
-        .extracting(Fragment::name)
-        .containsExactlyInAnyOrder(
-            "A.java#A.run()", "Own.java#Own.used()", "Own.java#Own.hashCode()");
+        .extracting(one -> one.key().type() + "." + one.key().name())
+        .containsExactlyInAnyOrder("A.run", "Own.used", "Own.hashCode");
   }
 
   @ParameterizedTest

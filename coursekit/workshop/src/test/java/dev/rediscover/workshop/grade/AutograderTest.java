@@ -151,6 +151,25 @@ class AutograderTest {
   }
 
   @Test
+  void worseUpload_keepsTheBestEarlierScore() throws Exception {
+    Path metadata = home.resolve("submission_metadata.json");
+    String attempts =
+        """
+        [{"submission_time": "2027-02-01T10:00:00-07:00", "score": "7.0", "results": {}},
+         {"submission_time": "2027-02-01T11:00:00-07:00", "score": null},
+         {"submission_time": "2027-02-01T12:00:00-07:00", "score": 1.0}]\
+        """;
+    Texts.write(metadata, Texts.read(metadata).replace("[]", attempts));
+    Texts.write(home.resolve("submission/Counter.java"), counter);
+
+    runOffline("./run_autograder");
+
+    assertThat(results().get("score").getAsDouble()).isEqualTo(7);
+    assertThat(results().get("output").getAsString())
+        .contains("earns 5.25 points", "upload of 2027-02-01T10:00");
+  }
+
+  @Test
   void emptySubmission_getsZeroAndTheReason() throws Exception {
     runOffline("./run_autograder");
     assertThat(results().get("score").getAsDouble()).isZero();
@@ -160,10 +179,10 @@ class AutograderTest {
 
   @Test
   void failingGrader_leavesNoScore() throws Exception {
-    // A folder in place of the record makes the grader fail.
-    Path record = home.resolve("source/report/records/week01/submission.json");
-    Files.delete(record);
-    Files.createDirectory(record);
+    // A file in place of the records' folder makes the grader fail.
+    Path record = home.resolve("source/report/records/week01/submission");
+    TemporaryFiles.delete(record);
+    Files.createFile(record);
     int status = exitCode(List.of("./run_autograder"));
     Files.delete(record);
 

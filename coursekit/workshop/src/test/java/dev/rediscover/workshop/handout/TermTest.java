@@ -119,6 +119,9 @@ class TermTest {
     commit("cleo", PUNCTUAL);
     solve("cleo", Set.of("3.4", "4.0"));
     commit("cleo", LATE);
+    // Ann deletes her debug output after the deadline.
+    Texts.write(log, Texts.read(log).replace(DEBUG, ""));
+    commit("ann", LATE);
   }
 
   private void releaseNextWeek() throws Exception {

@@ -9,10 +9,14 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.DatedWork;
+import dev.rediscover.workshop.score.Settings;
+import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,12 +79,18 @@ class UnfinishedUpdateTest {
     String solved = "commit " + student.git("rev-parse", "HEAD").substring(0, 9);
     updateAndSubmit();
     assertThat(Update.finish(student.folder())).isNotEmpty();
+    String due = student.git("log", "-1", "--format=%cI", solved.substring("commit ".length()));
+    Texts.write(folder.resolve("policy.yaml"), "due: " + due);
+    Settings policy = Settings.read(folder.resolve("policy.yaml"));
 
     for (CourseModule module : Course.at(CourseCopy.ORIGINAL).taught()) {
       for (String name : List.of("clone", "student")) {
-        assertThat(DatedWork.of(new Submission(name, folder.resolve(name)), module).source())
+        var submission = new Submission(name, folder.resolve(name));
+        Set<String> ids = StarterTree.of(module).exercises().keySet();
+        WeekGrade grade = DatedWork.grade(submission, module, policy, ids, (_, _) -> true);
+        assertThat(grade.late().core().basis())
             .as("%s in %s", module.name(), name)
-            .isEqualTo(solved);
+            .endsWith(solved);
       }
     }
   }

@@ -141,7 +141,10 @@ class BulkDownloadTest {
         .contains(new Sender(Platform.BLACKBOARD, "Jane Doe", "j_doe", false));
     Sources sources = all().getFirst().sources(WEEK);
     assertThat(sources.handedIn()).isEqualTo(Instant.parse("2027-02-03T17:30:05Z"));
-    assertThat(leftOut()).containsExactly(third + "_apology.pdf", first + "_week1.zip");
+    assertThat(leftOut()).containsExactly(third + "_apology.pdf");
+    assertThat(sources.earlier())
+        .extracting(Sources::handedIn)
+        .containsExactly(Instant.parse("2027-02-01T09:00:00Z"));
     assertThat(Submission.strangers(folder)).isEmpty();
   }
 

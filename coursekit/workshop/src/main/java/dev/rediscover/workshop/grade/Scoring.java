@@ -1,0 +1,106 @@
+package dev.rediscover.workshop.grade;
+
+import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.worker.Listed;
+import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
+import dev.rediscover.workshop.grade.Records.Judged;
+import dev.rediscover.workshop.score.ExerciseGrade;
+import dev.rediscover.workshop.score.Penalties;
+import dev.rediscover.workshop.score.Settings;
+import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.submission.Submission.Sources;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/// Turns the test results of one version of a submission into points.
+@NullMarked
+final class Scoring {
+  private final CourseModule module;
+  private final Settings settings;
+  private final String title;
+  private final GradedTests tests;
+  private final Set<String> excluded;
+  private final ClassPoints classPoints;
+
+  /// @param excluded the tests that fail on the reference solution
+  Scoring(
+      CourseModule module,
+      Settings settings,
+      String title,
+      GradedTests tests,
+      Set<String> excluded) {
+    this.module = module;
+    this.settings = settings;
+    this.title = title;
+    this.tests = tests;
+    this.excluded = excluded;
+    classPoints = PointLists.forGrading(module.root());
+  }
+
+  /// The points that each graded exercise can earn.
+  Map<String, Double> pointsMax() {
+    var points = new LinkedHashMap<String, Double>();
+    tests.exercises().forEach(id -> points.put(id, counting(id).isEmpty() ? 0 : points(id)));
+    return points;
+  }
+
+  /// The names of an exercise's tests that are not excluded.
+  List<String> counting(String id) {
+    return tests.of(id).stream().map(Listed::test).filter(one -> !excluded.contains(one)).toList();
+  }
+
+  private double points(String id) {
+    int own = tests.of(id).stream().mapToInt(Listed::points).max().orElse(0);
+    return settings.points().getOrDefault(id, (double) classPoints.points(id, own));
+  }
+
+  /// The grade of these exercises.
+  WeekGrade grade(Sources sources, Judged judged, Set<String> ids) {
+    Map<String, TestResult> results =
+        judged.results().stream().collect(Collectors.toMap(TestResult::test, result -> result));
+    boolean isThere = !sources.files().isEmpty() || !sources.problem().isEmpty();
+    var exercises = new ArrayList<ExerciseGrade>();
+    var retired = new RetiredGrading(module, sources.files());
+    var counted = new ArrayList<String>();
+    for (String id : tests.exercises().stream().filter(ids::contains).toList()) {
+      List<String> counting = counting(id);
+      if (!judged.problem().isEmpty() && !counting.isEmpty()) {
+        exercises.add(ExerciseGrade.notRun(id, points(id), counting, isThere, judged.problem()));
+      } else {
+        List<TestResult> own = counting.stream().map(results::get).toList();
+        own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
+        var grade = ExerciseGrade.of(id, points(id), own, settings.partialPercent());
+        List<Listed> old = tests.retired().getOrDefault(id, List.of());
+        var better = retired.better(grade, old, results, settings.partialPercent());
+        better.ifPresent(_ -> counted.add(id));
+        exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken()));
+      }
+    }
+    var notes = new ArrayList<>(sources.notes());
+    notes.addAll(judged.notes());
+    notes.addAll(retired.notes(exercises, counted, sources.origin()));
+    judged.broken().forEach(file -> notes.add(file.note()));
+    return week(exercises, judged.problem(), notes);
+  }
+
+  /// The grade of a submission on which the grader failed.
+  WeekGrade failed(Sources sources, String why) {
+    String problem = "the grader failed: " + why;
+    return week(
+        tests.exercises().stream().map(id -> ExerciseGrade.ourFault(id, problem)).toList(),
+        problem,
+        sources.notes());
+  }
+
+  private WeekGrade week(List<ExerciseGrade> exercises, String problem, List<String> notes) {
+    double weight = settings.weights().getOrDefault(module.key(), 1.0);
+    return new WeekGrade(title, weight, exercises, problem, List.copyOf(notes), Penalties.NONE);
+  }
+}

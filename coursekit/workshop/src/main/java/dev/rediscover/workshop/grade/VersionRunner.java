@@ -1,0 +1,96 @@
+package dev.rediscover.workshop.grade;
+
+import dev.rediscover.lessons.worker.Listed;
+import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.grade.Records.Judged;
+import dev.rediscover.workshop.judge.Court;
+import dev.rediscover.workshop.judge.Kit;
+import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.workshop.submission.Compiler;
+import dev.rediscover.workshop.submission.Intake;
+import dev.rediscover.workshop.submission.ProjectIntake;
+import dev.rediscover.workshop.submission.ServerSources;
+import dev.rediscover.workshop.submission.Submission.Sources;
+import dev.rediscover.workshop.submission.Workpiece;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.NullMarked;
+
+/// Compiles one version of a submission and runs its tests.
+///
+/// Thread: any; each call borrows a compiler of its own.
+@NullMarked
+final class VersionRunner implements AutoCloseable {
+  private final CourseModule module;
+  private final StarterTree tree;
+  private final GradedTests tests;
+  private final Court court;
+  private final Kit kit;
+  private final boolean isCohort;
+  private final Queue<Compiler> compilers = new ConcurrentLinkedQueue<>();
+
+  VersionRunner(
+      CourseModule module, StarterTree tree, GradedTests tests, Court court, boolean isCohort) {
+    this.module = module;
+    this.tree = tree;
+    this.tests = tests;
+    this.court = court;
+    this.isCohort = isCohort;
+    kit = court.kit();
+  }
+
+  /// Runs the tests of these exercises.
+  ///
+  /// @param print identifies the result among the [Records]
+  Judged run(Sources sources, Set<String> exercises, String print) {
+    if (!sources.problem().isEmpty()) {
+      return new Judged(print, List.of(), sources.problem(), List.of());
+    }
+    if (sources.files().isEmpty()) {
+      String why = "no " + module.name() + "/src/main/java in the submission";
+      return new Judged(print, List.of(), why, List.of());
+    }
+    Workpiece piece = compile(ServerSources.without(sources.files()));
+    if (!piece.error().isEmpty()) {
+      return new Judged(print, List.of(), piece.error(), piece.notes());
+    }
+    ServerSources server = ServerSources.in(sources.files());
+    if (!server.files().isEmpty()) {
+      return StageGrading.judge(court, piece, server, exercises, print);
+    }
+    var omitted =
+        new ArrayList<>(new RetiredGrading(module, sources.files()).omitted(tests.retired()));
+    tests.withRetired().stream()
+        .filter(test -> !exercises.contains(test.exercise()))
+        .map(Listed::test)
+        .forEach(omitted::add);
+    Map<String, TestResult> results = court.judge(piece.classes(), piece.server(), omitted);
+    return new Judged(print, List.copyOf(results.values()), "", piece.notes(), piece.broken());
+  }
+
+  private Workpiece compile(Map<String, String> files) {
+    Compiler compiler =
+        Objects.requireNonNullElseGet(compilers.poll(), () -> new Compiler(kit.compileClasspath()));
+    try {
+      if (module.isProject()) {
+        return new ProjectIntake(module, kit::isTaken).take(files, compiler);
+      }
+      var retired = new RetiredGrading(module, files);
+      return new Intake(module, retired.addTo(tree), kit::isTaken, kit::isEarlier, isCohort)
+          .take(retired.submitted(), compiler);
+    } finally {
+      compilers.add(compiler);
+    }
+  }
+
+  @Override
+  public void close() {
+    compilers.forEach(Compiler::close);
+  }
+}

@@ -1,0 +1,155 @@
+package dev.rediscover.workshop.submission;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rediscover.lessons.history.GitProcess;
+import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.GitObjects;
+import dev.rediscover.workshop.course.GitObjects.Unreadable;
+import dev.rediscover.workshop.course.GraderFailure;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// A module's sources in each commit of a student's clone, found as they are in a folder.
+///
+/// @param commits HEAD and its ancestors, parents first
+/// @param unmerged the sources of each branch that HEAD does not contain
+@NullMarked
+public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>> unmerged) {
+  /// @param isBeforeAncestor whether one of its ancestors has a later commit date
+  /// @param isShallow whether the clone lacks its parents
+  /// @param files texts as in [Submission.Sources#files]
+  public record Commit(
+      String id,
+      Instant authored,
+      Instant committed,
+      boolean isBeforeAncestor,
+      boolean isShallow,
+      Map<String, String> files) {}
+
+  /// Reads the clone with this `.git` entry, and throws a `GraderFailure` if git cannot run.
+  public static CloneHistory read(Path dotGit, CourseModule module) throws Unreadable {
+    try (var git = new GitObjects(dotGit)) {
+      return new Reader(git, module).read();
+    } catch (IOException e) {
+      if (e.getCause() instanceof Unreadable cause) {
+        throw cause;
+      }
+      throw new GraderFailure("git could not read the history", e);
+    }
+  }
+
+  private static final class Reader {
+    private final GitObjects git;
+    private final CourseModule module;
+    private final Map<String, byte[]> blobs = new HashMap<>();
+
+    /// Lets the commits share the text of a file that they do not change.
+    private final Map<String, String> texts = new HashMap<>();
+
+    Reader(GitObjects git, CourseModule module) {
+      this.git = git;
+      this.module = module;
+    }
+
+    CloneHistory read() throws IOException, Unreadable {
+      Set<String> course = courseCommits();
+      var commits = new ArrayList<Commit>();
+      // For each commit, the latest date that it or one of its ancestors has.
+      var latest = new HashMap<String, Long>();
+      String log = ask("log --topo-order --reverse --format=%H,%at,%ct,%P HEAD --");
+      for (String line : log.lines().toList()) {
+        List<String> words = List.of(line.split("[, ]", -1));
+        String id = words.getFirst();
+        if (!line.matches("\\w+(,\\d{1,11}){2},.*")) {
+          throw new Unreadable("commit " + id + " has no valid date");
+        }
+        long committed = Long.parseLong(words.get(2));
+        long last =
+            words.stream()
+                .skip(3)
+                .mapToLong(parent -> latest.getOrDefault(parent, 0L))
+                .reduce(committed, Math::max);
+        latest.put(id, last);
+        if (!course.contains(id)) {
+          commits.add(
+              new Commit(
+                  id,
+                  Instant.ofEpochSecond(Long.parseLong(words.get(1))),
+                  Instant.ofEpochSecond(committed),
+                  last > committed,
+                  git.isShallow(id),
+                  files(id)));
+        }
+      }
+      var unmerged = new TreeMap<String, Map<String, String>>();
+      for (Map.Entry<String, String> branch : git.branches().entrySet()) {
+        if (!latest.containsKey(branch.getValue()) && !course.contains(branch.getValue())) {
+          unmerged.put(branch.getKey(), files(branch.getValue()));
+        }
+      }
+      return new CloneHistory(commits, unmerged);
+    }
+
+    /// A clone of the full course includes the course's own commits, which are not the student's
+    /// work. A course that is not a clone has none.
+    private Set<String> courseCommits() throws IOException {
+      Process list =
+          GitProcess.in(module.root(), "--git-dir=.git", "rev-list", "--all")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      try (var lines = list.inputReader(UTF_8)) {
+        return new HashSet<>(lines.readAllLines());
+      }
+    }
+
+    /// None if the commit's sources are too large or otherwise unusable.
+    private Map<String, String> files(String commit) throws IOException, Unreadable {
+      var tree = new HashMap<String, Contents.Opener>();
+      // Each entry is "MODE TYPE ID", a tab and the path. Only regular files have such a mode.
+      for (String entry : ask("ls-tree -r -z " + commit).split("\0", -1)) {
+        if (entry.startsWith("100")) {
+          int tab = entry.indexOf('\t');
+          String blob = entry.substring(entry.lastIndexOf(' ', tab) + 1, tab);
+          tree.put(entry.substring(tab + 1), () -> open(blob));
+        }
+      }
+      try (Contents contents = Contents.ofCommit(tree)) {
+        Map<String, String> files = SourceFinder.texts(new SourceFinder(module, contents).find());
+        files.replaceAll((_, text) -> texts.computeIfAbsent(text, _ -> text));
+        return files;
+      } catch (IllegalArgumentException unusable) {
+        return Map.of();
+      }
+    }
+
+    private InputStream open(String blob) throws IOException {
+      byte[] bytes = blobs.get(blob);
+      if (bytes == null) {
+        try {
+          bytes = git.run(List.of(), "cat-file blob " + blob);
+        } catch (Unreadable e) {
+          String why = e.getMessage() + "; a clone made with --filter lacks files";
+          throw new IOException(new Unreadable(why));
+        }
+        blobs.put(blob, bytes);
+      }
+      return new ByteArrayInputStream(bytes);
+    }
+
+    private String ask(String arguments) throws IOException, Unreadable {
+      return new String(git.run(List.of(), arguments), UTF_8);
+    }
+  }
+}
