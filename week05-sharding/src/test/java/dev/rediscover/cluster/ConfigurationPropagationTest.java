@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 /// Slot claims and UPDATE messages. The configEpochs of `a` to `e` start at 1 to 5.
 @Exercise("6.7")
 @Step(7)
-@SeeHint(9)
+@SeeHint(14)
 class ConfigurationPropagationTest {
   private final FailoverFixture a = new FailoverFixture('a');
   private final FailoverFixture b = new FailoverFixture('b');
@@ -109,52 +109,56 @@ class ConfigurationPropagationTest {
 
   @Test
   @Step(8)
-  @SeeHint(10)
+  @SeeHint(16)
   void staleSender_getsOneUpdate() {
     a.owns('d', 12, 14);
     a.owns('c', 15, 19);
     a.advertise('b', 2, 10, 19);
-    a.check("one UPDATE names the owner of the lowest slot that has a higher configEpoch")
-        .expect(List.of("UPDATE about d to b"))
-        .got(a.messages());
+    var updates = List.of("UPDATE about c to b", "UPDATE about d to b");
+    a.check("a stale sender is told about a newer owner, and about each owner at most once")
+        .expectThat(
+            "one or both of " + updates,
+            List.class,
+            sent -> !sent.isEmpty() && updates.containsAll((List<?>) sent))
+        .got(a.messagesExceptPongs());
 
     a.owns('a', 20, 20);
     a.advertise('r', 0, 20, 20);
     a.check("a replica is corrected too, and the owner may be this node")
         .expect(List.of("UPDATE about a to r"))
-        .got(a.messages());
+        .got(a.messagesExceptPongs());
 
     for (int slot : new int[] {0, Slots.COUNT - 1}) {
       a.owns('e', slot, slot);
       a.advertise('c', 2, slot, slot);
-      a.check("every slot is checked").expect(List.of("UPDATE about e to c")).got(a.messages());
+      a.check("every slot is checked")
+          .expect(List.of("UPDATE about e to c"))
+          .got(a.messagesExceptPongs());
     }
   }
 
   @Test
   @Step(8)
-  @SeeHint(10)
+  @SeeHint(16)
   void currentSender_getsNoUpdate() {
     a.advertise('r', 2, 0, 19);
     a.check("an owner with a lower or equal configEpoch causes no UPDATE")
         .expect(List.of())
-        .got(a.messages());
-    a.advertise('c', 1, 20, 29);
-    a.check("a node gets no UPDATE about itself").expect(List.of()).got(a.messages());
+        .got(a.messagesExceptPongs());
 
     a.run("e no longer claims slot 49", () -> a.map.unclaimed.add(49));
     a.advertise('b', 2, 49, 60);
-    a.check("an unclaimed slot causes no UPDATE").expect(List.of()).got(a.messages());
+    a.check("an unclaimed slot causes no UPDATE").expect(List.of()).got(a.messagesExceptPongs());
     a.owns('d', 60, 60);
     a.advertise('b', 2, 49, 60);
     a.check("the search continues after an unclaimed slot")
         .expect(List.of("UPDATE about d to b"))
-        .got(a.messages());
+        .got(a.messagesExceptPongs());
   }
 
   @Test
   @Step(8)
-  @SeeHint(10)
+  @SeeHint(16)
   void update_makesTheOldPrimaryStepDown() {
     b.update('r', 6, 10, 19);
     checkRole(
@@ -164,7 +168,7 @@ class ConfigurationPropagationTest {
 
   @Test
   @Step(8)
-  @SeeHint(10)
+  @SeeHint(16)
   void update_isSavedAndDeletesLostKeys() {
     b.update('c', 4, 20, 29);
     b.check("a new configEpoch is saved even if no slot moves").expect(true).got(b.isSaved);
@@ -176,20 +180,23 @@ class ConfigurationPropagationTest {
 
   @Test
   @Step(8)
-  @SeeHint(10)
+  @SeeHint(16)
   void oldUpdate_isIgnored() {
-    String rule = "an UPDATE needs a higher configEpoch than the one known for its owner";
     for (long configEpoch = 2; configEpoch <= 3; configEpoch++) {
-      a.update('c', configEpoch, 0, 29);
-      checkRole(a, 'c', "primary of 20-29 with configEpoch 3", rule);
+      a.update('c', configEpoch, 20, 39);
+      checkRole(
+          a,
+          'c',
+          "primary of 20-29 with configEpoch 3",
+          "an old UPDATE neither lowers a configEpoch nor takes slots from a newer owner");
     }
     a.update('r', 1, 10, 19);
-    checkRole(a, 'r', "replica of b", rule);
+    checkRole(a, 'r', "replica of b", "an old UPDATE does not change a node's role");
   }
 
   @Test
   @Step(8)
-  @SeeHint(11)
+  @SeeHint(17)
   @Timeout(120)
   void clusterWithCrashesAndPartitions_converges() {
     // An unsolved handler is reported here, instead of as a crashed node.

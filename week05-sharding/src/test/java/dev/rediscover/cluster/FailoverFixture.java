@@ -14,6 +14,9 @@ import java.util.SplittableRandom;
 /// Runs one node's [FailoverProtocol] in a [SmallCluster], one handler at a time, and records the
 /// effects of the last handler. Times count from [#START].
 final class FailoverFixture extends SmallCluster {
+  /// The time between two runs of a node's timers.
+  static final int TICK = 100;
+
   final Handover handover = new Handover(courier, this);
   final FailoverProtocol protocol;
 
@@ -23,7 +26,15 @@ final class FailoverFixture extends SmallCluster {
   /// Changes of the replication link, and deleted keys.
   final List<String> dataEffects = new ArrayList<>();
 
-  BusMessage lastMessage;
+  /// The header of the last PONG.
+  Header lastPong;
+
+  /// The epoch of the last vote request.
+  long requestEpoch;
+
+  /// The currentEpoch in `nodes.conf`.
+  long savedEpoch;
+
   boolean isSaved;
   long replicationOffset;
 
@@ -65,6 +76,10 @@ final class FailoverFixture extends SmallCluster {
   void clock(long millis) {
     story.add("the time is " + millis + " ms");
     at(START + millis);
+  }
+
+  long time() {
+    return courier.now() - START;
   }
 
   void nodeTimeout(int millis) {
@@ -153,6 +168,21 @@ final class FailoverFixture extends SmallCluster {
     run("onElectionTick()", protocol::onElectionTick);
   }
 
+  /// Ticks from now until `limit`, and returns true at the first tick that asks for votes.
+  boolean tickUntilRequest(long limit) {
+    long from = time();
+    while (true) {
+      String ticks = "onElectionTick() every " + TICK + " ms, from " + from + " to " + time();
+      run(ticks + " ms", protocol::onElectionTick);
+      boolean hasAsked = messages().stream().anyMatch(m -> m.startsWith("FAILOVER_AUTH_REQUEST"));
+      if (hasAsked || time() >= limit) {
+        return hasAsked;
+      }
+      story.removeLast();
+      at(START + Math.min(time() + TICK, limit));
+    }
+  }
+
   /// A request from `r`. As in the server, its epoch raises `currentEpoch` before the handler runs.
   void authRequest(long epoch, long configEpoch) {
     Header request = request(epoch, configEpoch);
@@ -224,6 +254,16 @@ final class FailoverFixture extends SmallCluster {
     return lines;
   }
 
+  /// An extra heartbeat does no harm, so most checks ignore it.
+  List<String> messagesExceptPongs() {
+    return messages().stream().filter(message -> !message.startsWith("PONG")).toList();
+  }
+
+  /// The nodes to which the last handler sent a PONG.
+  List<String> pongReceivers() {
+    return receivers.getOrDefault("PONG", List.of()).stream().distinct().toList();
+  }
+
   private static String name(String id) {
     return id.substring(0, 1);
   }
@@ -243,7 +283,11 @@ final class FailoverFixture extends SmallCluster {
 
   @Override
   public void send(Link link, BusMessage message) {
-    lastMessage = message;
+    switch (message.body()) {
+      case BusMessage.Hello _ -> lastPong = message.header();
+      case BusMessage.VoteRequest() -> requestEpoch = message.header().currentEpoch();
+      default -> {}
+    }
     List<String> to = receivers.computeIfAbsent(describe(message), _ -> new ArrayList<>());
     map.nodes().stream().filter(node -> node.link == link).forEach(node -> to.add(name(node.id)));
   }
@@ -251,6 +295,7 @@ final class FailoverFixture extends SmallCluster {
   @Override
   public void save(String nodes) {
     isSaved = true;
+    savedEpoch = map.currentEpoch;
   }
 
   @Override

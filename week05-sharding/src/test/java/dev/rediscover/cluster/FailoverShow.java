@@ -33,16 +33,16 @@ public final class FailoverShow {
     Supplier<String> due =
         () -> "the election is due at " + (r.protocol.electionStart - SmallCluster.START) + " ms";
     show(r, 1051, r::scheduleElection, due);
-    show(r, 1600, r::startElection, () -> "electionEpoch is " + r.protocol.electionEpoch);
-    show(c, 1601, () -> c.authRequest(6, 2), () -> "votedEpoch is " + c.map.votedEpoch);
-    show(r, 1602, r::electionTick, () -> "electionEpoch is " + r.protocol.electionEpoch);
+    show(r, 2100, r::startElection, () -> "electionEpoch is " + r.protocol.electionEpoch);
+    show(c, 2101, () -> c.authRequest(6, 2), () -> "votedEpoch is " + c.map.votedEpoch);
+    show(r, 2102, r::electionTick, () -> "electionEpoch is " + r.protocol.electionEpoch);
     for (char voter : new char[] {'c', 'a', 'd'}) {
-      show(r, 1603, () -> r.authAck(voter, 6), () -> "r is a " + r.role('r'));
+      show(r, 2103, () -> r.authAck(voter, 6), () -> "r is a " + r.role('r'));
     }
   }
 
   private static void rejoin(FailoverFixture d, FailoverFixture b) {
-    show(d, 1604, () -> d.claim('r', 6, 10, 19), () -> "r is a " + d.role('r'));
+    show(d, 2104, () -> d.claim('r', 6, 10, 19), () -> "r is a " + d.role('r'));
     show(d, 9000, () -> d.advertise('b', 2, 10, 19), () -> "b is a " + d.role('b'));
     show(b, 9001, () -> b.update('r', 6, 10, 19), () -> "b is a " + b.role('b'));
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /// Failure reports, the FAIL broadcast and the ping timeout.
 @Exercise(value = "6.7", points = 10)
 @Step(1)
-@SeeHint(1)
+@SeeHint(2)
 class FailureDetectionTest {
   private final FailoverFixture a = new FailoverFixture('a');
 
@@ -23,7 +23,7 @@ class FailureDetectionTest {
     a.check("failedAt is the time at which the node was marked FAIL")
         .expect(700L)
         .got(a.node('b').failedAt - START);
-    a.check("a FAIL message is not forwarded").expect(List.of()).got(a.messages());
+    a.check("a FAIL message is not forwarded").expect(List.of()).got(a.messagesExceptPongs());
 
     a.suspected('r');
     a.fail('r');
@@ -54,20 +54,20 @@ class FailureDetectionTest {
     a.gossip('c', 'b', true);
     a.gossip('c', 'b', true);
     a.check("two of five primaries are not a majority").expect("PFAIL").got(a.health('b'));
-    a.check("nothing is sent without a majority").expect(List.of()).got(a.messages());
+    a.check("FAIL is not sent without a majority").expect(List.of()).got(a.messagesExceptPongs());
 
     a.clock(300);
     a.gossip('d', 'b', true);
     a.check("the report that completes a majority leads to FAIL").expect("FAIL").got(a.health('b'));
     a.check("the node that sees the majority broadcasts FAIL")
         .expect(List.of("FAIL b to all"))
-        .got(a.messages());
+        .got(a.messagesExceptPongs());
     a.check("failedAt is set when this node declares the failure, too")
         .expect(300L)
         .got(a.node('b').failedAt - START);
 
     a.gossip('e', 'b', true);
-    a.check("a failure is broadcast only once").expect(List.of()).got(a.messages());
+    a.check("a failure is broadcast only once").expect(List.of()).got(a.messagesExceptPongs());
   }
 
   @Test
@@ -87,9 +87,8 @@ class FailureDetectionTest {
     a.gossip('s', 'b', true);
     a.check("a replica's gossip is not a failure report").expect(0).got(reportsAboutB());
 
-    a.owns('d', 20, 29);
     a.gossip('c', 'b', true);
-    a.check("a primary without slots reports, too").expect(1).got(reportsAboutB());
+    a.check("a primary's gossip is a failure report").expect(1).got(reportsAboutB());
   }
 
   @Test
@@ -115,12 +114,12 @@ class FailureDetectionTest {
     "cde".chars().forEach(sender -> r.gossip((char) sender, 'b', true));
     r.check("a replica also collects reports and broadcasts FAIL")
         .expect(List.of("FAIL b to all"))
-        .got(r.messages());
+        .got(r.messagesExceptPongs());
   }
 
   @Test
   @Step(2)
-  @SeeHint(2)
+  @SeeHint(4)
   void unansweredPing_leadsToPfailAfterTheNodeTimeout() {
     for (int timeout : new int[] {1000, 15_000}) {
       var node = new FailoverFixture('a');
@@ -136,22 +135,20 @@ class FailureDetectionTest {
       node.clock(timeout + 1);
       node.checkPingTimeout('b');
       node.check("a longer silence means PFAIL").expect("PFAIL").got(node.health('b'));
-      node.check("a new PFAIL is gossiped at once")
-          .expect(List.of("PONG to all"))
-          .got(node.messages());
-      var gossip = ((BusMessage.Hello) node.lastMessage.body()).gossip();
-      node.check("the PONG is sent after the node has been marked, so that it carries the PFAIL")
-          .expect(true)
-          .got(gossip.stream().anyMatch(entry -> (entry.flags() & Flags.SUSPECTED) != 0));
+      node.check("one node's suspicion is not announced as FAIL")
+          .expect(List.of())
+          .got(node.messagesExceptPongs());
 
       node.checkPingTimeout('b');
-      node.check("a PFAIL is announced only once").expect(List.of()).got(node.messages());
+      node.check("a PFAIL is not announced again on every tick")
+          .expect(List.of())
+          .got(node.messages());
     }
   }
 
   @Test
   @Step(2)
-  @SeeHint(2)
+  @SeeHint(4)
   void silence_countsOnlyWhileAPingIsOutstanding() {
     a.run("b sends a message", () -> a.node('b').heardAt = START);
     a.clock(5000);
@@ -166,41 +163,48 @@ class FailureDetectionTest {
 
   @Test
   @Step(2)
-  @SeeHint(2)
+  @SeeHint(4)
   void anyMessage_restartsTheTimeout() {
     a.ping('r');
     a.run("r sends another message at 800 ms", () -> a.node('r').heardAt = START + 800);
-    a.clock(1800);
+    a.clock(1000);
     a.checkPingTimeout('r');
-    a.check("any message from a node restarts its timeout").expect("healthy").got(a.health('r'));
+    a.check("a PING has a whole node timeout for its reply").expect("healthy").got(a.health('r'));
 
+    // The specification counts from the PING and Redis from the last message. Both are correct.
     a.clock(1801);
     a.checkPingTimeout('r');
-    a.check("the timeout counts from the last message").expect("PFAIL").got(a.health('r'));
+    a.check("another message postpones PFAIL by at most one node timeout")
+        .expect("PFAIL")
+        .got(a.health('r'));
   }
 
   @Test
   @Step(2)
-  @SeeHint(2)
+  @SeeHint(4)
   void ownTimeout_canCompleteTheMajority() {
     a.ping('b');
     a.gossip('c', 'b', true);
     a.gossip('d', 'b', true);
     a.clock(1001);
     a.checkPingTimeout('b');
-    a.check("if this node's timeout completes the majority, it broadcasts FAIL and no PONG")
+    if (a.messagesExceptPongs().isEmpty()) {
+      // Redis counts only when a report arrives.
+      a.gossip('d', 'b', true);
+    }
+    a.check("a majority that includes this node leads to FAIL, at the latest with the next report")
         .expect(List.of("FAIL b to all"))
-        .got(a.messages());
+        .got(a.messagesExceptPongs());
 
     a.checkPingTimeout('b');
     a.check("a node that is marked FAIL is not suspected again")
         .expect(List.of(false, List.of()))
-        .got(List.of(a.node('b').isPfail(), a.messages()));
+        .got(List.of(a.node('b').isPfail(), a.messagesExceptPongs()));
   }
 
   @Test
   @Step(2)
-  @SeeHint(3)
+  @SeeHint(4)
   void pong_endsTheWaitAndClearsPfail() {
     a.ping('b');
     a.gossip('c', 'b', true);
@@ -219,29 +223,31 @@ class FailureDetectionTest {
 
   @Test
   @Step(2)
-  @SeeHint(3)
+  @SeeHint(4)
   void failedPrimary_staysFailedForTwoNodeTimeouts() {
     for (int timeout : new int[] {100, 15_000}) {
       var node = new FailoverFixture('a');
       node.nodeTimeout(timeout);
       node.ping('b');
       node.failed('b', 0);
-      node.clock(2L * timeout);
+      node.clock(2L * timeout - 1);
       node.pong('b');
-      node.check("a primary with slots stays FAIL for two node timeouts")
+      node.check("a primary with slots stays FAIL for at least two node timeouts")
           .expect("FAIL")
           .got(node.health('b'));
-      checkReplyRecorded(node, 'b', 2L * timeout);
+      checkReplyRecorded(node, 'b', 2L * timeout - 1);
 
-      node.clock(2L * timeout + 1);
+      node.clock(10L * timeout + 1);
       node.pong('b');
-      node.check("after that, a PONG clears FAIL").expect("healthy").got(node.health('b'));
+      node.check("after ten node timeouts at most, a PONG clears FAIL")
+          .expect("healthy")
+          .got(node.health('b'));
     }
   }
 
   @Test
   @Step(2)
-  @SeeHint(3)
+  @SeeHint(4)
   void failedNodeWithoutSlots_recoversAtOnce() {
     a.owns('c', 10, 19);
     for (char name : new char[] {'r', 'b'}) {

@@ -1,5 +1,6 @@
 package dev.rediscover.cluster;
 
+import static dev.rediscover.cluster.FailoverFixture.TICK;
 import static dev.rediscover.cluster.SmallCluster.START;
 
 import dev.rediscover.lessons.Exercise;
@@ -10,13 +11,18 @@ import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;
 
 /// The election of a replica, from its rank to its promotion. `currentEpoch` starts at 5.
+///
+/// The checks bound each delay and take the election's epoch from the request, because the
+/// specification, Redis and the reference differ in these details. Where a test's name describes
+/// the reference's choice, its rules say what is required.
 @Exercise("6.7")
 @Step(3)
-@SeeHint(4)
+@SeeHint(6)
 class ReplicaElectionTest {
-  private static final List<String> REQUEST = List.of("FAILOVER_AUTH_REQUEST (epoch 6) to all");
   private static final String REPLICA = "replica of b";
-  private static final String PROMOTED = "primary of 10-19 with configEpoch 6";
+
+  /// The longest delay at rank 0: the specification's fixed 500 ms and its random 500 ms.
+  private static final long MAX_DELAY = 1000;
 
   private FailoverFixture r = FailoverFixture.candidate();
 
@@ -55,27 +61,37 @@ class ReplicaElectionTest {
     r.run("map.myself.offset is out of date", () -> r.node('r').offset = offset + 9);
     checkRank(0, "the rank compares the other replicas with replicationOffset()");
     r.replica('s', 'b', offset - 1);
-    r.replica('t', 'b', offset);
-    checkRank(0, "a sibling with a lower or equal offset does not count");
+    checkRank(0, "a sibling with a lower offset does not count");
     r.replica('u', 'c', offset + 1);
     checkRank(0, "a replica of another primary does not count");
     r.replica('v', 'b', offset + 1);
-    r.replica('w', 'b', offset + 1);
+    r.replica('w', 'b', offset + 2);
     checkRank(2, "each sibling with a higher offset counts");
     r.run("v has the flag NO_FAILOVER", () -> r.node('v').set(Flags.NO_FAILOVER, true));
     checkRank(1, "a sibling that never stands for election does not count");
+
+    // A tie may be broken by node ID, in either direction.
+    r = FailoverFixture.candidate();
+    r.replica('t', 'b', 0);
+    if (r.protocol.rank() != 0) {
+      r = FailoverFixture.candidate();
+      r.replica('q', 'b', 0);
+    }
+    checkRank(0, "of two replicas with the same offset, at least one has rank 0");
   }
 
   @Test
   void onlyReplica_isScheduledWithoutDelay() {
     r.protocol.electionEpoch = 4;
     r.protocol.electionRank = 2;
-    r.clock(300);
+    r.clock(3000);
     r.scheduleElection();
-    r.check("an only replica has no delay").expect(300L).got(r.protocol.electionStart - START);
-    r.check("a new election resets electionEpoch to 0").expect(0L).got(r.protocol.electionEpoch);
+    checkElectionStart(3000, 3000 + MAX_DELAY, "an only replica waits at most 1,000 ms");
+    r.check("a new election does not keep the last one's electionEpoch, which was 4")
+        .expectThat("0, or a new epoch", Long.class, epoch -> epoch == 0 || epoch > 5)
+        .got(r.protocol.electionEpoch);
     r.check("electionRank is the current rank").expect(0).got(r.protocol.electionRank);
-    r.check("scheduling asks for no votes").expect(List.of()).got(r.messages());
+    r.check("scheduling asks for no votes").expect(List.of()).got(electionMessages());
   }
 
   @Test
@@ -83,12 +99,12 @@ class ReplicaElectionTest {
     r.replica('s', 'b', 10);
     r.replica('t', 'b', 20);
     for (int rank = 0; rank <= 2; rank++) {
-      r.ownOffset(20 - 10L * rank);
+      r.ownOffset(25 - 10L * rank);
       r.scheduleElection();
       r.check("electionRank is the current rank").expect(rank).got(r.protocol.electionRank);
       r.check("the siblings are told this node's offset")
-          .expect(List.of("PONG to s t"))
-          .got(r.messages());
+          .expectThat("a PONG to s and t", List.class, to -> to.contains("s") && to.contains("t"))
+          .got(r.pongReceivers());
       var delays = new LongSummaryStatistics();
       for (int i = 0; i < 200; i++) {
         r.protocol.scheduleElection();
@@ -96,69 +112,61 @@ class ReplicaElectionTest {
       }
       r.courier.end();
       long base = 1000L * rank;
-      r.check("the delay is 1,000 ms for each rank, plus a random 0 to 499 ms")
+      r.check("the delay is 1,000 ms for each rank, plus up to 1,000 ms that are partly random")
           .did("scheduleElection() 200 times, with rank " + rank)
           .expectThat(
-              "delays that spread from " + base + " to " + (base + 499) + " ms",
+              "delays between " + base + " and " + (base + MAX_DELAY) + " ms, over 100 ms apart",
               Range.class,
-              range -> range.isSpreadOver(base, base + 499))
+              range -> range.isSpreadWithin(base, base + MAX_DELAY))
           .got(new Range(delays.getMin(), delays.getMax()));
     }
   }
 
   private record Range(long min, long max) {
-    boolean isSpreadOver(long from, long to) {
-      return min >= from && min < from + 50 && max > to - 50 && max <= to;
+    boolean isSpreadWithin(long from, long to) {
+      return min >= from && max <= to && max - min > TICK;
     }
   }
 
   @Test
   @Step(4)
-  @SeeHint(5)
+  @SeeHint(8)
   void election_startsInANewEpoch() {
-    r.protocol.votesReceived.add(SmallCluster.id('c'));
-    r.protocol.electionStart = START - 40;
+    holdOldVote();
+    r.scheduleElection();
+    r.run("the election was due 40 ms ago", () -> r.protocol.electionStart = START - 40);
     r.startElection();
-    r.check("a candidate asks every node in a new epoch").expect(REQUEST).got(r.messages());
-    r.check("electionEpoch is the new epoch").expect(6L).got(r.protocol.electionEpoch);
-    r.check("a candidate spends its own vote in that epoch").expect(6L).got(r.map.votedEpoch);
-    r.check("the new epoch is saved before the request leaves").expect(true).got(r.isSaved);
-    r.check("startElection empties votesReceived, which held a vote from an earlier election")
-        .expect(List.of())
-        .got(List.copyOf(r.protocol.votesReceived));
-    r.check("startElection leaves electionStart alone")
-        .expect(-40L)
-        .got(r.protocol.electionStart - START);
+    checkNewElection(5);
+    checkElectionStart(-40, 0, "electionStart is when the election was due or began");
 
+    holdOldVote();
     r.run("currentEpoch has risen to 9", () -> r.map.currentEpoch = 9);
+    r.manualFailover();
     r.startElection();
-    r.check("each election takes the epoch after currentEpoch")
-        .expect(List.of("FAILOVER_AUTH_REQUEST (epoch 10) to all"))
-        .got(r.messages());
+    checkNewElection(9);
   }
 
   @Test
   @Step(4)
-  @SeeHint(5)
+  @SeeHint(8)
   void recentFailure_isRepeatedBeforeTheRequest() {
     r.nodeTimeout(3000);
     r.failed('b', 0);
-    r.clock(2999);
+    r.scheduleElection();
+    r.clock(MAX_DELAY);
     r.startElection();
-    r.check("a FAIL that is less than one node timeout old is repeated before the request")
-        .expect(List.of("FAIL b to all", REQUEST.getFirst()))
-        .got(r.messages());
+    checkOneRequest("a candidate asks for votes, whether or not it repeats the FAIL");
 
-    r.clock(3000);
+    r.clock(7000);
+    r.recovered('b');
+    r.manualFailover();
     r.startElection();
-    r.check("an older FAIL is not repeated")
-        .expect(List.of("FAILOVER_AUTH_REQUEST (epoch 7) to all"))
-        .got(r.messages());
+    checkOneRequest("a manual failover does not announce that a healthy primary has failed");
   }
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(8)
   void vote_isRecordedSavedAndSent() {
     var a = new FailoverFixture('a');
     a.failed('b', 0);
@@ -166,7 +174,7 @@ class ReplicaElectionTest {
     a.authRequest(6, 2);
     a.check("a primary votes if all three rules of 6.6 allow it")
         .expect(List.of("FAILOVER_AUTH_ACK (epoch 6) to r"))
-        .got(a.messages());
+        .got(a.messagesExceptPongs());
     a.check("a vote is recorded in map.votedEpoch").expect(6L).got(a.map.votedEpoch);
     a.check("a vote is saved, so that a restart cannot repeat it").expect(true).got(a.isSaved);
     a.check("the time of the vote is recorded in votedAt of the candidate's primary")
@@ -176,7 +184,7 @@ class ReplicaElectionTest {
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(8)
   void refusedRequest_changesNothing() {
     var a = new FailoverFixture('a');
     a.authRequest(6, 2);
@@ -190,211 +198,220 @@ class ReplicaElectionTest {
 
   @Test
   @Step(5)
-  @SeeHint(7)
+  @SeeHint(10)
   void firstTick_schedulesAndStartsAnOnlyReplica() {
-    r.electionTick();
-    r.check("an election without a delay starts in the tick that schedules it")
-        .expect(REQUEST)
-        .got(r.messages());
-    r.clock(100);
-    r.electionTick();
-    r.check("a candidate asks once in each election").expect(List.of()).got(r.messages());
+    awaitRequest();
+    checkOneRequest("a candidate asks for votes when its election is due");
+    checkNoRequestUntil(r.time() + 2000, "a candidate asks once in each election");
   }
 
   @Test
   @Step(5)
-  @SeeHint(7)
+  @SeeHint(10)
   void election_waitsUntilItIsDue() {
-    r.replica('s', 'b', 10);
-    r.electionTick();
-    r.check("the first tick only schedules an election that has a delay")
-        .expect(List.of("PONG to s"))
-        .got(r.messages());
-    checkStartsAt(r.protocol.electionStart - START, "an election starts at electionStart");
+    long due = scheduleAtRank(1);
+    checkNoRequestUntil(due - 1, "an election does not start before electionStart");
+    checkRequestBetween(due, due + TICK, "an election starts when electionStart has come");
   }
 
   @Test
   @Step(5)
-  @SeeHint(7)
+  @SeeHint(10)
   void worseRank_postponesTheElectionOnce() {
-    scheduled(400, 0);
-    r.replica('s', 'b', 10);
-    r.replica('t', 'b', 10);
-    r.clock(400);
-    r.electionTick();
-    r.check("the rank is checked before the election starts").expect(List.of()).got(r.messages());
-    checkStartsAt(2400, "each place that the candidate loses adds 1,000 ms, once");
+    scheduleAtRank(2);
+    r.clock(TICK);
+    r.replica('u', 'b', 30);
+    checkRequestBetween(
+        2000,
+        TICK + 3000 + MAX_DELAY + TICK,
+        "a worse rank may postpone the election to that rank's delay, but never brings it forward");
 
-    r.replica('u', 'b', 10);
+    long began = r.protocol.electionStart - START;
+    r.replica('v', 'b', 40);
     r.electionTick();
-    r.check("the rank no longer matters once the candidate has asked for votes")
-        .expect(2400L)
-        .got(r.protocol.electionStart - START);
-
-    r = FailoverFixture.candidate();
-    scheduled(400, 0);
-    r.replica('s', 'b', 10);
-    r.clock(100);
-    r.electionTick();
-    checkStartsAt(1400, "the 1,000 ms are added to electionStart, not to the current time");
+    checkElectionStart(began, began, "the rank no longer matters once the candidate has asked");
   }
 
   @Test
   @Step(5)
-  @SeeHint(7)
+  @SeeHint(10)
   void betterRank_changesNothing() {
-    scheduled(2400, 2);
-    r.electionTick();
-    r.replica('s', 'b', 10);
-    checkStartsAt(2400, "a better rank changes neither electionStart nor electionRank");
+    scheduleAtRank(2);
+    r.ownOffset(15);
+    checkRequestBetween(
+        1000,
+        2000 + MAX_DELAY + TICK,
+        "a candidate whose rank improves waits for the delay of its old rank or of its new one");
   }
 
   @Test
   @Step(5)
-  @SeeHint(7)
+  @SeeHint(10)
   void lostElection_isRetriedAfterTwoElectionTimeouts() {
     for (int timeout : new int[] {100, 5000}) {
       r = FailoverFixture.candidate();
       r.nodeTimeout(timeout);
-      long retry = 2 * r.protocol.electionTimeout();
-      r.electionTick();
-      r.clock(retry);
-      r.electionTick();
-      r.check("there is no retry within two election timeouts").expect(List.of()).got(r.messages());
-      r.clock(retry + 1);
-      r.electionTick();
-      r.check("after two election timeouts, the candidate tries again in a new epoch")
-          .expect(List.of("FAILOVER_AUTH_REQUEST (epoch 7) to all"))
-          .got(r.messages());
+      long electionTimeout = r.protocol.electionTimeout();
+      long firstEpoch = awaitRequest();
+      // The two election timeouts may count from the start of the lost election or from its end.
+      checkRequestBetween(
+          r.time() - TICK + 2 * electionTimeout,
+          latestRetry(r.time(), 0),
+          "a candidate tries again two election timeouts after a lost election began or ended");
+      checkEpochAbove(firstEpoch);
     }
   }
 
   @Test
   @Step(5)
-  @SeeHint(7)
+  @SeeHint(10)
   void expiredElection_isNotStarted() {
-    scheduled(0, 0);
-    r.clock(2001);
-    r.electionTick();
-    r.check("an election that has expired does not start").expect(List.of()).got(r.messages());
+    long due = scheduleAtRank(1);
+    r.clock(due + 2001);
+    checkRequestBetween(
+        r.time(),
+        latestRetry(due, 1),
+        "a candidate that was paused for its whole election asks late, or in the next election");
 
-    scheduled(1, 0);
-    r.electionTick();
-    r.check("an election can start until one election timeout (2,000 ms) after electionStart")
-        .expect(REQUEST)
-        .got(r.messages());
+    r = FailoverFixture.candidate();
+    r.clock(scheduleAtRank(1) + 1000);
+    checkRequestBetween(r.time(), r.time() + TICK, "a late tick still starts the election");
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void majorityOfVotes_promotesTheReplica() {
-    r.electionTick();
-    votes("ac", 6);
+    long epoch = awaitRequest();
+    votes("ac", epoch);
     checkRole(REPLICA, "two of five primaries are not a majority");
-    r.check("nothing is sent without a majority").expect(List.of()).got(r.messages());
+    r.check("a vote needs no reply").expect(List.of()).got(electionMessages());
 
-    votes("d", 6);
-    checkRole(PROMOTED, "the winner takes its primary's slots, with the election's epoch");
+    votes("d", epoch);
+    checkPromoted("the winner takes its primary's slots, with the election's epoch");
     r.check("the winner becomes a primary once")
         .expect(List.of("stop replicating"))
         .got(r.dataEffects);
-    r.check("the winner tells every node").expect(List.of("PONG to all")).got(r.messages());
-    BusMessage.Header pong = r.lastMessage.header();
-    r.check("the PONG is sent last, so that it carries the new slots and configEpoch")
-        .expect(List.of("10-19", 6L, ""))
+    r.check("the winner sends every node a PONG")
+        .expect(List.of("a", "b", "c", "d", "e"))
+        .got(r.pongReceivers());
+    BusMessage.Header pong = r.lastPong;
+    r.check("the winner's PONG carries its new slots, configEpoch and role")
+        .expect(List.of("10-19", epoch, ""))
         .got(List.of(FailoverFixture.describe(pong.slots()), pong.configEpoch(), pong.primary()));
-    r.check("the promotion resets electionStart to 0").expect(0L).got(r.protocol.electionStart);
 
-    votes("e", 6);
-    r.check("a vote after the promotion is ignored").expect(List.of()).got(r.messages());
+    votes("e", epoch);
+    r.check("a vote after the promotion is ignored").expect(List.of()).got(electionMessages());
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void eachPrimaryWithSlots_countsOnce() {
     r.replica('s', 'c', 0);
     r.owns('a', 40, 49);
-    r.startElection();
-    r.protocol.electionStart = START;
-    votes("accse", 6);
+    long epoch = awaitRequest();
+    votes("accse", epoch);
     checkRole(REPLICA, "only distinct primaries with slots count, and a majority of four is three");
-    votes("d", 6);
-    checkRole(PROMOTED, "three of four primaries with slots are a majority");
+    votes("d", epoch);
+    checkPromoted("three of four primaries with slots are a majority");
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void majority_followsTheNumberOfPrimaries() {
     r.owns('a', 30, 49);
-    r.electionTick();
-    votes("ac", 6);
-    checkRole(PROMOTED, "two of three primaries with slots are a majority");
+    votes("ac", awaitRequest());
+    checkPromoted("two of three primaries with slots are a majority");
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void votes_areComparedWithTheElectionEpoch() {
-    r.electionTick();
-    votes("acd", 5);
+    long epoch = awaitRequest();
+    votes("acd", epoch - 1);
     checkRole(REPLICA, "a vote from before electionEpoch does not count");
-    votes("a", 8);
-    votes("cd", 6);
-    checkRole(PROMOTED, "votes count from electionEpoch on, which becomes the configEpoch");
+    votes("a", epoch + 2);
+    votes("cde", epoch);
+    checkPromoted("a majority in electionEpoch wins that epoch, even if currentEpoch has risen");
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void votes_countOnlyWhileTheElectionIsOpen() {
-    scheduled(0, 0);
+    r.scheduleElection();
     votes("acd", 5);
     checkRole(REPLICA, "votes do not count before the candidate has asked for them");
 
-    for (int late = 0; late <= 1; late++) {
-      r = FailoverFixture.candidate();
-      r.nodeTimeout(100);
-      r.electionTick();
-      r.clock(2000 + late);
-      votes("acd", 6);
-      checkRole(late == 0 ? PROMOTED : REPLICA, "votes count for one election timeout (2,000 ms)");
-    }
+    voteAfter(2000 - TICK);
+    checkPromoted("votes count for one election timeout (2,000 ms)");
+    voteAfter(2000 + TICK);
+    checkRole(REPLICA, "votes do not count after one election timeout (2,000 ms)");
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void formerCandidate_isNotPromoted() {
-    r.electionTick();
+    long epoch = awaitRequest();
     r.recovered('b');
-    votes("acd", 6);
+    votes("acd", epoch);
     checkRole(REPLICA, "a node that is no longer a candidate ignores votes");
   }
 
   @Test
   @Step(6)
-  @SeeHint(8)
+  @SeeHint(12)
   void manualFailover_usesTheSameHandlers() {
     r.recovered('b');
     r.manualFailover();
     r.run("checkElection()", r.protocol::checkElection);
-    r.check("a manual failover asks at once, with a forced request")
-        .expect(List.of("FAILOVER_AUTH_REQUEST (epoch 6, forced) to all"))
-        .got(r.messages());
-    votes("abc", 6);
-    checkRole(PROMOTED, "a manual failover promotes the replica of a healthy primary");
+    checkOneRequest("a manual failover asks at once, with a forced request");
+    votes("abc", r.requestEpoch);
+    checkPromoted("a manual failover promotes the replica of a healthy primary");
   }
 
-  private void scheduled(long millis, int rank) {
+  private void holdOldVote() {
     r.run(
-        "electionStart is " + millis + " ms and electionRank is " + rank,
-        () -> {
-          r.protocol.electionStart = START + millis;
-          r.protocol.electionRank = rank;
-        });
+        "votesReceived holds a vote from an earlier election",
+        () -> r.protocol.votesReceived.add(SmallCluster.id('c')));
+  }
+
+  /// Gives r siblings at offsets 10, 20 and so on, ticks once, and returns when its election is due.
+  private long scheduleAtRank(int rank) {
+    for (int i = 0; i < rank; i++) {
+      r.replica((char) ('s' + i), 'b', 10L * (i + 1));
+    }
+    r.electionTick();
+    r.check("the first tick only schedules an election that has a delay")
+        .expect(List.of())
+        .got(electionMessages());
+    long base = 1000L * rank;
+    checkElectionStart(base, base + MAX_DELAY, "the first tick schedules the election by rank");
+    return r.protocol.electionStart - START;
+  }
+
+  /// Ticks until an only replica asks for votes, and returns the epoch of its request.
+  private long awaitRequest() {
+    checkRequestBetween(0, MAX_DELAY + TICK, "an only replica waits at most 1,000 ms");
+    return r.requestEpoch;
+  }
+
+  /// Allows for the election, the wait after it and the next delay. Each may end a tick late.
+  private long latestRetry(long began, int rank) {
+    return began + 3 * r.protocol.electionTimeout() + 1000L * rank + MAX_DELAY + 3 * TICK;
+  }
+
+  /// A majority votes for a new candidate, this long after its request.
+  private void voteAfter(long millis) {
+    r = FailoverFixture.candidate();
+    r.nodeTimeout(100);
+    long epoch = awaitRequest();
+    checkNoRequestUntil(r.time() + millis, "a candidate asks once in each election");
+    votes("acd", epoch);
   }
 
   private void votes(String voters, long epoch) {
@@ -409,13 +426,70 @@ class ReplicaElectionTest {
     r.check(rule).did("rank()").expect(expected).got(r.protocol.rank());
   }
 
-  private void checkStartsAt(long millis, String rule) {
-    r.clock(millis - 1);
-    r.electionTick();
-    r.check(rule).expect(List.of()).got(r.messages());
-    r.clock(millis);
-    r.electionTick();
-    r.check(rule).expect(REQUEST).got(r.messages());
+  /// The last handler's messages, without PONGs and without a FAIL that repeats what r knows.
+  private List<String> electionMessages() {
+    return r.messagesExceptPongs().stream()
+        .filter(message -> !(message.equals("FAIL b to all") && r.node('b').isFail()))
+        .toList();
+  }
+
+  private void checkOneRequest(String rule) {
+    String forced = r.handover.isReady() ? ", forced" : "";
+    r.check(rule)
+        .expect(List.of("FAILOVER_AUTH_REQUEST (epoch " + r.map.currentEpoch + forced + ") to all"))
+        .got(electionMessages());
+  }
+
+  private void checkNewElection(long oldEpoch) {
+    checkOneRequest("a candidate asks every node, after it has raised currentEpoch");
+    checkEpochAbove(oldEpoch);
+    r.check("electionEpoch is the request's epoch")
+        .expect(r.requestEpoch)
+        .got(r.protocol.electionEpoch);
+    r.check("the new epoch is saved before the request leaves")
+        .expect(r.requestEpoch)
+        .got(r.savedEpoch, "the saved currentEpoch");
+    r.check("every election, automatic or manual, starts with an empty votesReceived")
+        .expect(List.of())
+        .got(List.copyOf(r.protocol.votesReceived));
+  }
+
+  private void checkEpochAbove(long oldEpoch) {
+    r.check("every election, automatic or manual, has a new epoch")
+        .expectThat("an epoch above " + oldEpoch, Long.class, epoch -> epoch > oldEpoch)
+        .got(r.requestEpoch);
+  }
+
+  private void checkElectionStart(long from, long to, String rule) {
+    r.check(rule)
+        .expectThat(
+            "an electionStart from " + from + " to " + to + " ms",
+            Long.class,
+            start -> start >= from && start <= to)
+        .got(r.protocol.electionStart - START);
+  }
+
+  private void checkRequestBetween(long from, long to, String rule) {
+    boolean hasAsked = r.tickUntilRequest(to);
+    r.check(rule)
+        .expectThat(
+            "a vote request from " + from + " to " + to + " ms",
+            String.class,
+            _ -> hasAsked && r.time() >= from)
+        .got(outcome(hasAsked));
+  }
+
+  private void checkNoRequestUntil(long limit, String rule) {
+    boolean hasAsked = r.tickUntilRequest(limit);
+    r.check(rule).expect(outcome(false)).got(outcome(hasAsked));
+  }
+
+  private String outcome(boolean hasAsked) {
+    return hasAsked ? "a vote request at " + r.time() + " ms" : "no vote request";
+  }
+
+  private void checkPromoted(String rule) {
+    checkRole("primary of 10-19 with configEpoch " + r.requestEpoch, rule);
   }
 
   private void checkRole(String expected, String rule) {
@@ -423,7 +497,11 @@ class ReplicaElectionTest {
   }
 
   private static void checkRefused(FailoverFixture voter, String rule) {
-    voter.check(rule).expect(List.of()).got(voter.messages());
+    // An UPDATE would only help a stale candidate to catch up.
+    voter
+        .check(rule)
+        .expect(List.of())
+        .got(voter.messagesExceptPongs().stream().filter(m -> !m.startsWith("UPDATE")).toList());
     voter
         .check("a refusal leaves votedEpoch and votedAt unchanged")
         .expect(List.of(0L, 0L))
