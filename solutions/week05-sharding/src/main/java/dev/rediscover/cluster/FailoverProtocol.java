@@ -11,21 +11,42 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Exercise 6.7. Add any private methods that you like.
 ///
+/// Times are in milliseconds, and 0 means never. The handlers maintain these fields, which the
+/// tests and the given code read:
+///
+/// - `node.reports`: the failure reports about a node, under their senders' `id`
+/// - `node.failedAt`: when the node was last marked FAIL, which `markFail` does not record
+/// - `node.pingSentAt`: when the unanswered PING was sent; given code sets it, and any PONG resets it
+/// - `node.pongAt`: when the node's last PONG arrived
+/// - `node.votedAt`: when this node last voted to replace that primary
+/// - `node.configEpoch`: the highest configEpoch known for the node
+/// - `map.currentEpoch` and `map.votedEpoch`: the specification's currentEpoch and lastVoteEpoch
+///
+/// They only read these:
+///
+/// - `node.isPfail()`, `node.isFail()` and `node.votes()`, which is true for a primary with slots
+/// - `node.heardAt`: when the node's last message of any type arrived
+/// - `node.primary`: a replica's primary; null for a primary, or if it is unknown
+/// - `node.replicas`, `node.slots` and `node.offset`, the last replication offset that it announced
+///
 /// Thread: engine.
 @NullMarked
 final class FailoverProtocol extends AbstractFailover {
   // Volatile state of a candidate. The persistent state is in `map`.
 
-  /// When the election is due or began, or 0 if none has been scheduled.
+  /// When the election is due or began, or 0 if none has been scheduled. `scheduleElection`
+  /// sets it.
   long electionStart;
 
-  /// The rank that [#electionStart] accounts for.
+  /// The rank that [#electionStart] accounts for. `scheduleElection` sets it.
   int electionRank;
 
-  /// The epoch in which this node has asked for votes, or 0 if it has not asked yet.
+  /// The epoch in which this node has asked for votes, or 0 if it has not asked in the election
+  /// that is scheduled.
   long electionEpoch;
 
-  /// The IDs of the primaries that have voted for this node in [#electionEpoch].
+  /// The IDs of the primaries that have voted for this node in [#electionEpoch]. It is empty when
+  /// a request leaves.
   final Set<String> votesReceived = new HashSet<>();
 
   private boolean isManualElection;
@@ -94,7 +115,8 @@ final class FailoverProtocol extends AbstractFailover {
     // exercise 6.7 end
   }
 
-  /// Exercise 6.7, step 1: the evidence against `node` has grown.
+  /// Exercise 6.7, step 1: the evidence against `node` has grown. `detector.hasQuorum` applies your
+  /// rule from 6.6.
   void checkQuorum(ClusterNode node) {
     // exercise 6.7 begin: declare and announce a failure that a majority has seen
     if (detector.hasQuorum(node)) {
@@ -167,7 +189,7 @@ final class FailoverProtocol extends AbstractFailover {
     // exercise 6.7 end
   }
 
-  /// Exercise 6.7, step 3: plans a new election.
+  /// Exercise 6.7, step 3: plans a new election, and tells the siblings this node's offset.
   void scheduleElection() {
     // exercise 6.7 begin: set the start of the election by rank
     electionEpoch = 0;
@@ -179,7 +201,7 @@ final class FailoverProtocol extends AbstractFailover {
     // exercise 6.7 end
   }
 
-  /// Exercise 6.7, step 4: this candidate asks for votes.
+  /// Exercise 6.7, step 4: this candidate asks for votes now.
   void startElection() {
     // exercise 6.7 begin: request votes in a new epoch
     electionEpoch = ++map.currentEpoch;
@@ -194,7 +216,7 @@ final class FailoverProtocol extends AbstractFailover {
     // exercise 6.7 end
   }
 
-  /// Exercise 6.7, step 4: a candidate asks for this node's vote.
+  /// Exercise 6.7, step 4: a candidate asks for this node's vote. `votes` has your rules from 6.6.
   void onFailoverAuthRequest(ClusterNode candidate, Header request) {
     // exercise 6.7 begin: grant the vote, or stay silent
     if (votes.mayVote(request) && votes.mayWin(candidate, request) && votes.isUpToDate(request)) {
@@ -243,7 +265,7 @@ final class FailoverProtocol extends AbstractFailover {
 
   // Configuration propagation.
 
-  /// Exercise 6.7, step 7: another primary claims these slots.
+  /// Exercise 6.7, step 7: another primary claims these slots. `claims` has your rule from 6.6.
   @Override
   void onSlotClaim(ClusterNode claimant, long configEpoch, SlotSet slots) {
     // exercise 6.7 begin: rebind the slots, and follow the node that has taken the last one
@@ -274,7 +296,7 @@ final class FailoverProtocol extends AbstractFailover {
     // exercise 6.7 end
   }
 
-  /// Exercise 6.7, step 8: an UPDATE message says that `owner` has these slots.
+  /// Exercise 6.7, step 8: an UPDATE message says that `owner` is a primary with these slots.
   void onUpdate(ClusterNode owner, long configEpoch, SlotSet slots) {
     // exercise 6.7 begin: adopt a newer configuration
     if (configEpoch > owner.configEpoch) {
