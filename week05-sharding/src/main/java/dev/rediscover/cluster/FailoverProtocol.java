@@ -10,21 +10,42 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Exercise 6.7. Add any private methods that you like.
 ///
+/// Times are in milliseconds, and 0 means never. The handlers maintain these fields, which the
+/// tests and the given code read:
+///
+/// - `node.reports`: the failure reports about a node, under their senders' `id`
+/// - `node.failedAt`: when the node was last marked FAIL, which `markFail` does not record
+/// - `node.pingSentAt`: when the unanswered PING was sent; given code sets it, and any PONG resets it
+/// - `node.pongAt`: when the node's last PONG arrived
+/// - `node.votedAt`: when this node last voted to replace that primary
+/// - `node.configEpoch`: the highest configEpoch known for the node
+/// - `map.currentEpoch` and `map.votedEpoch`: the specification's currentEpoch and lastVoteEpoch
+///
+/// They only read these:
+///
+/// - `node.isPfail()`, `node.isFail()` and `node.votes()`, which is true for a primary with slots
+/// - `node.heardAt`: when the node's last message of any type arrived
+/// - `node.primary`: a replica's primary; null for a primary, or if it is unknown
+/// - `node.replicas`, `node.slots` and `node.offset`, the last replication offset that it announced
+///
 /// Thread: engine.
 @NullMarked
 final class FailoverProtocol extends AbstractFailover {
   // Volatile state of a candidate. The persistent state is in `map`.
 
-  /// When the election is due or began, or 0 if none has been scheduled.
+  /// When the election is due or began, or 0 if none has been scheduled. `scheduleElection`
+  /// sets it.
   long electionStart;
 
-  /// The rank that [#electionStart] accounts for.
+  /// The rank that [#electionStart] accounts for. `scheduleElection` sets it.
   int electionRank;
 
-  /// The epoch in which this node has asked for votes, or 0 if it has not asked yet.
+  /// The epoch in which this node has asked for votes, or 0 if it has not asked in the election
+  /// that is scheduled.
   long electionEpoch;
 
-  /// The IDs of the primaries that have voted for this node in [#electionEpoch].
+  /// The IDs of the primaries that have voted for this node in [#electionEpoch]. It is empty when
+  /// a request leaves.
   final Set<String> votesReceived = new HashSet<>();
 
   private boolean isManualElection;
@@ -88,7 +109,8 @@ final class FailoverProtocol extends AbstractFailover {
     throw new UnsupportedOperationException("exercise 6.7: mark the node FAIL");
   }
 
-  /// Exercise 6.7, step 1: the evidence against `node` has grown.
+  /// Exercise 6.7, step 1: the evidence against `node` has grown. `detector.hasQuorum` applies your
+  /// rule from 6.6.
   void checkQuorum(ClusterNode node) {
     throw new UnsupportedOperationException(
         "exercise 6.7: declare and announce a failure that a majority has seen");
@@ -123,17 +145,17 @@ final class FailoverProtocol extends AbstractFailover {
     throw new UnsupportedOperationException("exercise 6.7: count the better candidates");
   }
 
-  /// Exercise 6.7, step 3: plans a new election.
+  /// Exercise 6.7, step 3: plans a new election, and tells the siblings this node's offset.
   void scheduleElection() {
     throw new UnsupportedOperationException("exercise 6.7: set the start of the election by rank");
   }
 
-  /// Exercise 6.7, step 4: this candidate asks for votes.
+  /// Exercise 6.7, step 4: this candidate asks for votes now.
   void startElection() {
     throw new UnsupportedOperationException("exercise 6.7: request votes in a new epoch");
   }
 
-  /// Exercise 6.7, step 4: a candidate asks for this node's vote.
+  /// Exercise 6.7, step 4: a candidate asks for this node's vote. `votes` has your rules from 6.6.
   void onFailoverAuthRequest(ClusterNode candidate, Header request) {
     throw new UnsupportedOperationException("exercise 6.7: grant the vote, or stay silent");
   }
@@ -152,7 +174,7 @@ final class FailoverProtocol extends AbstractFailover {
 
   // Configuration propagation.
 
-  /// Exercise 6.7, step 7: another primary claims these slots.
+  /// Exercise 6.7, step 7: another primary claims these slots. `claims` has your rule from 6.6.
   @Override
   void onSlotClaim(ClusterNode claimant, long configEpoch, SlotSet slots) {
     throw new UnsupportedOperationException(
@@ -165,7 +187,7 @@ final class FailoverProtocol extends AbstractFailover {
         "exercise 6.7: send an UPDATE if the sender's configuration is stale");
   }
 
-  /// Exercise 6.7, step 8: an UPDATE message says that `owner` has these slots.
+  /// Exercise 6.7, step 8: an UPDATE message says that `owner` is a primary with these slots.
   void onUpdate(ClusterNode owner, long configEpoch, SlotSet slots) {
     throw new UnsupportedOperationException("exercise 6.7: adopt a newer configuration");
   }
