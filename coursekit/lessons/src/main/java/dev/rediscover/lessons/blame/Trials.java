@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The jobs of [Blame]: the tests of a module, with other classes in the place of a layer. Nothing of
@@ -53,12 +54,23 @@ public final class Trials {
   /// Runs the tests of an exercise up to the first failure, with a jar before the module's classes.
   public static List<TestResult> untilFailure(
       Workspace workspace, Path jar, String exercise, Path scratch) {
+    return untilFailure(workspace, jar, exercise, scratch, _ -> {});
+  }
+
+  /// The same, but `onResult` also receives each result as soon as it is known.
+  public static List<TestResult> untilFailure(
+      Workspace workspace, Path jar, String exercise, Path scratch, Consumer<TestResult> onResult) {
     var path = new ArrayList<>(workspace.classPath());
     path.add(1, jar);
     var trials = new Trials(workspace.module(), path, new PomSettings(workspace), scratch);
     // These tests have not passed before, so they get the board's time limit.
     trials.testSeconds = 30;
-    return trials.run(TestPicker.pick(path.getFirst(), ""), exercise, Map.of(), TestResult::isRed);
+    Predicate<TestResult> isEnough =
+        result -> {
+          onResult.accept(result);
+          return result.isRed();
+        };
+    return trials.run(TestPicker.pick(path.getFirst(), ""), exercise, Map.of(), isEnough);
   }
 
   /// Whether a test failed for another reason than an exercise that is still to do.

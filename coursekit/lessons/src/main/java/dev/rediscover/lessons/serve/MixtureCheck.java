@@ -1,18 +1,22 @@
 package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.blame.Trials;
 import dev.rediscover.lessons.compile.ModuleCompiler;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -26,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String> out) {
   private static final int MESSAGE_LINES = 12;
+  private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(4);
 
   /// Returns whether a test fails, and explains the failure.
   public boolean fails(Mixture mixture) throws IOException {
@@ -38,7 +43,10 @@ public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String
         continue;
       }
       out.accept("Running the tests of " + id + " on your " + yours + " and the reference ...");
-      List<TestResult> results = run(mixture, id);
+      List<TestResult> results;
+      try (var progress = new TestProgress(count(mixture.week(), id), PROGRESS_PERIOD, out)) {
+        results = run(mixture, id, progress);
+      }
       if (results.isEmpty()) {
         out.accept("They cannot run. To see why: " + CourseCommand.of("test", id));
         return false;
@@ -54,7 +62,17 @@ public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String
     return false;
   }
 
-  private List<TestResult> run(Mixture mixture, String id) throws IOException {
+  /// The number of an exercise's tests according to its page, or 0 if the page is missing.
+  private static int count(Path week, String id) {
+    return Optional.ofNullable(ExercisePages.byId(week).get(id))
+        .map(LessonPage::readOrEmpty)
+        .flatMap(page -> page.testAt(Math.max(1, page.lineOf("Test:"))))
+        .map(LessonPage.TestCommand::count)
+        .orElse(0);
+  }
+
+  private List<TestResult> run(Mixture mixture, String id, TestProgress progress)
+      throws IOException {
     Workspace workspace = workspaces.apply(mixture.week());
     if (!new ModuleCompiler(workspace).compile().isEmpty()) {
       return List.of();
@@ -63,7 +81,7 @@ public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String
     try {
       Path jar = scratch.resolve("mixture.jar");
       mixture.classes().writeJar(jar);
-      return Trials.untilFailure(workspace, jar, id, scratch);
+      return Trials.untilFailure(workspace, jar, id, scratch, progress::add);
     } finally {
       TemporaryFiles.delete(scratch);
     }
