@@ -111,7 +111,8 @@ class ExercisePagesTest {
             "Predictions (optional)\n",
             "next: 8.4 Title\n",
             "week07-raft/week8/8.4-page.md\n",
-            CourseCommand.PROGRAM + " test 8.4\n");
+            CourseCommand.PROGRAM + " test 8.4\n",
+            Layout.row("optional", "8.3"));
   }
 
   @Test

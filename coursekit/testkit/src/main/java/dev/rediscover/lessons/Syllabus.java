@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -63,6 +64,16 @@ public final class Syllabus {
             Comparator.comparingInt((String id) -> rank(position, id))
                 .thenComparing(id -> ExerciseId.IN_ORDER.compare(id, position) < 0)
                 .thenComparing(ExerciseId.IN_ORDER));
+  }
+
+  /// The unfinished optional exercises that a learner passes over on the way to `next`.
+  public List<String> passedOver(String position, String next, Collection<String> open) {
+    return open.stream()
+        .filter(this::isOptional)
+        .filter(id -> ExerciseId.IN_ORDER.compare(position, id) < 0)
+        .filter(id -> ExerciseId.IN_ORDER.compare(id, next) < 0)
+        .sorted(ExerciseId.IN_ORDER)
+        .toList();
   }
 
   private int rank(String position, String id) {

@@ -21,6 +21,7 @@ import dev.rediscover.lessons.runner.EarlierStages;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -214,7 +215,7 @@ final class WatchedWeek {
     Optional<String> nextStep =
         steps().stream().filter(isDone.negate()).filter(step -> !step.equals(id)).findFirst();
     if (nextStep.isPresent()) {
-      advance(nextStep.get(), "✓ " + title(id) + " is done.");
+      advance(nextStep.get(), "✓ " + title(id) + " is done.", List.of());
       return;
     }
     String done = ExerciseId.exercise(id);
@@ -238,15 +239,23 @@ final class WatchedWeek {
         ProjectTrack.isStage(done) || HandoutLayout.isHandout(workspace.root())
             ? "Remember to commit it."
             : "Compare with the reference: " + CourseCommand.of("compare", done);
-    advance(next.get(), "✓ " + title(done) + " is done. " + advice);
+    advance(
+        next.get(),
+        "✓ " + title(done) + " is done. " + advice,
+        syllabus.passedOver(done, next.get(), open));
   }
 
-  private void advance(String next, String message) {
+  /// @param optional the exercises to offer beside the next one
+  private void advance(String next, String message, List<String> optional) {
     hands.clear();
     hands.say(message);
     if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
       hands.say(
           Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
+    }
+    if (!optional.isEmpty()) {
+      String command = CourseCommand.of("watch", optional.getFirst()) + layers();
+      hands.say(Layout.row("optional", String.join(", ", optional) + "\n" + command));
     }
     go(next);
     hands.say("");
@@ -274,12 +283,13 @@ final class WatchedWeek {
     return !isDone.test(exercise) && !OptionalStages.contains(exercise);
   }
 
-  /// The next exercise that isn't done, from here to the end and then from the beginning.
+  /// The next unfinished exercise, from here to the end and then from the beginning. It is optional
+  /// only if no other core exercise is left.
   private Optional<String> after(String exercise) {
     int here = ids.indexOf(exercise);
     var order = new ArrayList<>(ids.subList(here + 1, ids.size()));
     order.addAll(ids.subList(0, here));
-    return order.stream().filter(this::isOpen).findFirst();
+    return order.stream().filter(this::isOpen).min(Comparator.comparing(syllabus::isOptional));
   }
 
   private void go(String exercise) {

@@ -273,6 +273,32 @@ class WatchedWeekTest {
   }
 
   @Test
+  void next_followsTheCorePath_andOffersTheOptionalExercisesOnTheWay() {
+    module = root.resolve("week07-raft");
+    for (String id : List.of("7.1", "7.2", "7.3", "7.4", "7.5")) {
+      String path = id.matches("7\\.[14]") ? "core" : "optional";
+      ToyRepository.write(
+          module.resolve("week7/" + id + "-page.md"),
+          String.format(
+              Locale.ROOT,
+              "# %s Title\n\nTime: about 5 minutes (%s)\n\nTest: `./course test %1$s` (1 test)\n",
+              id,
+              path));
+    }
+    watched("7.1").key('n');
+    assertThat(screen.runs).containsExactly("7.1", "7.4");
+
+    WatchedWeek week = watched("7.1");
+    done.add("7.1");
+    week.ended(true);
+    assertThat(String.join("\n", screen.lines))
+        .containsSubsequence("optional", "7.2, 7.3\n", "watch 7.2", "Next is 7.4 Title");
+
+    week.key('n');
+    assertThat(screen.runs).last().isEqualTo("7.5");
+  }
+
+  @Test
   void keys_goOnShowTheBoardAndEnd() {
     WatchedWeek week = watched("1.1");
     week.key('n');

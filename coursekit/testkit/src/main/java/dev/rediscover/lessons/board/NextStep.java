@@ -116,6 +116,11 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
             ? inLaterModule(week)
             : List.of();
     lines.addAll(later.isEmpty() ? next.map(this::suggestOrPrerequisite).orElse(later) : later);
+    List<String> optional =
+        next.map(id -> syllabus.passedOver(position, id, ofWeek)).orElse(List.of());
+    if (!isCoreDone && !optional.isEmpty()) {
+      lines.add(Layout.row("optional", String.join(", ", optional)));
+    }
     return lines;
   }
 
