@@ -55,9 +55,14 @@ export const pages = files()
 
 export const pageOf = new Map(pages.map(page => [page.path, page]));
 
-/** The pages of the numbered exercises, in numeric order: 2.9 comes before 2.10. */
-export const exercisePages = pages.filter(({exercise}) => exercise)
-  .sort((a, b) => a.exercise.id.localeCompare(b.exercise.id, 'en', {numeric: true}));
+/** The position of a lesson in the table of its week's introduction, or -1. */
+const rowOf = ({path}) => pageOf.get(posix.join(path, '../README.md'))?.text.search(
+  new RegExp(`^\\| \\[.*\\]\\(${posix.basename(path)}\\) \\| (core|optional) `, 'm')) ?? -1;
+
+/** The pages of the numbered exercises: a week's lessons in the order of that table, and the project's stages by number. */
+export const exercisePages = pages.filter(({exercise}) => exercise).sort((a, b) =>
+  (posix.dirname(a.path) === posix.dirname(b.path) && rowOf(a) - rowOf(b))
+    || a.exercise.id.localeCompare(b.exercise.id, 'en', {numeric: true}));
 
 export const drills = pages.filter(({path}) => /^exercises\/(?!README)[^/]+$/.test(path));
 

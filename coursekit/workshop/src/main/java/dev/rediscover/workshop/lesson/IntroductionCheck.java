@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks a week's introduction, including that its table and hours match the exercise pages.
+/// The book takes the order of the exercises from that table.
 @NullMarked
 final class IntroductionCheck {
   /// The minutes that the estimate allows for the introduction and the checkpoint.
@@ -55,6 +56,7 @@ final class IntroductionCheck {
       return;
     }
     String group = "";
+    String previous = "";
     for (int line = section.first() + 1; line <= section.last(); line++) {
       String text = page.markdown().lines().get(line - 1);
       group = text.startsWith("### ") ? text.strip() : group;
@@ -66,6 +68,10 @@ final class IntroductionCheck {
           problems.add(Problem.at(name, line, problem));
         } else {
           checkRow(line, row, group, exercise);
+          if (ExerciseId.IN_ORDER.compare(exercise.id(), previous) < 0) {
+            problems.add(Problem.at(name, line, exercise.id() + " must come before " + previous));
+          }
+          previous = exercise.id();
         }
       }
     }

@@ -35,7 +35,7 @@ class SyllabusPageTest {
                 .ifPresent(time -> minutes.put(page.getKey(), time.minutes())));
     var covered = new ArrayList<String>();
     List<MatchResult> rows =
-        find("^\\| \\d+ \\|[^|]+\\| (\\d\\.\\d+)(?: to (\\S+))? \\| ([\\d.]+) \\|", PAGE);
+        find("^\\| \\d+ \\|[^|]+\\| (\\d\\.\\d+)(?: (?:to|and) (\\S+))? \\| ([\\d.]+) \\|", PAGE);
     for (MatchResult row : rows) {
       String last = row.group(2) == null ? row.group(1) : row.group(2);
       var range = minutes.subMap(row.group(1), true, last, true);
