@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -19,8 +20,23 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: Ratis applies entries on one thread, but calls `query` and `pause` on others.
 @NullMarked
 final class StoreStateMachine extends BaseStateMachine {
+  private static final int COMMAND_BYTES_MAX = 16 * 1024;
+
   private final Map<String, String> data = new HashMap<>();
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+
+  /// Refuses a command that is too long. Ratis calls this on the leader, before it appends the
+  /// command to the log, and passes the exception on to the client.
+  @Override
+  public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+    TransactionContext transaction = super.startTransaction(request);
+    int bytes = request.getMessage().size();
+    if (bytes > COMMAND_BYTES_MAX) {
+      String error = "the command has " + bytes + " bytes, but the limit is " + COMMAND_BYTES_MAX;
+      transaction.setException(new IllegalArgumentException(error));
+    }
+    return transaction;
+  }
 
   /// Exercise 8.8, step 1: executes a committed `SET`, `DEL` or `INCR`, and returns its reply.
   @Override
