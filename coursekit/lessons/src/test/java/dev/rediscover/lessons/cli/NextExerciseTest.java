@@ -61,12 +61,17 @@ class NextExerciseTest {
   }
 
   @Test
-  void week8_beginsWithThePlainStore_whichComesLastIfItWasSkipped() throws IOException {
+  void week8_beginsWithThePlainStore() throws IOException {
     Path module = catalog.root().resolve("week07-raft");
     CoursePages.record(module, 100, "8.0", "8.0");
     assertThat(next("")).isEqualTo("8.8.1");
     CoursePages.record(module, 100, "8.8", "8.0", "8.8");
     assertThat(next("")).isEqualTo("8.1");
+  }
+
+  @Test
+  void week8_begunInNumericOrder_isContinuedInThatOrder() throws IOException {
+    Path module = catalog.root().resolve("week07-raft");
     CoursePages.record(module, 100, "8.1", "8.0", "8.1");
     assertThat(next("")).isEqualTo("8.2.1");
     CoursePages.record(module, 100, "8.4", "8.0", "8.1", "8.2", "8.3", "8.4");
