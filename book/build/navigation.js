@@ -5,7 +5,7 @@ import {address} from './repository.js';
 const LINE = /\n(?=Previous: \[|.* · Next: \[)(.*)\s*$/;
 
 /**
- * Separates a page from its navigation line.
+ * Separates a page from its navigation line. The optional pages that the line offers stay, just above the footer.
  * @returns `{text, prev, next}`. Without such a line there is only `text`, and the footer follows the sidebar.
  */
 export function splitNavigation({path, text}) {
@@ -17,5 +17,7 @@ export function splitNavigation({path, text}) {
     const [, title, target] = line.match(new RegExp(`${label}: \\[(.+?)\\]\\(([^)]+)\\)`)) ?? [];
     return title ? {text: title.replaceAll('`', ''), link: address(path, target)} : false;
   };
-  return {text: text.slice(0, -tail.length), prev: neighbor('Previous'), next: neighbor('Next')};
+  const optional = line.match(/ · ((?:Optional|Also optional): .*)/)?.[1];
+  const body = text.slice(0, -tail.length) + (optional ? `\n---\n\n${optional}\n` : '');
+  return {text: body, prev: neighbor('Previous'), next: neighbor('Next')};
 }

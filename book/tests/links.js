@@ -36,7 +36,7 @@ test('no link of the book is dead', () => {
   assert.deepEqual([...new Set(dead.map(({file, to}) => `${file}: ${to}`))], []);
 });
 
-test('the sidebar lists every page once, and each week with its exercises in numeric order', () => {
+test('the sidebar lists every page once, and each week with its exercises in the order of the course', () => {
   const groups = sidebar({board: {link: '/board.html'}, mutants: []});
   assert.deepEqual(linksOf(groups).sort(), ['/board.html', ...pages.map(link)].sort());
   const named = groups.filter(({text}) => /^Week \d: \w/.test(text));
@@ -45,7 +45,8 @@ test('the sidebar lists every page once, and each week with its exercises in num
     assert.deepEqual(items.map(item => item.text).filter(title => !/^\d/.test(title)).slice(0, 5),
       ['Introduction', 'Predictions', 'Bug hunts', 'Wrap-up', 'Day-by-day plan'], text);
     const numbers = linksOf(items).flatMap(to => to.match(/\/\d\.(\d+)-/)?.[1] ?? []).map(Number);
-    assert.deepEqual(numbers, numbers.toSorted((a, b) => a - b), text);
+    const inOrder = text.startsWith('Week 8') ? [0, 8, 1, 2, 3, 4, 5, 6, 7, 21, 22, 23, 31, 32, 33] : numbers.toSorted((a, b) => a - b);
+    assert.deepEqual(numbers, inOrder, text);
   }
   const project = linksOf(groups.find(({text}) => text === 'Project track')?.items ?? []);
   assert.deepEqual(project.sort(), pages.filter(({path}) => /^(exercises|solutions)\/project\//.test(path)).map(link).sort());
@@ -53,13 +54,18 @@ test('the sidebar lists every page once, and each week with its exercises in num
   assert.deepEqual(design.sort(), pages.filter(({path}) => path.startsWith('exercises/system-design/')).map(link).sort());
 });
 
-test('the footers chain all weeks together, and no page repeats its navigation line', () => {
+test('the footers follow the core path through all weeks, and no page repeats its navigation line', () => {
   const chain = weeks.flatMap(({page, folder}) =>
     [link(page), ...exercisePages.filter(({path}) => path.startsWith(`${folder}/`)).map(link), `/${folder}/wrap-up.html`]);
+  const optional = new Set(exercisePages.filter(({exercise}) => exercise.optional).map(link));
+  const isCore = path => !optional.has(path);
   chain.forEach((path, at) => {
     const html = readFileSync(join(SITE, path.replace(/\/$/, '/index.html')), 'utf8');
     const footer = kind => html.match(new RegExp(`pager-link ${kind}" href="([^"]+)"`))?.[1].replace(BASE, '/').replace(/\/index\.html$/, '/');
-    assert.deepEqual([footer('prev'), footer('next')], [chain[at - 1] ?? '/START-HERE.html', chain[at + 1]], path);
+    assert.deepEqual([footer('prev'), footer('next')],
+      [chain.slice(0, at).findLast(isCore) ?? '/START-HERE.html', chain.slice(at + 1).find(isCore)], path);
+    const offered = html.match(/<p>Optional: <a href="([^"]+)"/)?.[1].replace(BASE, '/');
+    assert.equal(offered, isCore(chain[at + 1]) ? undefined : chain[at + 1], path);
     assert.doesNotMatch(html, /(Previous|Next): <a/, path);
   });
 });

@@ -188,6 +188,10 @@ test('the sidebar marks the current page as the reader goes forward and back', (
   assert.match(await page.locator('.VPSidebar a', {hasText: exercise('6.3').title}).textContent(), /optional/);
   assert.doesNotMatch(await page.locator('.VPSidebar a', {hasText: exercise('6.2').title}).textContent(), /optional/);
   await page.locator('.pager-link.next').click();
+  await page.locator('.VPSidebar [aria-current=page]', {hasText: 'Wrap-up'}).waitFor();
+  await page.locator('.pager-link.prev').click();
+  await isCurrent('6.7');
+  await page.locator('main p', {hasText: /^Optional:/}).getByRole('link', {name: exercise('6.21').title}).click();
   await isCurrent('6.21');
   await page.locator('.pager-link.prev').click();
   await isCurrent('6.7');

@@ -3,9 +3,12 @@ package dev.rediscover.workshop.handout;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.workshop.lesson.WeekLinks;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// Makes the pages state a class's own core path, so that no student skips a graded exercise
@@ -18,8 +21,10 @@ final class CorePathPages {
 
   private CorePathPages() {}
 
-  /// Changes the `Time:` line of each such exercise, and its row in the week's introduction.
+  /// Changes the `Time:` line of each such exercise, its row in the week's introduction, and the
+  /// links between the week's pages.
   static void edit(Map<String, String> pages, ClassPoints list) {
+    var folders = new TreeSet<String>();
     for (var page : List.copyOf(pages.entrySet())) {
       String path = page.getKey();
       String id = ExercisePages.idOf(Path.of(path)).orElse("");
@@ -32,6 +37,7 @@ final class CorePathPages {
       if (!own.equals(stated)) {
         pages.put(path, page.getValue().replaceFirst("(?m)^(Time: .*\\()" + stated, "$1" + own));
         int slash = path.lastIndexOf('/') + 1;
+        folders.add(path.substring(0, slash));
         String link = "(" + path.substring(slash) + ") | ";
         pages.computeIfPresent(
             path.substring(0, slash) + "README.md",
@@ -40,6 +46,20 @@ final class CorePathPages {
                     .replace(NOTE, "")
                     .replace("\n## Exercises\n\n", "\n## Exercises\n\n" + NOTE));
       }
+    }
+    folders.forEach(folder -> relink(pages, folder));
+  }
+
+  private static void relink(Map<String, String> pages, String folder) {
+    var week = new HashMap<String, String>();
+    pages.forEach((path, text) -> {
+      if (path.startsWith(folder)) {
+        week.put(path.substring(folder.length()), text);
+      }
+    });
+    var links = new WeekLinks(week);
+    for (String file : links.files()) {
+      pages.computeIfPresent(folder + file, (_, text) -> links.relink(file, text));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Problem;
@@ -7,50 +8,53 @@ import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Checks the last line of each page of a week: its links must form one chain through the course.
+/// Checks the last line of each page of a week. It must have the page's [WeekLinks], and continue
+/// the core path into the neighboring weeks. The texts of the links are free.
 @NullMarked
 final class NavigationCheck {
   private NavigationCheck() {}
 
-  /// Checks the chain from a week's introduction through its exercises to its wrap-up.
+  /// Checks a week's introduction, its exercises and its wrap-up.
   static List<Problem> check(CourseModule module, int week, List<Path> exercises) {
-    Path introduction = module.weekFolder(week).resolve("README.md");
-    var chain = new ArrayList<Path>();
-    chain.add(
-        pageOf(module, week - 1, "wrap-up.md").orElse(module.root().resolve("START-HERE.md")));
-    chain.add(introduction);
-    chain.addAll(exercises);
-    chain.add(module.weekFolder(week).resolve("wrap-up.md"));
-    int pages = chain.size();
-    pageOf(module, week + 1, "README.md").ifPresent(chain::add);
+    Path folder = module.weekFolder(week);
+    var texts = new HashMap<String, String>();
+    Stream.concat(
+            Stream.of(WeekLinks.INTRODUCTION, WeekLinks.WRAP_UP).map(folder::resolve),
+            exercises.stream())
+        .filter(Files::exists)
+        .forEach(page -> texts.put(String.valueOf(page.getFileName()), Texts.read(page)));
+    var links = new WeekLinks(texts);
+    Path before =
+        pageOf(module, week - 1, WeekLinks.WRAP_UP).orElse(module.root().resolve("START-HERE.md"));
+    Optional<Path> after = pageOf(module, week + 1, WeekLinks.INTRODUCTION);
 
     var problems = new ArrayList<Problem>();
-    for (int i = 1; i < pages; i++) {
-      Path page = chain.get(i);
-      if (!Files.exists(page)) {
+    for (String file : links.files()) {
+      String text = texts.get(file);
+      if (text == null) {
         continue;
       }
-      String up = link(page, introduction) + "|" + link(page, module.lesson());
-      String regex = "Previous: " + link(page, chain.get(i - 1)) + " · (?:" + up + ")";
-      String form =
-          String.format(
-              Locale.ROOT,
-              "Previous: [...](%s) · [...](%s)",
-              relative(page, chain.get(i - 1)),
-              i == 1 ? "../README.md" : "README.md");
-      if (i + 1 < chain.size()) {
-        regex += " · Next: " + link(page, chain.get(i + 1));
-        form += " · Next: [...](" + relative(page, chain.get(i + 1)) + ")";
-      }
-      String text = Texts.read(page).strip();
-      if (!text.substring(text.lastIndexOf('\n') + 1).matches(regex)) {
-        problems.add(Problem.at(module.show(page), "the last line must be `" + form + "`"));
+      var parts = new ArrayList<String>();
+      parts.add(links.backward(file).orElseGet(() -> "Previous: " + link(folder, before)));
+      parts.add(
+          file.equals(WeekLinks.INTRODUCTION)
+              ? link(folder, module.lesson())
+              : "[Week " + week + "](" + WeekLinks.INTRODUCTION + ")");
+      links
+          .forward(file)
+          .or(() -> after.map(page -> "Next: " + link(folder, page)))
+          .ifPresent(parts::add);
+      String expected = String.join(" · ", parts);
+      String actual = text.strip().substring(text.strip().lastIndexOf('\n') + 1);
+      if (!withoutTexts(actual).equals(withoutTexts(expected))) {
+        String name = module.show(folder.resolve(file));
+        problems.add(Problem.at(name, "the last line must be `" + expected + "`"));
       }
     }
     return problems;
@@ -63,11 +67,12 @@ final class NavigationCheck {
         .findFirst();
   }
 
-  private static String link(Path from, Path to) {
-    return "\\[[^·]+]\\(" + Pattern.quote(relative(from, to)) + "\\)";
+  private static String link(Path folder, Path page) {
+    String target = folder.relativize(page).toString().replace('\\', '/');
+    return "[" + LessonPage.readOrEmpty(page).title() + "](" + target + ")";
   }
 
-  private static String relative(Path from, Path to) {
-    return from.resolveSibling(".").normalize().relativize(to).toString().replace('\\', '/');
+  private static String withoutTexts(String line) {
+    return line.replaceAll("\\[[^·]*?]\\(", "(");
   }
 }

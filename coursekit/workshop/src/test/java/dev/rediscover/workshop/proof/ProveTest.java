@@ -497,6 +497,9 @@ class ProveTest {
     toy.change(ToyCourse.WEEK + "1.2-full.md", "```\n", "");
     toy.change(ToyCourse.WEEK + "1.2-full.md", "## Worked example", "## By hand");
     toy.change(ToyCourse.WEEK + "README.md", "[glossary](../../GLOSSARY.md)", "glossary");
+    String warmUp = "| [1.0 Reset](1.0-reset.md) | core | 15 min |\n";
+    toy.change(ToyCourse.WEEK + "README.md", warmUp, "");
+    toy.change(ToyCourse.WEEK + "README.md", "| 60 min |\n", "| 60 min |\n" + warmUp);
     toy.change(ToyCourse.WEEK + "wrap-up.md", "## Reading", "## Books");
     toy.change(ToyCourse.WEEK + "wrap-up.md", "Checklist:", "");
     toy.change(ToyCourse.GLOSSARY, "**quorum** | c |", "**ACL** | c |\n| **aof** | d |");
@@ -507,8 +510,10 @@ class ProveTest {
         .contains("1.1 cannot need 1.2", "this module has no exercise 1.4")
         .contains("core exercise 1.2 needs optional exercise 1.1")
         .contains("expected | [1.1 Add](1.1-add.md) | optional | 30 min |")
+        .contains("1.0 must come before 1.2")
         .contains("hours` (105 minutes)", "expected a link to ../../GLOSSARY.md")
-        .contains("1.1-add.md: the last line must be", "Next: [...](1.2-full.md)")
+        .contains("1.1-add.md: the last line must be", "Next: [1.2 Capacity](1.2-full.md)`")
+        .contains("Next: [1.2 Capacity](1.2-full.md) · Optional: [1.1 Add](1.1-add.md)`")
         .contains("`## Worked example` is missing", "`## Reading` is missing")
         .contains("\"Why count?\": expected a spoken answer")
         .contains("\"ACL\" must come before \"arena\"", "\"aof\" is defined twice");
