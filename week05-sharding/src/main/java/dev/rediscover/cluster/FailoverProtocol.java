@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// - `node.reports`: the failure reports about a node, under their senders' `id`
 /// - `node.failedAt`: when the node was last marked FAIL, which `markFail` does not record
-/// - `node.pingSentAt`: when the unanswered PING was sent; given code sets it, and any PONG resets it
+/// - `node.pingSentAt`: when the unanswered PING was sent; given code sets it, `onPong` resets it
 /// - `node.pongAt`: when the node's last PONG arrived
 /// - `node.votedAt`: when this node last voted to replace that primary
 /// - `node.configEpoch`: the highest configEpoch known for the node
