@@ -164,7 +164,7 @@ class FailureDetectionTest {
   @Test
   @Step(2)
   @SeeHint(4)
-  void anyMessage_restartsTheTimeout() {
+  void otherMessage_postponesPfailByAtMostOneTimeout() {
     a.ping('r');
     a.run("r sends another message at 800 ms", () -> a.node('r').heardAt = START + 800);
     a.clock(1000);

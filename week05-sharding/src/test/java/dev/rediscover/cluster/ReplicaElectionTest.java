@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 /// The election of a replica, from its rank to its promotion. `currentEpoch` starts at 5.
 ///
 /// The checks bound each delay and take the election's epoch from the request, because the
-/// specification, Redis and the reference differ in these details. Where a test's name describes
-/// the reference's choice, its rules say what is required.
+/// specification, Redis and the reference differ in these details.
 @Exercise("6.7")
 @Step(3)
 @SeeHint(6)
@@ -81,7 +80,7 @@ class ReplicaElectionTest {
   }
 
   @Test
-  void onlyReplica_isScheduledWithoutDelay() {
+  void onlyReplica_isScheduledWithinOneSecond() {
     r.protocol.electionEpoch = 4;
     r.protocol.electionRank = 2;
     r.clock(3000);
@@ -149,7 +148,7 @@ class ReplicaElectionTest {
   @Test
   @Step(4)
   @SeeHint(8)
-  void recentFailure_isRepeatedBeforeTheRequest() {
+  void request_announcesOnlyARealFailure() {
     r.nodeTimeout(3000);
     r.failed('b', 0);
     r.scheduleElection();
@@ -217,7 +216,7 @@ class ReplicaElectionTest {
   @Test
   @Step(5)
   @SeeHint(10)
-  void worseRank_postponesTheElectionOnce() {
+  void worseRank_neverBringsTheElectionForward() {
     scheduleAtRank(2);
     r.clock(TICK);
     r.replica('u', 'b', 30);
@@ -235,7 +234,7 @@ class ReplicaElectionTest {
   @Test
   @Step(5)
   @SeeHint(10)
-  void betterRank_changesNothing() {
+  void betterRank_stillWaitsForItsDelay() {
     scheduleAtRank(2);
     r.ownOffset(15);
     checkRequestBetween(
@@ -265,7 +264,7 @@ class ReplicaElectionTest {
   @Test
   @Step(5)
   @SeeHint(10)
-  void expiredElection_isNotStarted() {
+  void pausedCandidate_stillAsksForVotes() {
     long due = scheduleAtRank(1);
     r.clock(due + 2001);
     checkRequestBetween(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 /// - `node.configEpoch`: the highest configEpoch known for the node
 /// - `map.currentEpoch` and `map.votedEpoch`: the specification's currentEpoch and lastVoteEpoch
 ///
-/// They only read these:
+/// They may read these:
 ///
 /// - `node.isPfail()`, `node.isFail()` and `node.votes()`, which is true for a primary with slots
 /// - `node.heardAt`: when the node's last message of any type arrived
