@@ -112,7 +112,8 @@ class ConfigurationPropagationTest {
   @SeeHint(16)
   void staleSender_getsOneUpdate() {
     a.owns('d', 12, 14);
-    a.owns('c', 15, 19);
+    a.owns('c', 15, 18);
+    a.owns('d', 19, 19);
     a.advertise('b', 2, 10, 19);
     var updates = List.of("UPDATE about c to b", "UPDATE about d to b");
     a.check("a stale sender is told about a newer owner, and about each owner at most once")

@@ -230,7 +230,7 @@ final class FailoverProtocol extends AbstractFailover {
 
   /// Exercise 6.7, step 5: the timer of a candidate in an automatic failover.
   void onElectionTick() {
-    // exercise 6.7 begin: schedule, postpone, start or retry the election
+    // exercise 6.7 begin: schedule, start or retry the election
     if (now() - electionStart > 2 * electionTimeout()) {
       scheduleElection();
     }
