@@ -137,7 +137,12 @@ final class ReportPlan {
             "CPU per script with cjson and cmsgpack",
             "µs",
             "cjson + cmsgpack script: CPU, µs"),
-        Row.of(SCRIPTS, "CPU per BullMQ job", "µs", "BullMQ job, 1 KB binary payload: CPU, µs"));
+        Row.of(
+            SCRIPTS,
+            "CPU per BullMQ job, first 20,000 jobs of a new server",
+            "µs",
+            ScriptsSection.FIRST_JOBS),
+        Row.of(SCRIPTS, "CPU per BullMQ job, after 100,000 jobs", "µs", ScriptsSection.LATER_JOBS));
   }
 
   private static Step start() {

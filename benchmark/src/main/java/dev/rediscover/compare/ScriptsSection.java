@@ -9,6 +9,9 @@ import org.jspecify.annotations.NullMarked;
 /// The server's CPU time per Lua script and per BullMQ job.
 @NullMarked
 final class ScriptsSection implements Section {
+  static final String FIRST_JOBS = "BullMQ job in a new server: CPU, µs";
+  static final String LATER_JOBS = "BullMQ job after a warm-up: CPU, µs";
+
   private static final int DEPTH = 16;
 
   private static final String GET = "return redis.call('GET', KEYS[1])";
@@ -65,15 +68,55 @@ final class ScriptsSection implements Section {
       findings.add(measure(lab, both, "rate limiter script", 0.9, limiter));
       Workload codecs = eval(lab, 24_000 * scale, CODECS, "job:__rand_int__", JOB);
       findings.add(measure(lab, both, "cjson + cmsgpack script", 1.0, codecs));
-      if (BullMqLoad.isInstalled()) {
-        Workload jobs = server -> BullMqLoad.cpuNanosPerJob(lab, server, 2000 * scale);
-        findings.add(measure(lab, both, "BullMQ job, 1 KB binary payload", 1.0, jobs));
-      } else {
-        notes.add("BullMQ was skipped: set NODE_PATH to a node_modules with bullmq and ioredis.");
-      }
+    }
+    if (BullMqLoad.isInstalled()) {
+      findings.add(firstJobs(lab, lab.options().quick() ? 1000 : 20_000));
+      findings.add(laterJobs(lab, lab.options().quick() ? 2000 : 100_000, 2000 * scale));
+      notes.add(
+          "Each BullMQ job has a 1 KB binary payload. The row of a new server has no warm-up.");
+    } else {
+      notes.add("BullMQ was skipped: set NODE_PATH to a node_modules with bullmq and ioredis.");
     }
     Map<String, Object> figures = Map.of("rows", findings.stream().map(Finding::figures).toList());
     return new Report("Scripts", notes, Finding.table(findings), figures, findings);
+  }
+
+  /// Starts a new server for each run, so the result includes the JIT compiler's work.
+  private static Finding firstJobs(Lab lab, int jobs) throws IOException, InterruptedException {
+    lab.say("BullMQ jobs in a new server ...");
+    return Finding.alternating(
+        lab,
+        new Quantity(FIRST_JOBS, 2, Goal.NONE),
+        () -> firstJobMicros(lab, lab.ours(), jobs),
+        () -> firstJobMicros(lab, lab.redis(), jobs));
+  }
+
+  private static double firstJobMicros(Lab lab, Contestant contestant, int jobs)
+      throws IOException, InterruptedException {
+    try (Server server = lab.start(contestant)) {
+      return jobMicros(lab, server, jobs);
+    }
+  }
+
+  /// Measures runs of `jobs` jobs, after both servers have completed `warmUpJobs`.
+  private static Finding laterJobs(Lab lab, int warmUpJobs, int jobs)
+      throws IOException, InterruptedException {
+    lab.say("BullMQ jobs after a warm-up ...");
+    try (Server ours = lab.start(lab.ours());
+        Server peer = lab.start(lab.redis())) {
+      jobMicros(lab, ours, warmUpJobs);
+      jobMicros(lab, peer, warmUpJobs);
+      return Finding.alternating(
+          lab,
+          new Quantity(LATER_JOBS, 2, Goal.ratioAtMost(1.0)),
+          () -> jobMicros(lab, ours, jobs),
+          () -> jobMicros(lab, peer, jobs));
+    }
+  }
+
+  private static double jobMicros(Lab lab, Server server, int jobs)
+      throws IOException, InterruptedException {
+    return BullMqLoad.cpuNanosPerJob(lab, server, jobs) / 1000;
   }
 
   private static Workload eval(Lab lab, int requests, String script, String... keyAndArguments) {

@@ -43,7 +43,8 @@ class ReportFilesTest {
         .contains(
             "Long setup.",
             "(images/performance.svg)",
-            "| CPU per BullMQ job | 2.00 µs | 1.00 µs | 2.00 (0.50-4.00) |")
+            "| CPU per BullMQ job, first 20,000 jobs of a new server | 2.00 µs | 1.00 µs |",
+            "| CPU per BullMQ job, after 100,000 jobs | 2.00 µs | 1.00 µs | 2.00 (0.50-4.00) |")
         .doesNotContain(ReportText.QUICK);
     assertThat(readme)
         .content()
