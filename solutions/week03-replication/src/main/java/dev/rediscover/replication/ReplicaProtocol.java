@@ -7,11 +7,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /// A replica's decisions: what it asks for with PSYNC, what it does with the reply, and when it
-/// acknowledges, gives up and reconnects. The state of the connection is in [#link].
+/// acknowledges, gives up and reconnects. Add any private members that you like. The tests and the
+/// given code read these fields of [#link]:
 ///
-/// Exercises 4.8 and 4.9. Add any private methods that you like.
-///
-/// Thread: engine.
+/// - `state`: what the link awaits. CONNECTING is for the connection, PSYNC for the reply, FRAME
+///   for the snapshot's header, and ONLINE for the stream.
+/// - `hasHistory`: whether the node's data matches the ID and offset of [#stream].
+/// - `snapshotId` and `snapshotOffset`: the position that `+FULLRESYNC` announced.
+/// - `reader`: the [StreamReader] for state ONLINE. It buffers an unfinished command.
 @NullMarked
 class ReplicaProtocol {
   final ReplicaLink link;
@@ -25,6 +28,7 @@ class ReplicaProtocol {
   }
 
   /// Exercise 4.8, step 1: the handshake is complete, so the replica asks for the stream.
+  /// `link.partialResyncRequest()` returns your command from 4.3.
   void sendPsync() {
     // exercise 4.8 begin: ask for a partial or a full resync
     link.state = State.PSYNC;
@@ -34,6 +38,7 @@ class ReplicaProtocol {
   }
 
   /// Exercise 4.8, step 1: a resync is complete, so the replica starts to follow the stream.
+  /// `effects.online` tells the server, and `link.ack()` sends an ACK.
   void goOnline(boolean partial) {
     // exercise 4.8 begin: start to follow the stream
     link.state = State.ONLINE;
@@ -44,13 +49,14 @@ class ReplicaProtocol {
   }
 
   /// Exercise 4.8, step 1: the primary has replied to PSYNC with this line.
+  /// `link.adoptReplicationId` leads to your code from 4.7, and `link.fail` closes the link.
   void onPsyncReply(long nowMillis, String reply) {
     // exercise 4.8 begin: handle +CONTINUE, +FULLRESYNC and any other reply
     String[] words = reply.split(" ", -1);
     OptionalLong offset =
         words.length == 3 ? Numbers.parseLong(Slice.of(words[2])) : OptionalLong.empty();
     if (words[0].equals("+CONTINUE")) {
-      if (words.length > 1 && !words[1].equals(stream.history().id())) {
+      if (words.length > 1) {
         link.adoptReplicationId(words[1]);
       }
       goOnline(true);
@@ -65,6 +71,7 @@ class ReplicaProtocol {
   }
 
   /// Exercise 4.8, step 2: the node has discarded its dataset and tried to load the snapshot.
+  /// `stream.restart` jumps to a position, and `effects.streamChanged` disconnects sub-replicas.
   void onSnapshotLoaded(long nowMillis, boolean succeeded) {
     // exercise 4.8 begin: finish the full resync, or give up the history
     link.hasHistory = succeeded;
@@ -91,13 +98,14 @@ class ReplicaProtocol {
   }
 
   /// Exercise 4.9, step 1: the connection has ended or could not be made, and the link is DOWN.
+  /// `link.retryAtMillis` is for you to maintain, and `link.settings` has the intervals.
   void onDisconnect(long nowMillis, boolean wasOnline) {
     // exercise 4.9 begin: schedule the next connection attempt
     link.retryAtMillis = wasOnline ? nowMillis : nowMillis + link.settings.retryMillis();
     // exercise 4.9 end
   }
 
-  /// Exercise 4.9, step 1: a tick while the link is DOWN.
+  /// Exercise 4.9, step 1: a tick while the link is DOWN. `effects.connect()` starts an attempt.
   void connectIfDue(long nowMillis) {
     // exercise 4.9 begin: connect if the next attempt is due
     if (nowMillis >= link.retryAtMillis) {
@@ -108,7 +116,8 @@ class ReplicaProtocol {
     // exercise 4.9 end
   }
 
-  /// Exercise 4.9, step 1: gives up on a silent primary.
+  /// Exercise 4.9, step 1: gives up on a silent primary. The given code sets `link.heardMillis`
+  /// when a connection has been made, and on every read.
   void checkTimeout(long nowMillis) {
     // exercise 4.9 begin: fail the link if the primary has been silent for too long
     long silence = nowMillis - link.heardMillis;
@@ -123,7 +132,8 @@ class ReplicaProtocol {
     // exercise 4.9 end
   }
 
-  /// Exercise 4.9, step 1: shows the primary that this replica is alive.
+  /// Exercise 4.9, step 1: shows the primary that this replica is alive. It runs in every state but
+  /// DOWN, and `link.ackedMillis` is for you to maintain.
   void sendHeartbeat(long nowMillis) {
     // exercise 4.9 begin: send an ACK or a keepalive if one is due
     if (nowMillis - link.ackedMillis >= link.settings.ackMillis()) {

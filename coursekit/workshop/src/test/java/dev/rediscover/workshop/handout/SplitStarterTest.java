@@ -38,6 +38,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SplitStarterTest {
   private static final String TOOLS = "coursekit/lessons/src/main/java";
   private static final String MAIN = "/src/main/java/";
+  private static final String NEVER_UPDATED = "never updated";
+
+  /// The files of exercises 4.8 and 4.9, which use members of the split starters.
+  private static final Set<String> PROTOCOLS =
+      Set.of(
+          "dev/rediscover/replication/PrimaryProtocol.java",
+          "dev/rediscover/replication/ReplicaProtocol.java");
 
   private final Course course = Course.at(CourseCopy.ORIGINAL);
   private final TestShell history = new TestShell(CourseCopy.ORIGINAL);
@@ -71,10 +78,11 @@ class SplitStarterTest {
       return Graft.of(solution, starter, indexes.mapToObj(all::get).toList());
     }
 
-    /// Fills the gaps that remain after the update, none of which may be new.
-    String finished(Work work, Path clone) {
+    /// Fills the gaps that remain after the update, of which only those of later exercises are new.
+    String finished(Work work, Path clone, Set<String> later) {
       String updated = Texts.read(in(clone, work));
-      List<Member> open = gaps(updated);
+      var open = new ArrayList<>(gaps(updated));
+      later.forEach(id -> open.removeAll(gaps(updated, "\"exercise " + id + ":")));
       List<Member> before = gaps(written(work));
       assertThat(open).allMatch(gap -> before.stream().anyMatch(gap::isSame));
       List<Member> missing =
@@ -106,7 +114,7 @@ class SplitStarterTest {
   void releasedWork_passesWithAndWithoutTheUpdate(
       String release, boolean mayReindent, @TempDir Path folder) throws Exception {
     TestShell.require("git");
-    assumeTrue(history.run("git cat-file -e " + release).status() == 0, "the history is missing");
+    assumeTrue(exists(release), "the history is missing");
     List<Released> files = splitStarters(release);
     assertThat(files).anyMatch(file -> file.path().endsWith("/Dict.java"));
 
@@ -116,27 +124,40 @@ class SplitStarterTest {
       List<Released> ofWeek = files.stream().filter(file -> file.week().equals(week)).toList();
       var sources = new TreeMap<String, String>();
       ofWeek.forEach(file -> sources.put(file.path(), file.solution()));
-      checkPasses(week, "never updated", sources);
+      // Where the release had no protocol files, the learner gets their starters.
+      var later = new HashSet<String>();
+      for (var starter : bench.tree(week).starterTexts().entrySet()) {
+        String path = starter.getKey();
+        if (PROTOCOLS.contains(path) && sources.putIfAbsent(path, starter.getValue()) == null) {
+          later.addAll(exercises(week, path));
+        }
+      }
+      checkPasses(week, NEVER_UPDATED, sources, later);
       for (Work work : Work.values()) {
         if (work != Work.REINDENTED || mayReindent) {
           ofWeek.forEach(file -> sources.put(file.path(), Texts.read(file.in(clone, work))));
           assertThat(compiler.compile(sources, MemoryCompiler.ownClasspath()).error())
               .as(work + ", directly after the update")
               .isEmpty();
-          ofWeek.forEach(file -> sources.put(file.path(), file.finished(work, clone)));
-          checkPasses(week, work.name(), sources);
+          ofWeek.forEach(file -> sources.put(file.path(), file.finished(work, clone, later)));
+          checkPasses(week, work.name(), sources, later);
         }
       }
     }
   }
 
-  private List<Released> splitStarters(String release) {
+  private boolean exists(String gitObject) throws Exception {
+    return history.run("git cat-file -e " + gitObject).status() == 0;
+  }
+
+  private List<Released> splitStarters(String release) throws Exception {
     var files = new ArrayList<Released>();
-    for (CourseModule week : course.taught().subList(0, 2)) {
+    for (CourseModule week : course.taught().subList(0, 3)) {
       Set<String> paths = week.solutionSources().keySet();
       for (String path : paths) {
-        if (paths.contains(path.replace(".java", "Base.java"))) {
-          String file = week.folderName() + MAIN + path;
+        String file = week.folderName() + MAIN + path;
+        if (paths.contains(path.replace(".java", "Base.java"))
+            || (PROTOCOLS.contains(path) && exists(release + ":" + file))) {
           String starter = history.git("show", release + ":" + file) + "\n";
           String marked = history.git("show", release + ":solutions/" + file) + "\n";
           String solution = marked.replaceAll("(?m)^ *// (exercise|solution) \\d.*\n", "");
@@ -173,24 +194,35 @@ class SplitStarterTest {
             + TOOLS
             + "/dev/rediscover/lessons/desk/Update.java learner");
     for (Released file : files) {
-      assertThat(file.in(clone, Work.SOLVED)).content().containsPattern("extends \\w+Base\\b");
+      if (!PROTOCOLS.contains(file.path())) {
+        assertThat(file.in(clone, Work.SOLVED)).content().containsPattern("extends \\w+Base\\b");
+      }
     }
     return clone;
   }
 
-  private void checkPasses(CourseModule week, String state, Map<String, String> own) {
+  private Set<String> exercises(CourseModule week, String path) {
+    return Set.copyOf(bench.tree(week).sources().get("java/" + path).exercises());
+  }
+
+  /// @param later the exercises that the release did not have
+  private void checkPasses(
+      CourseModule week, String state, Map<String, String> own, Set<String> later) {
     if (passed.contains(own)) {
       return;
     }
     var ids = new HashSet<String>();
-    own.keySet()
-        .forEach(path -> ids.addAll(bench.tree(week).sources().get("java/" + path).exercises()));
+    own.keySet().forEach(path -> ids.addAll(exercises(week, path)));
+    ids.removeAll(later);
     List<String> tests =
         bench.tests(week).stream()
             .filter(test -> ids.contains(test.exercise()))
             .map(test -> test.test())
             // ReleasedCloneTest runs these slow tests on the solved files.
             .filter(name -> !name.matches(".*(Properties|ModelCheckTest|CheckThenActTest)#.*"))
+            .filter(name -> !name.contains("ReplicationSimulationTest#"))
+            // Only here must the reference's timers link with the classes of a release.
+            .filter(name -> !name.contains("ResyncSimulationTest#") || state.equals(NEVER_UPDATED))
             .toList();
     var sources = new TreeMap<>(Texts.read(week.solutionSources()));
     sources.putAll(own);
@@ -208,8 +240,12 @@ class SplitStarterTest {
   }
 
   private static List<Member> gaps(String source) {
+    return gaps(source, "\"exercise ");
+  }
+
+  private static List<Member> gaps(String source, String placeholder) {
     return SourceMembers.of(source).stream()
-        .filter(member -> source.substring(member.from(), member.to()).contains("\"exercise "))
+        .filter(member -> source.substring(member.from(), member.to()).contains(placeholder))
         .toList();
   }
 }

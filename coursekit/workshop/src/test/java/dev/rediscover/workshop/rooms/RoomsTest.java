@@ -286,7 +286,8 @@ class RoomsTest {
     assertThat(Knots.in(classes))
         .as("files of one package that know each other in a circle")
         .containsExactly(
-            "replication: Primary, PrimaryProtocol", "replication: ReplicaLink, ReplicaProtocol");
+            "replication: Primary, PrimaryBase, PrimaryProtocol",
+            "replication: ReplicaLink, ReplicaLinkBase, ReplicaProtocol");
   }
 
   @Test
