@@ -43,6 +43,30 @@ class ExerciseFingerprintTest {
   }
 
   @Test
+  void stepWithoutMethods_isStaleAfterAnEditOfItsExercise() {
+    var toy = new ToyRepository(root);
+    ToyRepository.write(
+        toy.module.resolve("week1/1.1-counting.md"),
+        """
+        # 1.1 Counting
+
+        ## Your task
+
+        ### Step 1: Count
+
+        Edit:
+
+        - [Counter](../src/main/java/toy/Counter.java): counts
+
+        ### Step 2: Simulate
+        """);
+    String tested = ExerciseSources.of(toy.module).fingerprint("1.1.2", "");
+    assertThat(ExerciseSources.of(toy.module).isStale("1.1.2", tested)).isFalse();
+    ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "before"));
+    assertThat(ExerciseSources.of(toy.module).isStale("1.1.2", tested)).isTrue();
+  }
+
+  @Test
   void commentsAndLayoutDoNotCount() {
     assertThat(isStaleAfter("1 + before", "1 /* { */ + // it's }\n before")).isFalse();
     assertThat(isStaleAfter("\n", "\r\n")).isFalse();

@@ -153,6 +153,10 @@ public final class ExerciseSources implements LearnerCode {
   }
 
   private Summary summarize(String id) {
+    // A step without methods of its own tests those of the whole exercise.
+    if (step(id).filter(step -> step.edit().isEmpty()).isPresent()) {
+      return summarize(ExerciseId.exercise(id));
+    }
     var code = new ArrayList<String>();
     var indirect = new ArrayList<String>();
     boolean isChanged = false;
@@ -181,11 +185,14 @@ public final class ExerciseSources implements LearnerCode {
   }
 
   private List<String> editList(String id) {
+    return step(id).map(step -> List.of(step.edit().split(", ", -1))).orElse(List.of());
+  }
+
+  private Optional<Lesson.Section> step(String id) {
     if (ExerciseId.isStep(id) && steps.isEmpty()) {
       steps.putAll(Lesson.read(module).steps());
     }
-    Lesson.Section step = steps.get(id);
-    return step == null ? List.of() : List.of(step.edit().split(", ", -1));
+    return Optional.ofNullable(steps.get(id));
   }
 
   public List<Path> files(String id) {

@@ -211,7 +211,9 @@ public final class LessonCheck {
   }
 
   private Set<Region> regionsOf(ExercisePage section, LessonPage.Step step) {
-    if (step.content().edit().isEmpty()) {
+    // A last step may only test what the earlier ones have built.
+    boolean mayOnlyTest = step.number() > 1 && step.number() == section.content().steps().size();
+    if (step.content().edit().isEmpty() && !mayOnlyTest) {
       problem(step.content().first(), "this step has no line `Edit:`");
     }
     return step.content().edit().map(list -> regionsOf(section.id(), list)).orElse(Set.of());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param id the step, such as `4.2.1`
 /// @param own the step's tests, which must pass
-/// @param next the tests of the following step, which must not all pass
+/// @param next the tests of the following step, which must not all pass; none if it has no methods
 @NullMarked
 record StepTrial(String id, Job job, List<String> own, List<String> next) {
   /// One trial for each step of an exercise that has tests.
@@ -30,7 +30,9 @@ record StepTrial(String id, Job job, List<String> own, List<String> next) {
     var trials = new ArrayList<StepTrial>();
     for (int step = 1; step <= regions.size(); step++) {
       List<String> own = testsOf(bench.tests(module), exercise, step);
-      List<String> next = testsOf(bench.tests(module), exercise, step + 1);
+      boolean nextHasCode = step < regions.size() && !regions.get(step).isEmpty();
+      List<String> next =
+          nextHasCode ? testsOf(bench.tests(module), exercise, step + 1) : List.of();
       // A job without test names would run the whole module.
       if (!own.isEmpty()) {
         var later = new HashSet<Region>();
