@@ -25,7 +25,11 @@ final class Cluster {
 
   private final int[] primaries = new int[NODES_MAX];
 
-  Cluster() {
+  /// Whose code runs the nodes' timers.
+  final Timers timers;
+
+  Cluster(Timers timers) {
+    this.timers = timers;
     Arrays.fill(primaries, NOBODY);
   }
 

@@ -42,13 +42,14 @@ final class FailoverScenario implements Scenario {
   private static final long LAST_WRITE = 9 * Time.SECOND;
 
   private final Choice choice;
-  private final Cluster cluster = new Cluster();
+  private final Cluster cluster;
   private final Operator operator = new Operator(NODES, 2, LAST_CHANGE, LAST_WRITE, this::failOver);
 
   /// Where the stream of the last primary begins to be its own.
   private long begin;
 
-  FailoverScenario(Choice choice) {
+  FailoverScenario(Timers timers, Choice choice) {
+    cluster = new Cluster(timers);
     this.choice = choice;
   }
 

@@ -29,6 +29,7 @@ final class Followers implements PrimaryEffects {
   Followers(SimulatedNode node) {
     this.node = node;
     this.primary = new Primary(node.stream, node.settings.primary(), this, node::freshId);
+    node.cluster.timers.install(primary);
   }
 
   // What happens.

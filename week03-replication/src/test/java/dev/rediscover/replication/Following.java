@@ -26,6 +26,7 @@ final class Following implements LinkEffects {
     this.node = node;
     this.primary = primary;
     this.link = new ReplicaLink(node.stream, node.settings.link(), this, hasHistory);
+    node.cluster.timers.install(link);
   }
 
   boolean has(int number) {

@@ -17,6 +17,9 @@ final class LinkFixture {
   static final String FULLRESYNC = "+FULLRESYNC " + id('a') + " " + START + "\r\n";
   static final String SET_A = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n";
 
+  /// The effect of sending a bare newline to the primary.
+  static final String KEEPALIVE = "send raw: \n";
+
   final Wire wire = new Wire();
   final WriteStream stream = new WriteStream(id('b'), 1 << 20);
   final ReplicaLink link;

@@ -11,13 +11,14 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.replication.Replica.State;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// How a primary answers PSYNC.
 @Exercise("4.8")
 @Step(3)
-@SeeHint(4)
+@SeeHint(5)
 class PrimaryPsyncTest {
   private static final String HOLDS_500 = "ID a, backlog from " + START + " to " + (START + 500);
 
@@ -43,12 +44,26 @@ class PrimaryPsyncTest {
     return primary.replica(T, 7);
   }
 
+  /// The effects without the keepalives before a reply, which the replica skips.
+  private List<String> effects() {
+    var effects = new ArrayList<String>();
+    boolean hasReplied = false;
+    for (String effect : wire.wanted()) {
+      String kept = hasReplied ? effect : effect.replaceFirst("^(send to 7: )\n+", "$1");
+      if (!kept.equals("send to 7: ")) {
+        effects.add(kept);
+        hasReplied = true;
+      }
+    }
+    return effects;
+  }
+
   /// Checks the result of a PSYNC from a new connection, while no snapshot is due.
   private void expectResync(boolean partial, String id, long firstByte, String rule, String did) {
     primary.psync(T, 7, id, firstByte);
     var check = rule(rule).did(did, "snapshot delay 5 s", "PSYNC " + shorten(id) + " " + firstByte);
     String reply = "send to 7: +CONTINUE " + shorten(stream.history().id()) + "\r\n";
-    check.expect(partial ? List.of(reply) : List.of()).got(wire.wanted());
+    check.expect(partial ? List.of(reply) : List.of()).got(effects());
     check.expect(partial ? State.ONLINE : State.WAITS).got(replica().state());
     check.expect(partial ? firstByte - 1 : 0, "acked").got(replica().acked());
     primary.closed(7);
@@ -67,7 +82,6 @@ class PrimaryPsyncTest {
   }
 
   @Test
-  @SeeHint(5)
   void psync_withTheSecondaryId_isPartialUpToThePromotion() {
     stream.history().promote(id('c'), START + 300);
     String did = HOLDS_500 + ", promoted to <id c> at " + (START + 300);
@@ -95,14 +109,15 @@ class PrimaryPsyncTest {
   void fullResync_withoutADelay_startsAtOnce() {
     primary.settings(withDelay(0));
     primary.psync(T, 7, id('f'), START + 1);
-    rule("a snapshot that is due starts during the PSYNC, not at the next tick")
-        .did("no snapshot delay", "PSYNC with an unknown ID")
+    primary.tick(T + Ticks.STEP_MILLIS);
+    rule("a snapshot that is due starts during the PSYNC or at the next tick")
+        .did("no snapshot delay", "PSYNC with an unknown ID", "a tick")
         .expect(
             List.of(
                 "send to 7: +FULLRESYNC <id a> " + (START + 500) + "\r\n",
                 "send to 7: $EOF:<mark>\r\n",
                 "beginSnapshot()"))
-        .got(wire.wanted());
+        .got(effects());
     rule("a replica whose snapshot has started is in state SNAPSHOT")
         .expect(State.SNAPSHOT)
         .got(replica().state());

@@ -3,6 +3,7 @@ package dev.rediscover.replication;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.replication.LinkFixture.START;
 import static dev.rediscover.replication.LinkFixture.T;
+import static dev.rediscover.replication.Ticks.LATE_MILLIS;
 import static dev.rediscover.replication.Wire.id;
 
 import dev.rediscover.bytes.Slice;
@@ -11,6 +12,8 @@ import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.persistence.RespTranscript;
 import dev.rediscover.replication.Replica.State;
+import dev.rediscover.replication.Ticks.Effect;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,19 +24,28 @@ import org.junit.jupiter.api.Test;
 class PrimaryTimersTest {
   private static final long NEVER = Long.MAX_VALUE;
   private static final String TIMEOUT = "timeout 30000 ms";
+  private static final String PING = "send to the stream";
 
-  private final WriteStream stream = new WriteStream(id('a'), 1000);
   private final Wire wire = new Wire();
-  private final Primary primary =
-      StandIns.requireProtocol(new Primary(stream, settings(NEVER, 0), wire, wire::newMark));
+  private WriteStream stream;
+  private Primary primary;
+  private Ticks ticks;
 
-  PrimaryTimersTest() {
+  /// Starts over at time t, with a primary that has no replicas.
+  private void start(long pingMillis, long unsentBytesMax) {
+    stream = new WriteStream(id('a'), 1000);
     stream.restart(id('a'), START);
+    var defaults = PrimarySettings.DEFAULT;
+    primary = StandIns.requireProtocol(new Primary(stream, defaults, wire, wire::newMark));
     primary.tick(T);
+    primary.settings(new PrimarySettings(pingMillis, 30_000, NEVER / 2, unsentBytesMax));
+    ticks = new Ticks(this::tick);
   }
 
-  private static PrimarySettings settings(long pingMillis, long unsentBytesMax) {
-    return new PrimarySettings(pingMillis, 30_000, NEVER / 2, unsentBytesMax);
+  /// The backlog is large enough for a flood of PINGs, so that a failure screen can show it.
+  private void startWithPingPeriod(long millis) {
+    start(millis, 0);
+    stream.backlogBytes(1 << 20);
   }
 
   /// Adds a replica that has been in this state since t, and has been sent everything.
@@ -46,30 +58,37 @@ class PrimaryTimersTest {
   }
 
   private List<String> tick(long after) {
+    long offset = stream.offset();
     primary.tick(T + after);
-    return wire.wanted();
+    var effects = new ArrayList<>(wire.wanted());
+    if (stream.offset() > offset) {
+      effects.add(PING);
+    }
+    return effects;
   }
 
   private List<String> streamed() {
-    return RespTranscript.of(Wire.text(stream.backlog().read(START, new Slice())));
+    var text = new StringBuilder();
+    while (START + text.length() < stream.offset()) {
+      text.append(Wire.text(stream.backlog().read(START + text.length(), new Slice())));
+    }
+    return RespTranscript.of(text.toString());
   }
 
   private void write(long bytes) {
     stream.backlog().append(Slice.of(new byte[Math.toIntExact(bytes)]));
   }
 
-  /// Checks whether a tick disconnects and removes replica 7, and then removes it in any case.
-  private void expectDrop(boolean dropped, long after, String rule, String... did) {
-    var check = rule(rule).did(did).did("tick at t + " + after);
-    check.expect(dropped ? List.of("close(7)") : List.of()).got(tick(after));
+  /// Checks whether the ticks up to this time disconnect and remove replica 7.
+  private void expectDrop(boolean dropped, long end, String rule, String... did) {
+    var check = rule(rule).did(did).did("ticks up to t + " + end);
+    check.expect(dropped ? List.of("close(7)") : List.of()).got(ticks.untilConnectOrClose(end));
     check.expect(dropped ? 0 : 1, "replicas").got(primary.replicas().size());
-    primary.closed(7);
   }
 
   @Test
-  @SeeHint(3)
   void heartbeat_isOnePingInTheStream_andANewlineForWaitingReplicas() {
-    primary.settings(settings(4000, 0));
+    startWithPingPeriod(4000);
     add(4, State.HANDSHAKE);
     add(5, State.WAITS);
     add(6, State.SNAPSHOT);
@@ -78,46 +97,44 @@ class PrimaryTimersTest {
     add(9, State.WAITS);
     String[] did = {
       "ping period 4000 ms, the last at t",
-      "5 and 9 are in WAITS, and one replica is in each other state",
-      "tick at t + 4000"
+      "4 is in HANDSHAKE, 5 and 9 in WAITS, 6 in SNAPSHOT, 7 in LOADS and 8 ONLINE",
+      "ticks up to t + " + (4000 + LATE_MILLIS)
     };
-    rule("only the replicas in WAITS are sent a heartbeat directly, as a bare \\n")
+    var direct = new ArrayList<>(Ticks.kinds(ticks.until(4000 + LATE_MILLIS)));
+    direct.removeAll(List.of(PING, "send to 4: \n"));
+    rule("replicas in WAITS are sent a bare \\n, which would corrupt a snapshot or the stream")
         .did(did)
         .expect(List.of("send to 5: \n", "send to 9: \n"))
-        .got(tick(4000));
-    rule("a heartbeat adds one PING to the stream, which all replicas share")
-        .did(did)
-        .expect(List.of("PING"))
-        .got(streamed());
+        .got(direct);
+    var check = rule("a heartbeat adds one PING to the stream, which all replicas share").did(did);
+    check.expect(List.of("PING")).got(streamed().stream().distinct().toList());
+    ticks.expectNoFlood(4000, streamed().size(), check);
   }
 
   @Test
-  @SeeHint(3)
   void heartbeat_isDueOnePeriodAfterTheLast() {
-    primary.settings(settings(4000, 0));
+    startWithPingPeriod(4000);
     add(7, State.WAITS);
-    var check =
-        rule("a heartbeat is due pingMillis after the previous one was sent")
-            .did("ping period 4000 ms, the last at t", "7 is in WAITS");
-    int pings = 0;
-    for (long after : new long[] {3999, 4000, 7999, 20_000, 20_001}) {
-      boolean due = after % 4000 == 0;
-      pings += due ? 1 : 0;
-      check
-          .did("tick at t + " + after)
-          .expect(due ? List.of("send to 7: \n") : List.of())
-          .got(tick(after));
-      check.expect(pings, "PINGs in the stream").got(streamed().size());
-    }
+    add(8, State.ONLINE);
+    List<Effect> effects = ticks.until(20_000);
+    String[] did = {
+      "ping period 4000 ms, the last at t", "7 is in WAITS, 8 is ONLINE", "ticks up to t + 20000"
+    };
+    ticks.expectEvery(
+        4000, PING, effects, rule("the stream gets a PING every pingMillis").did(did));
+    var waiting = rule("a replica in WAITS gets a bare \\n at least every pingMillis").did(did);
+    ticks.expectEvery(4000, "send to 7: \n", effects, waiting);
+    var flood = rule("PINGs come at most twice as often as pingMillis asks").did(did);
+    ticks.expectNoFlood(4000, streamed().size(), flood);
   }
 
   @Test
-  @SeeHint(3)
   void nodeThatForwardsAStream_addsNoPing() {
+    startWithPingPeriod(NEVER);
     add(7, State.ONLINE);
-    tick(20_000);
+    ticks.until(20_000);
     rule("with a ping period of Long.MAX_VALUE, no PING is ever due")
-        .did("a replica with a sub-replica", "tick at t + 20000")
+        .did("a replica with a sub-replica", "ticks up to t + 20000")
         .expect(List.of())
         .got(streamed());
   }
@@ -127,16 +144,21 @@ class PrimaryTimersTest {
     String rule = "a replica in LOADS or ONLINE is dropped once its lag exceeds the timeout";
     for (State state : State.values()) {
       String did = "7 is in state " + state + ", with ackedMillis = t";
+      start(NEVER, 0);
       add(7, state);
-      expectDrop(false, 30_000, rule, TIMEOUT, did);
-      add(7, state);
-      expectDrop(state == State.LOADS || state == State.ONLINE, 30_001, rule, TIMEOUT, did);
+      expectDrop(false, 29_999, rule, TIMEOUT, did);
+      // A stalled handshake may time out on either side.
+      if (state != State.HANDSHAKE) {
+        boolean dropped = state == State.LOADS || state == State.ONLINE;
+        expectDrop(dropped, 30_000 + LATE_MILLIS, rule, TIMEOUT, did);
+      }
     }
   }
 
   @Test
   void replicaThatNeverAcknowledges_hasNoTimeout() {
     for (State state : List.of(State.LOADS, State.ONLINE)) {
+      start(NEVER, 0);
       add(7, state).isSilent = true;
       expectDrop(
           false,
@@ -150,36 +172,42 @@ class PrimaryTimersTest {
   @Test
   void keepalive_restartsTheTimeoutOnlyWhileLoading() {
     for (State state : State.values()) {
+      start(NEVER, 0);
       Replica replica = add(7, state);
       primary.heard(T + 5000, 7);
       var check =
-          rule("a keepalive moves ackedMillis forward, and only in state LOADS")
+          rule("a keepalive moves ackedMillis forward in LOADS, but not in ONLINE, and never back")
               .did("7 is in state " + state + ", with ackedMillis = t", "a keepalive at t + 5000");
-      long expected = state == State.LOADS ? 5000 : 0;
-      check.expect(expected, "ackedMillis - t").got(replica.ackedMillis - T);
-      primary.heard(T + 2000, 7);
-      check
-          .did("a keepalive that came at t + 2000")
-          .expect(expected, "ackedMillis - t")
-          .got(replica.ackedMillis - T);
-      check.expect(state).got(replica.state());
-      primary.closed(7);
+      // No timeout runs in the other states, so the time does not matter there.
+      if (state == State.LOADS || state == State.ONLINE) {
+        long expected = state == State.LOADS ? 5000 : 0;
+        check.expect(expected, "ackedMillis - t").got(replica.ackedMillis - T);
+        primary.heard(T + 2000, 7);
+        check
+            .did("a keepalive that came at t + 2000")
+            .expect(expected, "ackedMillis - t")
+            .got(replica.ackedMillis - T);
+      }
+      rule("a keepalive does not change a replica's state").expect(state).got(replica.state());
     }
   }
 
   @Test
   void outputBufferLimit_appliesToEveryReplicaThatPinsTheBacklog() {
-    primary.settings(settings(NEVER, 5000));
     String rule = "a replica from SNAPSHOT on is dropped once its unsent bytes exceed the limit";
     for (State state : State.values()) {
-      for (int unsent = 5000; unsent <= 5001; unsent++) {
+      for (int unsent : new int[] {4999, 5001}) {
+        start(NEVER, 5000);
         Replica replica = add(7, state);
         replica.isSilent = true;
         write(unsent);
-        String did =
-            "replica 7 is in state " + state + ", with isSilent, acked = 0, sent = " + replica.sent;
-        boolean dropped = replica.reads() && unsent > 5000;
-        expectDrop(dropped, 1, rule, "a limit of 5000 bytes", did, unsent + " bytes are written");
+        expectDrop(
+            replica.reads() && unsent > 5000,
+            LATE_MILLIS,
+            rule,
+            "a limit of 5000 bytes",
+            "replica 7 is in state " + state + ", with isSilent, acked = 0, sent = " + replica.sent,
+            unsent + " bytes are written");
       }
     }
   }
@@ -187,13 +215,13 @@ class PrimaryTimersTest {
   @Test
   void outputBufferLimit_isOffAtZero_andNeverBelowTheCapacity() {
     for (long limit : new long[] {0, 100}) {
-      primary.settings(settings(NEVER, limit));
-      for (int unsent = 1000; unsent <= 1001; unsent++) {
+      for (int unsent : new int[] {999, 1001}) {
+        start(NEVER, limit);
         add(7, State.ONLINE);
         write(unsent);
         expectDrop(
             limit > 0 && unsent > 1000,
-            1,
+            LATE_MILLIS,
             "a limit of 0 is no limit, and any other is raised to the backlog's capacity",
             "a limit of " + limit + " bytes, a capacity of 1000",
             "7 is ONLINE with " + unsent + " unsent bytes");
@@ -203,10 +231,12 @@ class PrimaryTimersTest {
 
   @Test
   void replicaThatBreaksBothRules_isDroppedOnce() {
-    primary.settings(settings(NEVER, 5000));
-    add(7, State.ONLINE);
+    start(NEVER, 5000);
+    add(7, State.ONLINE).ackedMillis = T - 31_000;
     write(3L * Backlog.BLOCK_BYTES);
-    String[] did = {TIMEOUT, "a limit of 5000 bytes", "7 is ONLINE with three unsent blocks"};
-    expectDrop(true, 30_001, "a replica is dropped at most once", did);
+    String[] did = {
+      TIMEOUT, "a limit of 5000 bytes", "7 is ONLINE with a lag of 31 s and three unsent blocks"
+    };
+    expectDrop(true, LATE_MILLIS, "a replica is dropped at most once", did);
   }
 }

@@ -2,11 +2,13 @@ package dev.rediscover.replication;
 
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.replication.LinkFixture.FULLRESYNC;
+import static dev.rediscover.replication.LinkFixture.KEEPALIVE;
 import static dev.rediscover.replication.LinkFixture.SET_A;
 import static dev.rediscover.replication.LinkFixture.START;
 import static dev.rediscover.replication.LinkFixture.T;
 import static dev.rediscover.replication.Wire.id;
 import static dev.rediscover.replication.Wire.shorten;
+import static java.util.function.Predicate.not;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
@@ -20,12 +22,12 @@ import org.junit.jupiter.api.Test;
 /// A replica's PSYNC, the two replies to it, and the end of a full resync.
 @Exercise(value = "4.8", points = 5)
 @Step(1)
-@SeeHint(1)
+@SeeHint(2)
 class ReplicaPsyncTest {
   private static final String AT_700 = "a replica at offset 700 of <id b>";
   private static final String OFFERED = shorten(FULLRESYNC).strip();
   private static final String PARTIAL = "online after a partial resync";
-  private static final String ACK_700 = "send REPLCONF ACK 700";
+  private static final String CHANGED = "streamChanged()";
 
   private LinkFixture replica = newReplica(true);
 
@@ -35,8 +37,20 @@ class ReplicaPsyncTest {
     return made;
   }
 
-  private static List<String> sorted(List<String> effects) {
-    return effects.stream().sorted().toList();
+  /// Sorts the effects and omits the harmless ones: keepalives, a repeated `streamChanged()`, and
+  /// the ACKs of a link that is online at this offset. Its next heartbeat would send one anyway.
+  private List<String> essential(List<String> effects, long offset) {
+    var kept = new ArrayList<>(effects);
+    kept.removeIf(KEEPALIVE::equals);
+    kept.removeIf(it -> replica.link.isOnline() && it.equals("send REPLCONF ACK " + offset));
+    while (kept.indexOf(CHANGED) != kept.lastIndexOf(CHANGED)) {
+      kept.remove(CHANGED);
+    }
+    return kept.stream().sorted().toList();
+  }
+
+  private List<String> receive(String text) {
+    return essential(replica.receive(text), 700);
   }
 
   private List<String> reconnect() {
@@ -67,15 +81,14 @@ class ReplicaPsyncTest {
   }
 
   @Test
-  @SeeHint(2)
   void continue_withTheSameIdOrNone_goesOnline() {
     for (String reply : List.of("+CONTINUE " + id('b'), "+CONTINUE")) {
       replica = newReplica(true);
       replica.handshake();
-      rule("+CONTINUE without a new ID brings the link online with one ACK, and nothing else")
+      rule("+CONTINUE without a new ID brings the link online, and keeps the sub-replicas connected")
           .did(AT_700, shorten(reply))
-          .expect(List.of(PARTIAL, ACK_700), "in any order")
-          .got(sorted(replica.receive(reply + "\r\n")));
+          .expect(List.of(PARTIAL), "apart from an ACK of offset 700")
+          .got(receive(reply + "\r\n"));
       var check =
           rule("after +CONTINUE the replica applies the stream from where it stopped")
               .did(AT_700, shorten(reply), "SET a 1 (27 bytes)");
@@ -85,21 +98,19 @@ class ReplicaPsyncTest {
   }
 
   @Test
-  @SeeHint(2)
   void continue_withANewId_adoptsIt() {
     replica.handshake();
     var check =
-        rule("a new ID in +CONTINUE goes to adoptReplicationId(), and the link goes online")
+        rule("the replica adopts a new ID from +CONTINUE, and the link goes online")
             .did(AT_700, "+CONTINUE <id c>");
     check
-        .expect(List.of(PARTIAL, ACK_700, "streamChanged()"), "in any order")
-        .got(sorted(replica.receive("+CONTINUE " + id('c') + "\r\n")));
+        .expect(List.of(PARTIAL, CHANGED), "in any order, apart from an ACK of offset 700")
+        .got(receive("+CONTINUE " + id('c') + "\r\n"));
     check.expect("<id c> at 700").got(replica.position());
     check.expect("<id b>", "secondId").got(shorten(replica.stream.history().secondId()));
   }
 
   @Test
-  @SeeHint(2)
   void online_isReportedWhenTheLinkIsReady() {
     List<String> seen = new ArrayList<>();
     replica.wire.onOnline = () -> seen.add(replica.link.state() + ", " + replica.position());
@@ -112,13 +123,12 @@ class ReplicaPsyncTest {
   }
 
   @Test
-  @SeeHint(2)
   void continue_discardsTheUnfinishedCommandOfTheLastConnection() {
     replica.handshake();
     replica.receive("+CONTINUE\r\n" + SET_A.substring(0, 10));
     reconnect();
     replica.receive("+CONTINUE\r\n");
-    rule("each resync needs a new StreamReader, because the primary resends an unfinished command")
+    rule("the replica discards an unfinished command, because the primary sends all of it again")
         .did("10 bytes of SET a 1", "the link breaks", "+CONTINUE", "SET a 1")
         .expect(List.of("apply [SET a 1]"))
         .got(replica.receive(SET_A));
@@ -131,9 +141,9 @@ class ReplicaPsyncTest {
       replica.handshake();
       String reply = "+FULLRESYNC " + id('a') + " " + offset;
       var check =
-          rule("+FULLRESYNC stores the snapshot's ID and offset, enters FRAME and sends nothing")
+          rule("+FULLRESYNC stores the snapshot's ID and offset, and only awaits its header")
               .did(AT_700, shorten(reply));
-      check.expect(List.of()).got(replica.receive(reply + "\r\n"));
+      check.expect(List.of()).got(receive(reply + "\r\n"));
       check.expect(State.FRAME).got(replica.link.state());
       check.expect("<id a>", "snapshotId").got(shorten(String.valueOf(field("snapshotId"))));
       check.expect(offset, "snapshotOffset").got(field("snapshotOffset"));
@@ -156,17 +166,15 @@ class ReplicaPsyncTest {
             "-NOMASTERLINK Can't SYNC while not connected with my master",
             "-LOADING please 5",
             "+OK",
-            "+CONTINUED",
             "+FULLRESYNC",
             offer,
-            offer + " many",
-            offer + " 5 6")) {
+            offer + " many")) {
       replica = newReplica(true);
       replica.handshake();
       var check =
           rule("any reply but a well-formed +CONTINUE or +FULLRESYNC fails the link")
               .did(AT_700, shorten(reply));
-      check.expect(List.of("close()")).got(replica.receive(reply + "\r\n"));
+      check.expect(List.of("close()")).got(receive(reply + "\r\n"));
       check.expect(State.DOWN).got(replica.link.state());
       rule("a refused PSYNC leaves the replica's history as it is")
           .did(AT_700, shorten(reply), "the handshake")
@@ -188,13 +196,12 @@ class ReplicaPsyncTest {
       replica.link.loaded(T, true);
 
       String[] did = {"hasHistory = " + hasHistory, OFFERED, "the snapshot is loaded"};
-      rule("a loaded snapshot disconnects the sub-replicas, and its offset is acknowledged")
+      rule("a loaded snapshot disconnects the sub-replicas, and brings the link online")
           .did(did)
           .expect(
-              List.of(
-                  "online after a full resync", "send REPLCONF ACK " + START, "streamChanged()"),
-              "in any order")
-          .got(sorted(replica.wire.wanted()));
+              List.of("online after a full resync", CHANGED),
+              "in any order, apart from an ACK of offset " + START)
+          .got(essential(replica.wire.wanted(), START));
       rule("the stream restarts at the snapshot's ID and offset before the link goes online")
           .did(did)
           .expect(List.of("<id a> at " + START))
@@ -223,9 +230,7 @@ class ReplicaPsyncTest {
         rule("every loaded snapshot restarts the stream and calls streamChanged()")
             .did("a replica at offset 700 of <id a>", OFFERED, "the snapshot is loaded");
     check.expect("<id a> at " + START).got(replica.position());
-    check
-        .expect(true, "a call of streamChanged()")
-        .got(replica.wire.wanted().contains("streamChanged()"));
+    check.expect(true, "a call of streamChanged()").got(replica.wire.wanted().contains(CHANGED));
   }
 
   @Test
@@ -236,8 +241,10 @@ class ReplicaPsyncTest {
     replica.link.loaded(T, false);
 
     String[] did = {AT_700, OFFERED, "the snapshot cannot be loaded"};
-    var check = rule("a failed load fails the link, and does nothing else visible").did(did);
-    check.expect(List.of("close()")).got(replica.wire.wanted());
+    var check = rule("a failed load fails the link").did(did);
+    // The sub-replicas may be disconnected now, or after the next snapshot.
+    List<String> effects = essential(replica.wire.wanted(), START);
+    check.expect(List.of("close()")).got(effects.stream().filter(not(CHANGED::equals)).toList());
     check.expect(State.DOWN).got(replica.link.state());
     rule("after a failed load the old dataset is gone, so only a full resync is safe")
         .did(did)

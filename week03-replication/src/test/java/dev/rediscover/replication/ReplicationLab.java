@@ -24,9 +24,9 @@ final class ReplicationLab {
 
   private static Map<String, Supplier<Scenario>> scenarios(LongAdder trees) {
     Map<String, Supplier<Scenario>> all = new LinkedHashMap<>();
-    all.put("replication", ReplicationScenario::new);
-    all.put("trees", () -> new TopologyScenario(trees));
-    all.put("failover", () -> new FailoverScenario(Choice.MOST_ADVANCED));
+    all.put("replication", () -> new ReplicationScenario(Timers.OWN));
+    all.put("trees", () -> new TopologyScenario(Timers.OWN, trees));
+    all.put("failover", () -> new FailoverScenario(Timers.OWN, Choice.MOST_ADVANCED));
     return all;
   }
 
@@ -57,7 +57,7 @@ final class ReplicationLab {
     System.out.println("|---|---:|");
     for (Choice choice : Choice.values()) {
       KillRate rate =
-          Simulation.of(() -> new FailoverScenario(choice))
+          Simulation.of(() -> new FailoverScenario(Timers.OWN, choice))
               .seeds(1, seeds)
               .killRate(Integer.MAX_VALUE);
       System.out.printf(

@@ -24,7 +24,11 @@ final class ReplicationScenario implements Scenario {
   private static final String BOUNDED =
       "the backlog shrinks to its capacity once all replicas have caught up";
 
-  private final Cluster cluster = new Cluster();
+  private final Cluster cluster;
+
+  ReplicationScenario(Timers timers) {
+    cluster = new Cluster(timers);
+  }
 
   @Override
   public String name() {

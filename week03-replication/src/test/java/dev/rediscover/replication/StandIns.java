@@ -46,7 +46,8 @@ public final class StandIns {
     return subject;
   }
 
-  private static <T, P> T replace(T subject, Class<P> type, UnaryOperator<P> standIn) {
+  /// Replaces the handlers of a [Primary] or [ReplicaLink], if it has any.
+  static <T, P> T replace(T subject, Class<P> type, UnaryOperator<P> standIn) {
     StarterField.of(subject, "protocol")
         .ifPresent(field -> field.set(standIn.apply(type.cast(field.get()))));
     return subject;
@@ -75,6 +76,10 @@ public final class StandIns {
       super(own.link, own.stream, own.effects);
     }
 
+    Object get(String field) {
+      return StarterField.of(link, field).orElseThrow().get();
+    }
+
     void set(String field, Object value) {
       StarterField.of(link, field).orElseThrow().set(value);
     }
@@ -96,8 +101,6 @@ public final class StandIns {
   }
 
   private static final class ReplicaWithoutPsync extends ReplicaWithoutTimers {
-    private String[] lastReply = {};
-
     ReplicaWithoutPsync(ReplicaProtocol own) {
       super(own);
     }
@@ -116,7 +119,9 @@ public final class StandIns {
       if (reply.startsWith("+CONTINUE ")) {
         call(link, "takeOver", reply.split(" ", -1)[1]);
       } else if (reply.matches("\\+FULLRESYNC \\w+ \\d+")) {
-        lastReply = reply.split(" ", -1);
+        String[] words = reply.split(" ", -1);
+        set("snapshotId", words[1]);
+        set("snapshotOffset", Long.parseLong(words[2]));
         set("state", State.FRAME);
       } else {
         throw new IllegalArgumentException(reply);
@@ -125,7 +130,7 @@ public final class StandIns {
 
     @Override
     void onSnapshotLoaded(long nowMillis, boolean succeeded) {
-      stream.restart(lastReply[1], Long.parseLong(lastReply[2]));
+      stream.restart((String) get("snapshotId"), (long) get("snapshotOffset"));
       set("hasHistory", true);
       set("reader", new StreamReader());
       set("state", State.ONLINE);

@@ -30,13 +30,14 @@ final class TopologyScenario implements Scenario {
   private static final String PARTIAL =
       "after its first full resync, a node needs only partial resyncs";
 
-  private final Cluster cluster = new Cluster();
+  private final Cluster cluster;
   private Operator operator;
   private int nodes;
   private final LongAdder trees;
 
   /// @param trees counts them, of all runs
-  TopologyScenario(LongAdder trees) {
+  TopologyScenario(Timers timers, LongAdder trees) {
+    cluster = new Cluster(timers);
     this.trees = trees;
   }
 

@@ -1,0 +1,36 @@
+package dev.rediscover.replication;
+
+import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.Step;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// The [ClusterSimulations] on the reference's timers.
+@Exercise("4.8")
+@Step(4)
+@Timeout(300)
+@SeeHint(6)
+class ResyncSimulationTest {
+  private final ClusterSimulations simulations = new ClusterSimulations(Timers.REFERENCE);
+
+  @Test
+  void replicas_followWhateverHappens() {
+    simulations.checkConvergence();
+  }
+
+  @Test
+  void treesOfReplicas_areRearranged_withoutAnotherSnapshot() {
+    simulations.checkRearrangedTrees();
+  }
+
+  @Test
+  void failover_toTheMostAdvancedReplica_losesNothingThatWaitHasAcknowledged() {
+    simulations.checkSafeFailover();
+  }
+
+  @Test
+  void failover_toTheLeastAdvancedReplica_losesWhatWaitHasAcknowledged() {
+    simulations.checkUnsafeFailover();
+  }
+}
