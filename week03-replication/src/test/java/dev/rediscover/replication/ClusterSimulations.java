@@ -13,12 +13,10 @@ import java.util.function.Supplier;
 ///
 /// A failure screen shows how to replay the run, and where its trace is. `-Dseeds=20000` sets the
 /// number of runs of each scenario.
-record ClusterSimulations(Timers timers) {
-  private static final long SEEDS = Long.getLong("seeds", 200);
-
-  private static void run(Supplier<Scenario> scenario) {
-    int threads = SEEDS > 1_000 ? 2 : 1;
-    Simulation.of(scenario).seeds(1, SEEDS).threads(threads).run();
+record ClusterSimulations(Timers timers, long defaultSeeds) {
+  private void run(Supplier<Scenario> scenario) {
+    long seeds = Long.getLong("seeds", defaultSeeds);
+    Simulation.of(scenario).seeds(1, seeds).threads(seeds > 1_000 ? 2 : 1).run();
   }
 
   void checkConvergence() {

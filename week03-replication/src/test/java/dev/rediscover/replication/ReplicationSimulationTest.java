@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 @SeeHint(5)
 class ReplicationSimulationTest {
-  private final ClusterSimulations simulations = new ClusterSimulations(Timers.OWN);
+  private final ClusterSimulations simulations = new ClusterSimulations(Timers.OWN, 500);
 
   @Test
   void replicas_followWhateverHappens() {

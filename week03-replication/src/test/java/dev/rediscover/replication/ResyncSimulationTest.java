@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 @SeeHint(6)
 class ResyncSimulationTest {
-  private final ClusterSimulations simulations = new ClusterSimulations(Timers.REFERENCE);
+  private final ClusterSimulations simulations = new ClusterSimulations(Timers.REFERENCE, 200);
 
   @Test
   void replicas_followWhateverHappens() {
