@@ -149,6 +149,11 @@ public final class Update {
         carry(file, merge + "^1", merge + "^2").ifPresent(restored::add);
       }
     }
+    for (String path : clone.modified(merge + "^1", merge)) {
+      if (path.matches(OWN_SOURCES) && restoreHelpers(path, merge)) {
+        restored.add(path);
+      }
+    }
     for (String path : withChangedImports(merge + "^1", merge)) {
       if (clone.isUntouchedSince(merge, path) && restoreImports(path, merge + "^1")) {
         restored.add(path);
@@ -184,6 +189,22 @@ public final class Update {
     clone.write(path, text);
     clone.stage(path);
     lines.add("  " + path + " keeps the imports that your code uses.");
+    return true;
+  }
+
+  private boolean restoreHelpers(String path, String merge) {
+    String base = read(MovedSource.given(path).replace(".java", "Base.java"));
+    if (base == null || !clone.isUntouchedSince(merge, path)) {
+      return false;
+    }
+    String merged = read(path);
+    String text = MovedHelpers.restore(merged, show(merge + "^1:" + path), base);
+    if (text.equals(merged)) {
+      return false;
+    }
+    clone.write(path, text);
+    clone.stage(path);
+    lines.add("  " + path + " keeps the private methods that your code calls.");
     return true;
   }
 

@@ -117,6 +117,23 @@ class CloneUpdateTest {
   }
 
   @Test
+  void debugPrintInAMethodThatHasMoved_stillCompiles() throws Exception {
+    Path clone = cloneAt("029e74a6b");
+    Path link =
+        clone.resolve(
+            "week03-replication/src/main/java/dev/rediscover/replication/ReplicaLink.java");
+    String print = " System.out.println(bytes);";
+    Files.writeString(
+        link, Files.readString(link).replaceFirst("void received\\(.*\\{", "$0" + print));
+
+    assertThat(update(clone)).contains("keeps the private methods that your code calls");
+
+    assertThat(link).content().contains(print, "extends ReplicaLinkBase");
+    assertWeeksCompile(clone);
+    assertNothingToRestore(clone);
+  }
+
+  @Test
   void unfinishedWorkOnReplacedExercises_isNotLost() throws Exception {
     Path clone = cloneAt("5f4f6251");
     String election = "week07-raft/src/main/java/dev/rediscover/raft/Election.java";
