@@ -1,12 +1,15 @@
 package dev.rediscover.lessons.cli;
 
+import dev.rediscover.lessons.Fingerprint;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -41,6 +44,31 @@ final class BuildRecord {
         && isOfThisFolder()
         && outputs().allMatch(BuildRecord::isBuilt)
         && sources().noneMatch(source -> hasChanged(source, file.toFile().lastModified()));
+  }
+
+  /// The source files that were written after the build began.
+  List<Path> changedFiles() {
+    long built = file.toFile().lastModified();
+    return sources()
+        .flatMap(source ->
+            Files.isRegularFile(source) ? Stream.of(source) : Fingerprint.files(source).stream())
+        .filter(source -> source.toFile().lastModified() > built)
+        .toList();
+  }
+
+  /// Records that the outputs match the sources of a cohort as they were at the given time.
+  void renew(String cohort, long millis) {
+    var properties = new Properties();
+    properties.putAll(values);
+    properties.put("cohort", cohort);
+    try {
+      try (var out = Files.newOutputStream(file)) {
+        properties.store(out, "");
+      }
+      Files.setLastModifiedTime(file, FileTime.fromMillis(millis));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// The class path of the tests, without the module's own classes.

@@ -22,6 +22,8 @@ import picocli.CommandLine.Spec;
 /// The subcommands that run the instructor's programs in `coursekit/workshop`.
 @NullMarked
 final class InstructorCommands {
+  private static final String WORKSHOP = "coursekit/workshop";
+
   private InstructorCommands() {}
 
   @Command(name = "handout", description = "Instructors: build a repository without solutions.")
@@ -58,7 +60,14 @@ final class InstructorCommands {
       Context.putIfGiven(options, "cohort", cohort);
       Context.putIfGiven(options, "handout.url", url);
       Context.putIfGiven(options, "handout.references", references);
-      return run(context, "handout", "handout.HandoutCommand", options);
+      int status = run(context, "handout", "handout.HandoutCommand", options);
+      Path root = context.catalog().root();
+      var workshop = new BuildRecord(root.resolve(WORKSHOP), "", false);
+      if (status == 0 && !cohort.isEmpty() && workshop.cohort().isEmpty()) {
+        var tools = new BuildRecord(root.resolve("coursekit/lessons"), "", false);
+        CohortBuild.finish(root, cohort, List.of(workshop, tools));
+      }
+      return status;
     }
   }
 
@@ -182,7 +191,7 @@ final class InstructorCommands {
   private static int run(Context context, String command, String main, Map<String, String> given) {
     context.requireReference(command);
     Path root = context.catalog().root();
-    Path workshop = root.resolve("coursekit/workshop");
+    Path workshop = root.resolve(WORKSHOP);
     Map<String, String> options = context.options();
     if (!LayerOptions.flags(options).isEmpty()) {
       throw new UsageError(

@@ -2,12 +2,14 @@ package dev.rediscover.lessons.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.FileBytes;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,26 @@ class BuildRecordTest {
       for (Path each : all.toList()) {
         Files.setLastModifiedTime(each, FileTime.fromMillis(10_000));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"prediction, true", "store, false"})
+  void newCohort_needsMavenOnlyIfOtherCodeHasChanged(String edited, boolean isCurrent) {
+    FileBytes.write(root.resolve("pom.xml"), "");
+    FileBytes.write(root.resolve("tools/src/main/resources/hashes.txt"), "new");
+    FileBytes.write(
+        root.resolve("tools/src/main/java/" + edited + "/Q.java"),
+        "package " + edited + "; class Q {}");
+
+    CohortBuild.finish(root, "autumn-27", List.of(new BuildRecord(module, "", false)));
+
+    var record = new BuildRecord(module, "", false);
+    assertThat(record.isCurrent()).isEqualTo(isCurrent);
+    assertThat(record.cohort()).isEqualTo(isCurrent ? "autumn-27" : "");
+    if (isCurrent) {
+      assertThat(root.resolve("tools/target/classes/hashes.txt")).hasContent("new");
+      assertThat(root.resolve("tools/target/classes/prediction/Q.class")).exists();
     }
   }
 
