@@ -14,11 +14,18 @@ let timer;
 
 const load = async file => (await fetch(withBase(file), {cache: 'no-store'})).json();
 
-const weeks = computed(() => modules.value.map(module => {
-  const rows = module.exercises.map(exercise => ({state: 'not started', ...exercise, ...known.value.get(exercise.id)}));
+function totals(rows) {
   const done = rows.filter(({state}) => state === 'done');
   const sum = list => list.reduce((total, {points}) => total + points, 0);
-  return {...module, rows, done: done.length, points: sum(done), pointsMax: sum(rows)};
+  return {done: done.length, count: rows.length, points: sum(done), pointsMax: sum(rows)};
+}
+
+const weeks = computed(() => modules.value.map(module => {
+  const rows = module.exercises.map(exercise => ({state: 'not started', ...exercise, ...known.value.get(exercise.id)}));
+  const core = rows.filter(({optional}) => !optional);
+  // The optional stages are a section of their own.
+  const counted = core.length > 0 ? core : rows;
+  return {...module, rows, ...totals(counted), extra: totals(rows.filter(row => !counted.includes(row)))};
 }));
 const next = computed(() => nextExercise(weeks.value));
 
@@ -77,7 +84,10 @@ onUnmounted(() => clearTimeout(timer));
   <p v-if="next" class="next">Next: <a :href="withBase(next.link)">{{ next.title }}</a></p>
   <section v-for="week in weeks" :key="week.link">
     <h2><a :href="withBase(week.link)">{{ week.title }}</a></h2>
-    <p>{{ week.done }} of {{ week.rows.length }} exercises, {{ week.points }} of {{ week.pointsMax }} points</p>
+    <p>
+      {{ week.done }} of {{ week.count }} exercises, {{ week.points }} of {{ week.pointsMax }}
+      points<template v-if="week.extra.pointsMax">, optional {{ week.extra.points }} of {{ week.extra.pointsMax }}</template>
+    </p>
     <progress :value="week.points" :max="week.pointsMax" :aria-label="week.title"></progress>
     <template v-for="group in new Set(week.rows.map(row => row.group))" :key="group">
       <h3 v-if="group">{{ group }} <small class="optional">optional</small></h3>

@@ -59,6 +59,7 @@ public final class BoardListener implements TestExecutionListener {
 
   private final Path folder;
   private final ClassPoints classPoints;
+  private final AdvisoryChecks advisory;
   private TestPlan plan;
   private ExitWatch exits;
   private SignOfLife signs;
@@ -79,6 +80,7 @@ public final class BoardListener implements TestExecutionListener {
   public BoardListener(Path folder) {
     this.folder = folder;
     classPoints = ClassPoints.beside(folder);
+    advisory = AdvisoryChecks.beside(folder);
     JQWIK.setLevel(Level.WARNING);
     SHRINKER.setLevel(Level.SEVERE);
   }
@@ -98,6 +100,9 @@ public final class BoardListener implements TestExecutionListener {
     skipped = 0;
     Patience.renew();
     Explanations.clear();
+    if (showsProgress()) {
+      AdviceExtension.use(advisory);
+    }
     started.getRoots().forEach(this::collect);
     graderNotes =
         showsProgress() ? GraderNotes.start(folder) : CompletableFuture.completedFuture(List.of());
@@ -113,7 +118,7 @@ public final class BoardListener implements TestExecutionListener {
   private void collect(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
       boolean isRetired = new RetiredExercises(folder).hasTest(source.getClassName());
-      var check = new CheckResult(source, test.getDisplayName(), isRetired, classPoints);
+      var check = new CheckResult(source, test.getDisplayName(), isRetired, classPoints, advisory);
       checks.put(test.getUniqueId(), check);
       return;
     }
@@ -206,7 +211,7 @@ public final class BoardListener implements TestExecutionListener {
     for (CheckResult check : affected) {
       boolean templateEnded = test.isContainer() && ok && check.outcome() != Outcome.NOT_RUN;
       if (!templateEnded) {
-        check.ended(how, test.isTest() ? test.getDisplayName() : "");
+        check.ended(AdviceExtension.original(how), test.isTest() ? test.getDisplayName() : "");
       }
     }
     count(test, how, affected);
@@ -261,6 +266,9 @@ public final class BoardListener implements TestExecutionListener {
   public synchronized void testPlanExecutionFinished(TestPlan finished) {
     exits.close();
     signs.close();
+    if (showsProgress()) {
+      AdviceExtension.use(AdvisoryChecks.NONE);
+    }
     CheckResult printed = screen.finish().orElse(null);
     if (checks.isEmpty() || isSilent()) {
       return;

@@ -20,6 +20,9 @@ public record ClassPoints(Map<String, Entry> entries) {
   /// The content with which an instructor asks for the course's current list.
   public static final String CURRENT = "current";
 
+  /// The line with which an instructor requires the checks of a release, as a regular expression.
+  static final String REQUEST = "checks (" + CheckHistory.VERSION + ")";
+
   private static final Entry UNLISTED = new Entry(0, true);
 
   public record Entry(int points, boolean isOptional) {}
@@ -47,9 +50,11 @@ public record ClassPoints(Map<String, Entry> entries) {
       if (line.matches("\\S+ \\d{1,4} (core|optional)")) {
         String[] words = line.split(" ", -1);
         entries.put(words[0], new Entry(Integer.parseInt(words[1]), words[2].equals("optional")));
-      } else if (!line.matches("#.*||" + CURRENT)) {
+      } else if (!line.matches("#.*||" + CURRENT + "|" + REQUEST)) {
         throw new IllegalArgumentException(
-            FILE + ": expected `current` or a line such as `1.1 2 core`, but found " + line);
+            FILE
+                + ": expected `current`, `checks VERSION` or a line such as `1.1 2 core`, but found "
+                + line);
       }
     }
     return new ClassPoints(entries);

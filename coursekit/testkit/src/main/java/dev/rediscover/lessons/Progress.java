@@ -31,10 +31,27 @@ import java.util.function.UnaryOperator;
 /// @param retired the results of the [RetiredExercises]; a pass there also counts as done
 public record Progress(Map<String, Result> results, Set<String> stale, Map<String, Result> retired)
     implements RetiredExercises.Results {
-  /// @param done whether all its checks passed
+  private static final String ADVICE = " advice";
+
+  /// @param done whether all its required checks passed
   /// @param points what that earned
   /// @param code the fingerprint of the code that was tested
-  public record Result(boolean done, int points, String code) {}
+  /// @param hasAdvice whether it is done although one of the [AdvisoryChecks] did not pass
+  public record Result(boolean done, int points, String code, boolean hasAdvice) {
+    /// A result without advice.
+    public Result(boolean done, int points, String code) {
+      this(done, points, code, false);
+    }
+
+    private static Result of(ExerciseResult tested, String code) {
+      boolean isDone = tested.state() == ExerciseResult.State.DONE;
+      return new Result(isDone, tested.earned(), code, tested.hasAdvice());
+    }
+
+    private String line(String id, String state) {
+      return id + " " + state + " " + points + " " + code + (hasAdvice ? ADVICE : "");
+    }
+  }
 
   /// Progress without stale results.
   public Progress(Map<String, Result> results) {
@@ -63,12 +80,17 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     var old = new RetiredExercises(module);
     for (String line : StateFile.RESULTS.read(module, options)) {
       String[] words = line.split(" ");
-      if (words.length == 4 && words[2].matches("\\d{1,6}")) {
+      // Once the class requires every check, a result with advice has to be tested again.
+      boolean hasAdvice =
+          line.endsWith(ADVICE)
+              && AdvisoryChecks.beside(module).hasAny(ExerciseId.exercise(words[0]));
+      if (words.length == (hasAdvice ? 5 : 4) && words[2].matches("\\d{1,6}")) {
         boolean passed = words[1].equals("done") || words[1].equals("stale");
         old.carryOver(words[0], passed, words[3])
             .ifPresent(code ->
                 (RetiredExercises.isFingerprint(code) ? retired : results)
-                    .put(words[0], new Result(passed, Integer.parseInt(words[2]), code)));
+                    .put(
+                        words[0], new Result(passed, Integer.parseInt(words[2]), code, hasAdvice)));
       }
     }
     return results.isEmpty() && retired.isEmpty()
@@ -86,8 +108,7 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     var retired = new HashMap<>(before.retired());
     for (ExerciseResult exercise : tested) {
       if (exercise.state() != ExerciseResult.State.NOT_RUN) {
-        boolean isDone = exercise.state() == ExerciseResult.State.DONE;
-        retired.put(exercise.id(), new Result(isDone, exercise.earned(), fingerprint));
+        retired.put(exercise.id(), Result.of(exercise, fingerprint));
       }
     }
     new Progress(before.results(), before.stale(), retired).write(module);
@@ -103,7 +124,7 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
       if (result.done && code.isStale(id, result.code)) {
         changed.add(id);
       } else if (result.done && mayAdopt && code.isWritten(id)) {
-        all.put(id, new Result(true, result.points, code.fingerprint(id, "")));
+        all.put(id, new Result(true, result.points, code.fingerprint(id, ""), result.hasAdvice));
       } else if (!result.done && !ProjectTrack.isStage(id) && code.isUntouched(id)) {
         // It would hide a solution that arrives later from another computer.
         all.remove(id);
@@ -163,10 +184,13 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
       }
       boolean done = exercise.state() == ExerciseResult.State.DONE;
       if (whole.contains(exercise.id())) {
-        all.put(exercise.id(), new Result(done, exercise.earned(), code.apply(exercise.id())));
+        all.put(exercise.id(), Result.of(exercise, code.apply(exercise.id())));
       } else if (!done) {
         // A part of it is red: so is the whole, whatever it was before.
         all.put(exercise.id(), new Result(false, 0, code.apply(exercise.id())));
+      } else if (exercise.hasAdvice() && hasPassed(exercise.id())) {
+        all.computeIfPresent(
+            exercise.id(), (_, last) -> new Result(true, last.points, last.code, true));
       }
     }
     return replacedBy(all);
@@ -188,7 +212,8 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
           && exercise.state() == ExerciseResult.State.DONE
           && steps.stream().allMatch(this::isDone)) {
         String tested = code.apply(exercise.id());
-        all.put(exercise.id(), new Result(true, module.pointsOf(exercise), tested));
+        boolean hasAdvice = steps.stream().anyMatch(this::hasAdvice);
+        all.put(exercise.id(), new Result(true, module.pointsOf(exercise), tested, hasAdvice));
       }
     }
     return replacedBy(all);
@@ -203,13 +228,12 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     var lines = new ArrayList<String>();
     results.forEach((id, result) -> {
       String state = isStale(id) ? "stale" : result.done ? "done" : "open";
-      lines.add(id + " " + state + " " + result.points + " " + result.code);
+      lines.add(result.line(id, state));
     });
     // The book takes the last line of an ID, so a retired pass comes last and a failure first.
     new TreeMap<>(retired)
         .forEach((id, result) -> {
-          String line =
-              id + (result.done ? " done " : " open ") + result.points + " " + result.code;
+          String line = result.line(id, result.done ? "done" : "open");
           lines.add(result.done ? lines.size() : 0, line);
         });
     if (!lines.equals(StateFile.RESULTS.read(module, options))) {
@@ -240,6 +264,11 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     return result != null && result.done && !isStale(id);
   }
 
+  /// Whether an exercise or step passes, but not all of its [AdvisoryChecks].
+  public boolean hasAdvice(String id) {
+    return hasPassed(id) && results.containsKey(id) && results.get(id).hasAdvice;
+  }
+
   /// Whether an exercise or step passed with code that has changed since.
   public boolean isStale(String id) {
     return stale.contains(results.containsKey(id) ? id : ExerciseId.exercise(id));
@@ -250,7 +279,7 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     if (hasRetiredPass(id) && !hasPassed(id)) {
       return " (retired version)";
     }
-    return isStale(id) ? " (stale)" : "";
+    return isStale(id) ? " (stale)" : hasAdvice(id) ? " (advice)" : "";
   }
 
   public int points() {

@@ -96,17 +96,22 @@ final class BoardCommand implements Callable<Integer> {
         module.equals(catalog.project())
             ? projectTitle(week, ProjectServer.of(module, options))
             : week == 0 ? unnumberedTitle(module) : syllabus.title(week);
-    long done = ids.stream().filter(progress::isDone).count();
+    List<String> optional = ids.stream().filter(syllabus::isOptional).toList();
+    List<String> core = ids.stream().filter(id -> !optional.contains(id)).toList();
     long stale = ids.stream().filter(progress::isStale).count();
     System.out.println(
-        String.format(Locale.ROOT, "%-60s %2d of %2d done", title, done, ids.size())
+        String.format(
+                Locale.ROOT, "%-46s %2d of %2d done", title, done(core, progress), core.size())
+            + (optional.isEmpty()
+                ? ""
+                : ", optional " + done(optional, progress) + " of " + optional.size())
             + (stale == 0 ? "" : ", " + stale + " stale"));
     if (isExpanded) {
       for (String id : ids) {
         String name = id + " " + catalog.lesson(module).of(id).title();
-        String optional = syllabus.isOptional(id) ? " (optional)" : "";
+        String mark = optional.contains(id) ? " (optional)" : "";
         System.out.println(
-            (progress.isDone(id) ? "  [x] " : "  [ ] ") + name + optional + progress.note(id));
+            (progress.isDone(id) ? "  [x] " : "  [ ] ") + name + mark + progress.note(id));
         for (String step : catalog.lesson(module).stepsOf(id)) {
           String box = progress.isDone(step) ? "      [x] " : "      [ ] ";
           System.out.println(
@@ -114,6 +119,10 @@ final class BoardCommand implements Callable<Integer> {
         }
       }
     }
+  }
+
+  private static long done(List<String> ids, Progress progress) {
+    return ids.stream().filter(progress::isDone).count();
   }
 
   private String unnumberedTitle(Path module) {

@@ -104,7 +104,7 @@ public final class LearnerClasses {
     Map<String, Progress.Result> results = Progress.read(week, Map.of()).retired();
     for (String id : old.served()) {
       Progress.Result last = results.get(id);
-      if (last != null && !last.done()) {
+      if (last != null && (!last.done() || last.hasAdvice())) {
         failedRetired.add(id);
       } else {
         retired.put(id, last == null ? ExerciseState.UNTESTED : ExerciseState.PASSED);

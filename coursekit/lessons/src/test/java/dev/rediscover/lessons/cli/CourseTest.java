@@ -74,7 +74,7 @@ class CourseTest {
     CoursePages.record(root.resolve("week03-replication"), 100, "4.0", "3.0", "4.0");
     assertThat(run(0, "board"))
         .contains("[x] 4.0 ", "[ ] 4.1 ", "Week 1", "next: 4.1")
-        .containsPattern("Week 3.* 1 of \\d+ done")
+        .containsPattern("Week 3.* 1 of +\\d+ done, optional 0 of \\d+")
         .doesNotContain("] 3.0 ");
     assertThat(run(0, "board week3")).contains("[x] 3.0 ").doesNotContain("Week 1");
   }

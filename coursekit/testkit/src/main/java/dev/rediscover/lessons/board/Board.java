@@ -91,21 +91,15 @@ public final class Board {
     if (!lines.isEmpty()) {
       lines.add("");
     }
-    List<ExerciseResult> done =
+    List<String> done =
         run.numbered().stream()
             .filter(each -> around.progress().hasPoints(each.id(), each.state()))
+            .map(ExerciseResult::id)
             .toList();
-    int points = done.stream().mapToInt(ExerciseResult::points).sum();
-    int pointsMax = run.numbered().stream().mapToInt(ExerciseResult::points).sum();
-    String score =
-        done.size()
-            + " of "
-            + run.numbered().size()
-            + " exercises, "
-            + points
-            + " of "
-            + pointsMax
-            + " points";
+    Map<String, Integer> points =
+        run.numbered().stream()
+            .collect(Collectors.toMap(ExerciseResult::id, ExerciseResult::points));
+    String score = new Totals(points, done::contains).text(syllabus);
     long notRun =
         run.numbered().stream()
             .filter(exercise -> exercise.state() == ExerciseResult.State.NOT_RUN)
@@ -122,6 +116,7 @@ public final class Board {
     lines.addAll(editedTests());
     lines.addAll(around.graderNotes());
     lines.addAll(skipped());
+    lines.addAll(AdviceNotes.of(run, story));
     lines.add("");
     lines.addAll(ProgressNotes.stale(around.progress()));
     List<String> ids = run.numbered().stream().map(ExerciseResult::id).toList();
@@ -137,6 +132,7 @@ public final class Board {
     lines.addAll(editedTests());
     lines.addAll(around.graderNotes());
     lines.addAll(skipped());
+    lines.addAll(AdviceNotes.of(run, story));
     lines.add("");
     lines.addAll(board.next());
     return lines;
@@ -146,7 +142,7 @@ public final class Board {
   private List<String> skipped() {
     var byReason =
         run.checks()
-            .filter(check -> check.outcome() == Outcome.SKIPPED)
+            .filter(check -> check.outcome() == Outcome.SKIPPED && check.advice().isEmpty())
             .collect(
                 Collectors.groupingBy(
                     CheckResult::reason, LinkedHashMap::new, Collectors.toList()));
@@ -249,6 +245,9 @@ public final class Board {
     var state = result.state();
     if (state == ExerciseResult.State.DONE && !around.module().isWhole(result)) {
       return "passes";
+    }
+    if (result.hasAdvice()) {
+      return "done, advice";
     }
     return state == ExerciseResult.State.WAITS ? state.word + " " + result.waitsFor() : state.word;
   }

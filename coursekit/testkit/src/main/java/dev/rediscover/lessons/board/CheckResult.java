@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.AdvisoryChecks;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.ClassPoints;
@@ -7,7 +8,6 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.TestMarks;
-import dev.rediscover.lessons.Told;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.TestKind;
 import java.util.List;
@@ -28,6 +28,9 @@ public final class CheckResult {
   public final TestKind kind;
   public final boolean isRetired;
 
+  /// For an advisory check, its result if it were required; otherwise null.
+  private final CheckResult asRequired;
+
   private boolean ran;
   private Outcome outcome = Outcome.NOT_RUN;
   private Throwable thrown;
@@ -47,6 +50,16 @@ public final class CheckResult {
 
   /// @param list overrides the points that the test states
   public CheckResult(MethodSource source, String displayName, boolean isRetired, ClassPoints list) {
+    this(source, displayName, isRetired, list, AdvisoryChecks.NONE);
+  }
+
+  /// @param advisory the checks whose failure counts as skipped, and is kept as [#advice]
+  public CheckResult(
+      MethodSource source,
+      String displayName,
+      boolean isRetired,
+      ClassPoints list,
+      AdvisoryChecks advisory) {
     this.isRetired = isRetired;
     className = source.getClassName();
     methodName = source.getMethodName();
@@ -56,6 +69,9 @@ public final class CheckResult {
     step = TestMarks.step(source);
     hint = TestMarks.hint(source);
     kind = TestKind.of(source.getJavaMethod());
+    boolean isAdvisory =
+        exercise.filter(id -> advisory.isAdvisory(id.value(), testName())).isPresent();
+    asRequired = isAdvisory ? new CheckResult(source, displayName, isRetired, list) : null;
   }
 
   private String title(String displayName) {
@@ -80,6 +96,14 @@ public final class CheckResult {
 
   /// Notes the end of the method or of one of its invocations; the first failure stays.
   public void ended(Throwable how, String displayName) {
+    if (asRequired != null) {
+      asRequired.ended(how, displayName);
+      if (advice().isPresent()) {
+        outcome = Outcome.SKIPPED;
+        ran = true;
+        return;
+      }
+    }
     Outcome now = Outcome.of(how);
     if (!ran || outcome == Outcome.PASSED || outcome == Outcome.SKIPPED) {
       outcome = now;
@@ -103,6 +127,15 @@ public final class CheckResult {
   /// Notes jqwik's smallest counterexample.
   public void sample(String text) {
     sample = text;
+    if (asRequired != null) {
+      asRequired.sample(text);
+    }
+  }
+
+  /// The result of an advisory check that has failed or reached a placeholder.
+  public Optional<CheckResult> advice() {
+    return Optional.ofNullable(asRequired)
+        .filter(check -> check.outcome.isFailure() || check.outcome == Outcome.NOT_DONE);
   }
 
   boolean isPending() {

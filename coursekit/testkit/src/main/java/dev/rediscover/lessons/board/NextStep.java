@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.ExerciseId;
@@ -16,7 +15,6 @@ import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -139,14 +137,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
   }
 
   private String soFar() {
-    String totals =
-        String.format(
-            Locale.ROOT,
-            "so far: %d of %d exercises, %d of %d points",
-            around.progress().done(),
-            around.module().exercises().size(),
-            around.progress().points(ClassPoints.beside(run.folder())),
-            around.module().points());
+    String totals = "so far: " + around.module().totals(around.progress()::isDone).text(syllabus);
     return around.earlier().isEmpty()
         ? totals
         : totals + " (" + around.earlier().size() + " not retested since your last edit)";

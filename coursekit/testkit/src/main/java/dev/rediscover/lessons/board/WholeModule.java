@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -110,8 +111,10 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
     return steps.keySet().stream().filter(id -> ExerciseId.exercise(id).equals(exercise)).toList();
   }
 
-  int points() {
-    return exercises.values().stream().mapToInt(Extent::points).sum();
+  Totals totals(Predicate<String> isDone) {
+    var points = new TreeMap<String, Integer>();
+    exercises.forEach((id, extent) -> points.put(id, extent.points()));
+    return new Totals(points, isDone);
   }
 
   /// The value that a run's own results are told by where this knows nothing.

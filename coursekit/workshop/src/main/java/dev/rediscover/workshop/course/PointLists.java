@@ -1,11 +1,15 @@
 package dev.rediscover.workshop.course;
 
+import dev.rediscover.lessons.AdvisoryChecks;
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +44,18 @@ public final class PointLists {
     return ownText(root).lines().map(String::strip).anyMatch(ClassPoints.CURRENT::equals);
   }
 
-  private static String ownText(Path root) {
+  /// The releases to grade by. A copy that records none may belong to a class of any release.
+  public static ClassReleases releases(Path root) {
+    return ClassReleases.parse(ownText(root));
+  }
+
+  /// The checks that only give advice when this copy grades.
+  public static AdvisoryChecks advisory(Path root) {
+    return new AdvisoryChecks(CheckHistory.COURSE, releases(root));
+  }
+
+  /// The content of the copy's [ClassPoints#FILE].
+  public static String ownText(Path root) {
     Path file = root.resolve(ClassPoints.FILE);
     return Files.exists(file) ? TextDecoder.read(file) : "";
   }
@@ -50,13 +65,33 @@ public final class PointLists {
     return ClassPoints.read(root.resolve(RELEASED));
   }
 
-  /// Tells the instructor if the grader falls back on the [#released] list.
+  /// Tells the instructor if the grader falls back on the [#released] list or on the first
+  /// release's checks.
   public static void printDefault(Path root) {
     if (chosen(root).isEmpty() && Files.exists(root.resolve(RELEASED))) {
       System.out.println(
           "Using the exercises and points of release 1.3.0."
               + " To choose the current ones, read docs/handout.md#exercises-and-points.");
     }
+    if (!ClassReleases.isRecordedIn(ownText(root))) {
+      advisoryNotice(releases(root)).ifPresent(System.out::println);
+    }
+  }
+
+  /// Says how to require the checks that are newer than a class, if there are any.
+  public static Optional<String> advisoryNotice(ClassReleases releases) {
+    String oldest = Collections.min(releases.byWeek(), CheckHistory.OLDEST_FIRST);
+    String current = CheckHistory.COURSE.current();
+    return oldest.equals(current)
+        ? Optional.empty()
+        : Optional.of(
+            "Checks that are newer than the class (release "
+                + oldest
+                + ") only give advice. To require them, add the line `checks "
+                + current
+                + "` to "
+                + ClassPoints.FILE
+                + ".");
   }
 
   /// The list of a new class. The points of a week's exercise follow its time estimate, and a
@@ -95,9 +130,10 @@ public final class PointLists {
   }
 
   /// The content of a [ClassPoints#FILE].
-  public static String text(ClassPoints list) {
+  public static String text(ClassPoints list, ClassReleases releases) {
     var text =
-        new StringBuilder("# Do not edit. See \"Exercises and points\" in docs/handout.md.\n");
+        new StringBuilder("# Before you edit, read \"Exercises and points\" in docs/handout.md.\n");
+    text.append(releases.text());
     list.entries()
         .forEach((id, entry) ->
             text.append(

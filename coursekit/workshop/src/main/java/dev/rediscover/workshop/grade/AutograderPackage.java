@@ -161,7 +161,8 @@ public final class AutograderPackage {
       }
     }
     add(course.root().resolve(RetiredExercises.POLICY));
-    String points = PointLists.text(PointLists.forGrading(course.root()));
+    String points =
+        PointLists.text(PointLists.forGrading(course.root()), PointLists.releases(course.root()));
     Files.writeString(target(course.root().resolve(ClassPoints.FILE)), points);
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));
     try (var bench = new Workbench(course, 1, Grade.LIST_SECONDS)) {

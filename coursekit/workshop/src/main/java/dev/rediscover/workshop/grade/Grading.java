@@ -5,6 +5,7 @@ import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.Records.Judged;
 import dev.rediscover.workshop.grade.Records.Tried;
@@ -44,6 +45,8 @@ final class Grading {
   private final Assignment assignment;
   private final Settings settings;
   private final Map<String, String> draws;
+  private final boolean isCohort;
+  private final AdvisoryGrading advisory;
   private final Path report;
   private final Records records;
   private final Progress progress;
@@ -66,7 +69,9 @@ final class Grading {
     this.module = module;
     this.bench = bench;
     this.settings = settings;
-    this.draws = draws;
+    advisory = new AdvisoryGrading(PointLists.advisory(module.root()), settings.partialPercent());
+    this.draws = advisory.properties(module, draws);
+    isCohort = !draws.isEmpty();
     this.report = report;
     this.records = new Records(report.resolve("records").resolve(assignment.recordsFolder(module)));
     this.progress = progress;
@@ -99,7 +104,7 @@ final class Grading {
         }
         progress.begins();
         try (var runner =
-            new VersionRunner(module, bench.tree(module), tests, court, !draws.isEmpty())) {
+            new VersionRunner(module, bench.tree(module), tests, court, isCohort)) {
           gradeAll(left(students), scoring(faults), Optional.of(runner), workers);
           // One at a time, because the other workers may have caused the failures.
           for (Student one : left(students)) {
@@ -133,7 +138,7 @@ final class Grading {
   }
 
   private Scoring scoring(Map<String, String> faults) {
-    return new Scoring(module, settings, assignment.title(module), tests, faults.keySet());
+    return new Scoring(module, settings, advisory, assignment.title(module), tests, faults.keySet());
   }
 
   private Court court(Path submissions) throws IOException {
@@ -141,7 +146,7 @@ final class Grading {
     Path classes = bench.testClasses(module);
     return module.isProject()
         ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
-        : new Court(module, tests.withRetired(), classes, settings.limits(), draws, hidden);
+        : new Court(module, advisory.inRunOrder(tests.withRetired()), classes, settings.limits(), draws, hidden);
   }
 
   /// @param runner absent if only the records may be used

@@ -39,15 +39,22 @@ final class RetiredGrading {
 
   /// The grade by the retired tests, if they ran and it counts instead of the current one.
   Optional<ExerciseGrade> better(
-      ExerciseGrade current, List<Listed> tests, Map<String, TestResult> results, double partial) {
-    List<TestResult> ran =
-        tests.stream().map(Listed::test).filter(results::containsKey).map(results::get).toList();
+      ExerciseGrade current,
+      List<Listed> tests,
+      Map<String, TestResult> results,
+      AdvisoryGrading scoring) {
+    List<TestResult> ran = ran(tests, results);
     if (ran.isEmpty()) {
       return Optional.empty();
     }
     boolean isStarted = current.state() != ExerciseGrade.State.NOT_STARTED;
-    return Optional.of(ExerciseGrade.of(current.exercise(), current.pointsMax(), ran, partial))
+    return Optional.of(scoring.grade(current.exercise(), current.pointsMax(), ran))
         .filter(old -> submission.counts(old.points(), current.points(), isStarted));
+  }
+
+  /// The results of those retired tests that applied to the submission.
+  static List<TestResult> ran(List<Listed> tests, Map<String, TestResult> results) {
+    return tests.stream().map(Listed::test).filter(results::containsKey).map(results::get).toList();
   }
 
   /// @param counted the exercises that have a [#better] grade

@@ -24,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 final class Scoring {
   private final CourseModule module;
   private final Settings settings;
+  private final AdvisoryGrading advisory;
   private final String title;
   private final GradedTests tests;
   private final Set<String> excluded;
@@ -33,11 +34,13 @@ final class Scoring {
   Scoring(
       CourseModule module,
       Settings settings,
+      AdvisoryGrading advisory,
       String title,
       GradedTests tests,
       Set<String> excluded) {
     this.module = module;
     this.settings = settings;
+    this.advisory = advisory;
     this.title = title;
     this.tests = tests;
     this.excluded = excluded;
@@ -69,6 +72,7 @@ final class Scoring {
     var exercises = new ArrayList<ExerciseGrade>();
     var retired = new RetiredGrading(module, sources.files());
     var counted = new ArrayList<String>();
+    var notes = new ArrayList<>(sources.notes());
     for (String id : tests.exercises().stream().filter(ids::contains).toList()) {
       List<String> counting = counting(id);
       if (!judged.problem().isEmpty() && !counting.isEmpty()) {
@@ -76,14 +80,15 @@ final class Scoring {
       } else {
         List<TestResult> own = counting.stream().map(results::get).toList();
         own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
-        var grade = ExerciseGrade.of(id, points(id), own, settings.partialPercent());
+        var grade = advisory.grade(id, points(id), own);
         List<Listed> old = tests.retired().getOrDefault(id, List.of());
-        var better = retired.better(grade, old, results, settings.partialPercent());
+        var better = retired.better(grade, old, results, advisory);
+        List<TestResult> judging = better.isEmpty() ? own : RetiredGrading.ran(old, results);
+        advisory.advice(better.orElse(grade), judging).ifPresent(notes::add);
         better.ifPresent(_ -> counted.add(id));
         exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken()));
       }
     }
-    var notes = new ArrayList<>(sources.notes());
     notes.addAll(judged.notes());
     notes.addAll(retired.notes(exercises, counted, sources.origin()));
     judged.broken().forEach(file -> notes.add(file.note()));

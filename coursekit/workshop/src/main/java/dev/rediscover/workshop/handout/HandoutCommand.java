@@ -1,6 +1,8 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
@@ -100,12 +102,13 @@ public final class HandoutCommand {
     previous.ifPresent(old -> requireSuccessor(old, settings));
     RetiredHandout retired = repository.retired(course);
     ClassPoints points = classPoints(repository, previous.isEmpty());
+    ClassReleases releases = classReleases(repository, previous, settings);
     if (!settings.cohort().equals(ownCohort)) {
       createCohort(settings.cohort());
     }
     retired.adopt(out);
 
-    Map<String, byte[]> files = HandoutFiles.of(course, settings, retired, points);
+    Map<String, byte[]> files = HandoutFiles.of(course, settings, retired, points, releases);
     UPDATER_SHIMS.stream().filter(path -> !repository.needsShim(path)).forEach(files::remove);
     List<String> leaks = new SolutionSearch(course).inFiles(files);
     if (!leaks.isEmpty()) {
@@ -118,7 +121,7 @@ public final class HandoutCommand {
           "With --references needed, the handout lacks ./course serve and the wrap-up sessions"
               + " that use it.");
     }
-    adopt(points);
+    adopt(points, releases);
     out.accept(
         repository.release(files, "Release " + settings.weeks())
             ? "Released " + settings.weeks() + " in " + target + ". Push it to your students."
@@ -138,16 +141,36 @@ public final class HandoutCommand {
         .orElseGet(() -> PointLists.released(root));
   }
 
+  /// The release with which the class first had each week, unless the instructor has asked for a
+  /// later one. A week that the class does not have yet gets this release.
+  private ClassReleases classReleases(
+      HandoutRepository repository, Optional<HandoutSettings> previous, HandoutSettings next) {
+    Path root = course.root();
+    String own = PointLists.ownText(root);
+    // Before its first handout, a running class has only the instructor's list.
+    boolean isRunning = previous.isPresent() || !ClassPoints.parse(own).entries().isEmpty();
+    int lastWeek = isRunning ? previous.orElse(next).week() : -1;
+    ClassReleases had =
+        previous.isPresent()
+            ? repository.releases(PointLists.released(root))
+            : PointLists.releases(root);
+    return ClassReleases.of(
+            week -> week <= lastWeek ? had.byWeek().get(week) : CheckHistory.COURSE.current())
+        .withRequestIn(own);
+  }
+
   /// Records the list in this copy, where the grader reads it.
-  private void adopt(ClassPoints points) {
+  private void adopt(ClassPoints points, ClassReleases releases) {
     Path root = course.root();
     if (!points.equals(PointLists.current(root))) {
       out.accept(
           "The class keeps the exercises and points that it began with."
               + " To choose the current ones, read docs/handout.md#exercises-and-points.");
     }
-    if (PointLists.asksForCurrent(root) || !PointLists.chosen(root).equals(Optional.of(points))) {
-      Texts.write(root.resolve(ClassPoints.FILE), PointLists.text(points));
+    PointLists.advisoryNotice(releases).ifPresent(out);
+    String text = PointLists.text(points, releases);
+    if (!PointLists.ownText(root).replace("\r\n", "\n").equals(text)) {
+      Texts.write(root.resolve(ClassPoints.FILE), text);
       out.accept(ClassPoints.FILE + " has changed. Commit it, and grade with this copy.");
     }
   }

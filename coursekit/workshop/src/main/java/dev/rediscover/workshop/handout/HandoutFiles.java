@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
@@ -84,10 +85,14 @@ final class HandoutFiles {
 
   /// The contents of all files by path. The course must have been compiled.
   static Map<String, byte[]> of(
-      Course course, HandoutSettings settings, RetiredHandout retired, ClassPoints points) {
+      Course course,
+      HandoutSettings settings,
+      RetiredHandout retired,
+      ClassPoints points,
+      ClassReleases releases) {
     var handout = new HandoutFiles(course, settings, retired);
     handout.collect();
-    handout.put(ClassPoints.FILE, PointLists.text(points));
+    handout.put(ClassPoints.FILE, PointLists.text(points, releases));
     handout.editPages(points);
     return handout.files;
   }

@@ -1,5 +1,8 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Unchecked;
@@ -15,6 +18,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// The git repository of a handout. It never receives an object from the course's repository.
@@ -25,6 +31,8 @@ import org.jspecify.annotations.NullMarked;
 record HandoutRepository(Path folder) {
   /// The last line of the message of every release.
   private static final String TRAILER = "Generated-by: rediscover-handout";
+
+  private static final Pattern VERSION = Pattern.compile("<version>(\\d[\\d.]*)</version>");
 
   /// The settings of the last release, or empty if the folder is ready for a first one.
   ///
@@ -48,9 +56,54 @@ record HandoutRepository(Path folder) {
 
   /// The text of a file in the last release, if it has that file.
   Optional<String> releasedText(String path) {
-    return lastRelease()
-        .filter(release -> !git(folder, "ls-tree", release, path).isEmpty())
-        .map(release -> git(folder, "show", release + ":" + path));
+    return lastRelease().flatMap(release -> textIn(release, path));
+  }
+
+  private Optional<String> textIn(String release, String path) {
+    return git(folder, "ls-tree", release, path).isEmpty()
+        ? Optional.empty()
+        : Optional.of(git(folder, "show", release + ":" + path));
+  }
+
+  /// For each released week, the version of the course whose checks the class must pass. Versions up
+  /// to 1.4.0 do not record it, so it is then the version that first released the week.
+  ///
+  /// @param older the list that marks a class which was running before its first handout
+  /// @throws IllegalArgumentException if the answer is in commits that the handout's clone lacks
+  ClassReleases releases(ClassPoints older) {
+    Optional<String> list = releasedText(ClassPoints.FILE).filter(ClassReleases::isRecordedIn);
+    if (list.isPresent()) {
+      return ClassReleases.parse(list.get());
+    }
+    if (git(folder, "rev-parse", "--is-shallow-repository").equals("true")) {
+      throw new IllegalArgumentException(
+          folder
+              + " lacks the history that shows which checks the class began with: run git fetch --unshallow there");
+    }
+    var byLastWeek = new TreeMap<Integer, String>();
+    for (String release : releaseCommits().reversed()) {
+      int week =
+          HandoutSettings.parse(git(folder, "show", release + ":" + HandoutLayout.PROPERTIES))
+              .week();
+      boolean wasRunning =
+          byLastWeek.isEmpty()
+              && textIn(release, ClassPoints.FILE)
+                  .map(ClassPoints::parse)
+                  .equals(Optional.of(older));
+      byLastWeek.putIfAbsent(week, wasRunning ? CheckHistory.COURSE.first() : versionOf(release));
+    }
+    return ClassReleases.of(week ->
+        byLastWeek.tailMap(week).values().stream()
+            .findFirst()
+            .orElse(CheckHistory.COURSE.current()));
+  }
+
+  private String versionOf(String release) {
+    Matcher version = VERSION.matcher(git(folder, "show", release + ":pom.xml"));
+    if (!version.find()) {
+      throw new IllegalArgumentException(folder + ": pom.xml has no version in commit " + release);
+    }
+    return version.group(1);
   }
 
   /// The retired exercises of the next release.
@@ -142,11 +195,16 @@ record HandoutRepository(Path folder) {
   }
 
   private Optional<String> lastRelease() {
+    return releaseCommits().stream().findFirst();
+  }
+
+  /// Newest first.
+  private List<String> releaseCommits() {
     return hasCommits()
         ? git(folder, "rev-list", "--topo-order", "--grep=^" + TRAILER + "$", "HEAD")
             .lines()
-            .findFirst()
-        : Optional.empty();
+            .toList()
+        : List.of();
   }
 
   /// Whether the folder is missing, empty, or a clone of an empty repository.

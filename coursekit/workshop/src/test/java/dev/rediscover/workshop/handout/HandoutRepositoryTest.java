@@ -3,6 +3,8 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Course;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,45 @@ class HandoutRepositoryTest {
             "")
         .forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
     return new HandoutRepository(folder).release(files, "Release week " + week);
+  }
+
+  @Test
+  void historyShowsWhichVersionFirstReleasedEachWeek(@TempDir Path shallow) {
+    ClassPoints older = ClassPoints.parse("1.1 3 core");
+    releaseWith("1.2.0", 2, "");
+    releaseWith("1.3.0", 2, "");
+    releaseWith("1.3.0", 3, "");
+    releaseWith("1.4.0", 5, "1.1 3 core");
+
+    assertThat(new HandoutRepository(folder).releases(older).byWeek())
+        .startsWith(
+            "1.2.0", "1.2.0", "1.2.0", "1.3.0", "1.4.0", "1.4.0", CheckHistory.COURSE.current());
+    new TestShell(shallow).git("clone", "--quiet", "--depth=1", folder.toUri().toString(), ".");
+    assertThatThrownBy(() -> new HandoutRepository(shallow).releases(older))
+        .hasMessageContaining("git fetch --unshallow");
+  }
+
+  @Test
+  void firstReleaseWithTheOlderPoints_isOfAClassThatWasAlreadyRunning() {
+    releaseWith("1.4.0", 1, "1.1 3 core");
+    releaseWith("1.4.0", 2, "1.1 3 core");
+
+    assertThat(new HandoutRepository(folder).releases(ClassPoints.parse("1.1 3 core")).byWeek())
+        .startsWith("1", "1", "1.4.0");
+  }
+
+  private void releaseWith(String version, int week, String points) {
+    var files = new TreeMap<String, byte[]>();
+    List.of("course", "serve", "compare").forEach(path -> files.put(path, new byte[0]));
+    Map.of(
+            HandoutLayout.PROPERTIES,
+            new HandoutSettings(week, "", "", true).text(),
+            ClassPoints.FILE,
+            points,
+            "pom.xml",
+            "<version>" + version + "</version>")
+        .forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
+    new HandoutRepository(folder).release(files, "Release week " + week);
   }
 
   @Test

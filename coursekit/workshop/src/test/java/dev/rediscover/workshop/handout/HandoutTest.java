@@ -4,6 +4,7 @@ import static dev.rediscover.workshop.handout.CourseCopy.ORIGINAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.HandoutLayout;
@@ -313,6 +314,7 @@ class HandoutTest {
     assertThat(ClassPoints.read(handout.resolve(ClassPoints.FILE)))
         .isEqualTo(PointLists.current(ORIGINAL))
         .isEqualTo(PointLists.forGrading(course.root()));
+    assertThat(PointLists.releases(handout).byWeek()).containsOnly(CheckHistory.COURSE.current());
   }
 
   @Test
@@ -372,7 +374,7 @@ class HandoutTest {
     shell.succeed(step("Run the tests"));
     shell.succeed(step("Show the board"));
     assertThat(Texts.read(summary))
-        .contains("1 of 15 exercises", "lru-cache", "p1.1")
+        .contains("1 of 7 exercises", "lru-cache", "p1.1")
         .doesNotContain("week02-ttl-lru", "was modified");
     Files.delete(student.resolve("week01-cache/target/board.json"));
     assertThat(shell.run(step("Show the board")).status()).as("without a board").isOne();

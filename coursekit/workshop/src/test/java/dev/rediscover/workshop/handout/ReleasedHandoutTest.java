@@ -2,7 +2,9 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.update.Update;
@@ -129,6 +131,9 @@ class ReleasedHandoutTest {
     assertThat(student.git("ls-files", "retired", "coursekit/retired")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
     assertThat(List.of(pointsIn(student.folder()), pointsIn(course.root()))).containsOnly(points);
+    assertThat(List.of(PointLists.releases(student.folder()), PointLists.releases(course.root())))
+        .containsOnly(
+            ClassReleases.of(each -> each <= week ? release : CheckHistory.COURSE.current()));
   }
 
   private static ClassPoints pointsIn(Path repository) {
@@ -158,11 +163,19 @@ class ReleasedHandoutTest {
     assertThat(chosen.points("7.2", 0)).isGreaterThan(2 * chosen.points("7.3", 0));
     assertThat(week.resolve("README.md")).content().contains("checkquorum.md) | optional |");
 
+    assertThat(PointLists.releases(handout).byWeek()).startsWith("1.3.0");
+
+    Texts.write(course.root().resolve(ClassPoints.FILE), "checks 1.4.0");
+    command.run(handout, "", "", "", "");
+
     // The next upgrade, in a fresh clone.
     forgetTheClass();
     command.run(handout, "8", "", "", "");
 
     assertThat(List.of(pointsIn(handout), pointsIn(course.root()))).containsOnly(chosen);
+    assertThat(List.of(PointLists.releases(handout), PointLists.releases(course.root())))
+        .containsOnly(
+            ClassReleases.of(each -> each <= 3 ? "1.4.0" : CheckHistory.COURSE.current()));
   }
 
   @Test

@@ -74,7 +74,7 @@ final class LearnerCopy {
     return Starter.of(new Marked("", all.lines(), open, List.of()));
   }
 
-  private void copy(Path folder) throws IOException {
+  void copy(Path folder) throws IOException {
     for (Path file : Fingerprint.files(folder)) {
       Path copy = root.resolve(COURSE.relativize(file));
       Files.createDirectories(copy.getParent());
