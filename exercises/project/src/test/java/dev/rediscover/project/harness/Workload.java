@@ -186,7 +186,8 @@ public final class Workload {
   }
 
   private String value() {
-    return " " + random.bytes(random.oneOf(List.of(0, 5, 20, 70, 400))) + "\r\nx\n";
+    String value = random.bytes(random.oneOf(List.of(0, 5, 20, 70, 400))) + "\r\nx";
+    return BoundaryValues.areSent() ? " " + value + "\n" : value;
   }
 
   private int ttl() {
