@@ -30,12 +30,13 @@ course=(
   "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
 )
 
-# These architecture and API tests compare the code with the manual.
+# These architecture and API tests compare the code with the manual. The proof of the checks reads
+# the last release from the history, which a copy lacks.
 step lint lint
   paths '*'
   runs lint_scripts
   tests workshop/compatibility RoomsTest ReleasedNamesTest LintTest CiStepsTest
-  proofs sync
+  proofs sync checks
 
 step java lint
   paths '*' '!docs' '!*.md'
@@ -62,7 +63,7 @@ step authoring course
 
 step grader course
   paths "${course[@]}" coursekit/{workshop,alike,grading.yaml}
-  tests coursekit/workshop
+  tests coursekit/workshop AdviceBoardTest
 
 step term-and-update journeys
   paths '*'
@@ -115,7 +116,7 @@ step acceptance acceptance
 step instructor-tools grading
   paths '*'
   tests {Autograder,Cheating,DebuggingHabits,MachineFailure,Court,GermanGrader,Orphans}Test
-  tests {Class,ClassPoints,Project,Retired,Week}GradingTest
+  tests {Advisory,Class,ClassPoints,Project,Retired,Week}GradingTest
   tests {DecompiledReference,Handout,ReferenceSimilarity,DesignLabs,Prove}Test
 
 step project-checks grading

@@ -33,6 +33,9 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
+        with:
+          # The lint stage compares the tests with those of the last release.
+          fetch-depth: 0
       - uses: actions/setup-java@v6
         with:
           distribution: temurin

@@ -92,7 +92,7 @@ class CiStepsTest {
   void everyModuleIsProved() throws Exception {
     List<String> proofs = query("printf '%s\\n' ${proofs_of[*]}");
 
-    assertThat(proofs).contains("sync", "lessons");
+    assertThat(proofs).contains("sync", "lessons", "checks");
     assertThat(Course.at(Repository.root()).withDesignLabs().taught())
         .allSatisfy(
             module -> assertThat(proofs).contains("red:" + module.key(), "order:" + module.key()));
