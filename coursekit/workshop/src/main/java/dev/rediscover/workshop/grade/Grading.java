@@ -103,8 +103,7 @@ final class Grading {
           court.startFaster(records.classList());
         }
         progress.begins();
-        try (var runner =
-            new VersionRunner(module, bench.tree(module), tests, court, isCohort)) {
+        try (var runner = new VersionRunner(module, bench.tree(module), tests, court, isCohort)) {
           gradeAll(left(students), scoring(faults), Optional.of(runner), workers);
           // One at a time, because the other workers may have caused the failures.
           for (Student one : left(students)) {
@@ -138,7 +137,8 @@ final class Grading {
   }
 
   private Scoring scoring(Map<String, String> faults) {
-    return new Scoring(module, settings, advisory, assignment.title(module), tests, faults.keySet());
+    return new Scoring(
+        module, settings, advisory, assignment.title(module), tests, faults.keySet());
   }
 
   private Court court(Path submissions) throws IOException {
@@ -146,7 +146,13 @@ final class Grading {
     Path classes = bench.testClasses(module);
     return module.isProject()
         ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
-        : new Court(module, advisory.inRunOrder(tests.withRetired()), classes, settings.limits(), draws, hidden);
+        : new Court(
+            module,
+            advisory.inRunOrder(tests.withRetired()),
+            classes,
+            settings.limits(),
+            draws,
+            hidden);
   }
 
   /// @param runner absent if only the records may be used

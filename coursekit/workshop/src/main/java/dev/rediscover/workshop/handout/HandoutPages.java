@@ -29,12 +29,7 @@ final class HandoutPages {
 
   /// The headings of the sections that need the solution source or the system design labs.
   private static final List<String> SOURCE_SECTIONS =
-      List.of(
-          "Skipping 3.4",
-          "Starting at a later week",
-          "Compare with the reference solution",
-          "System design labs",
-          "The design round");
+      List.of("Skipping 3.4", "Starting at a later week", "System design labs");
 
   /// Matches in a sentence, list item or table row that needs the solution source or a design.
   private static final Pattern NEEDS_SOURCE =

@@ -14,7 +14,7 @@ final class GeneratedStudent {
   private static final List<String> METHODS =
       List.of("void reset()", "void add(int by)", "boolean isFull()");
 
-  /// The solution of 1.1 lets the count overflow, which no test of the toy course notices.
+  /// The solution of 1.1 lets the count overflow, which only the upgraded course notices.
   private static final List<String> RIGHT =
       List.of(
           "count = 0;",
