@@ -6,8 +6,6 @@ import static dev.rediscover.store.Tables.slice;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Step;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -103,11 +101,11 @@ class KeyspaceMemoryTest {
     // The heap is not ours alone: the smallest of three differences is the least disturbed.
     for (int round = 0; round < 3 && (round == 0 || !isClose(counted, real)); round++) {
       Keyspace full = filled();
-      long with = heapInUse();
+      long with = Heap.inUse();
       counted = full.usedBytes();
       Reference.reachabilityFence(full);
       full = null;
-      real = with - heapInUse();
+      real = with - Heap.inUse();
     }
     long held = real;
     rule("usedBytes() is within 10 % of the real heap usage")
@@ -134,23 +132,5 @@ class KeyspaceMemoryTest {
       keyspace.put(Slice.of(key), Slice.of(value));
     }
     return keyspace;
-  }
-
-  private static long heapInUse() {
-    long least = Long.MAX_VALUE;
-    // The serial collector leaves dead objects in place, except in every fourth full collection.
-    for (int i = 0; i < 4; i++) {
-      System.gc();
-      least = Math.min(least, heapAfterCollection());
-    }
-    return least;
-  }
-
-  /// The current usage would include the allocation buffers that other threads have taken since.
-  private static long heapAfterCollection() {
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .filter(pool -> pool.getType() == MemoryType.HEAP)
-        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-        .sum();
   }
 }

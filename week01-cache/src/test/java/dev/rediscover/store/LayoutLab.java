@@ -89,7 +89,7 @@ public final class LayoutLab {
   }
 
   private static String measure(String layout) {
-    long before = heapInUse();
+    long before = Heap.inUse();
     Table table = table(layout);
     byte[] key = new byte[KEY_BYTES];
     byte[] value = new byte[VALUE_BYTES];
@@ -97,7 +97,7 @@ public final class LayoutLab {
       name(i, key);
       table.put(key, value);
     }
-    double heapPerKey = (heapInUse() - before) / (double) KEYS;
+    double heapPerKey = (Heap.inUse() - before) / (double) KEYS;
 
     var collections = new Collections();
     var random = new SplittableRandom(1);
@@ -145,14 +145,6 @@ public final class LayoutLab {
     key[1] = 'e';
     key[2] = 'y';
     key[3] = ':';
-  }
-
-  private static long heapInUse() {
-    for (int i = 0; i < 3; i++) {
-      System.gc();
-    }
-    Runtime runtime = Runtime.getRuntime();
-    return runtime.totalMemory() - runtime.freeMemory();
   }
 
   /// What the collectors did since this object was made.
