@@ -30,6 +30,20 @@ public final class Layout {
     return "  " + padded(label, LABEL) + String.join(blank, lines);
   }
 
+  /// A line of a page, wrapped between words, with a hanging indent for a list item. An indented
+  /// or aligned line is code or a diagram, and stays whole.
+  public static List<String> paragraph(String line) {
+    if (line.startsWith("  ") || isAligned(line)) {
+      return List.of(line);
+    }
+    String indent = line.startsWith("- ") ? "  " : "";
+    var lines = new ArrayList<String>();
+    for (String piece : wrap(line, WIDTH - indent.length())) {
+      lines.add(lines.isEmpty() ? piece : indent + piece);
+    }
+    return lines;
+  }
+
   /// Whether a line is aligned with spaces, as in a table, which wrapping would destroy.
   private static boolean isAligned(String line) {
     return line.strip().contains("  ");

@@ -136,11 +136,18 @@ final class WatchedWeek {
 
   /// The page folds a level's requirements, so that the learner does not see them early.
   private void showRequirements() {
-    Path page = module.resolve(lesson.of(ExerciseId.exercise(id)).place());
-    LessonPage.readOrEmpty(page).steps().stream()
+    page().steps().stream()
         .filter(level -> level.number() == ExerciseId.step(id))
-        .forEach(level -> Markdown.plainLines(level.requirements()).forEach(hands::say));
+        .forEach(level -> Markdown.plainLines(level.requirements()).forEach(this::sayWrapped));
     hands.say("");
+  }
+
+  private void sayWrapped(String line) {
+    Layout.paragraph(line).forEach(hands::say);
+  }
+
+  private LessonPage page() {
+    return LessonPage.readOrEmpty(module.resolve(lesson.of(ExerciseId.exercise(id)).place()));
   }
 
   /// The steps of the current exercise.
@@ -219,6 +226,14 @@ final class WatchedWeek {
       return;
     }
     String done = ExerciseId.exercise(id);
+    if (!page().section("Follow-ups").isEmpty()) {
+      // A drill ends with its follow-ups, and the next one starts a timer, so the learner moves on.
+      hands.say("✓ " + title(done) + " is done. Now answer its follow-ups aloud.");
+      hands.say(Layout.row("read", moduleName() + "/" + lesson.of(done).place() + "#follow-ups"));
+      hands.say(Layout.row("then", advice(done)));
+      idle();
+      return;
+    }
     List<String> open = ids.stream().filter(this::isOpen).filter(e -> !e.equals(done)).toList();
     Optional<String> next =
         syllabus
@@ -235,14 +250,16 @@ final class WatchedWeek {
       idle();
       return;
     }
-    String advice =
-        ProjectTrack.isStage(done) || HandoutLayout.isHandout(workspace.root())
-            ? "Remember to commit it."
-            : "Compare with the reference: " + CourseCommand.of("compare", done);
     advance(
         next.get(),
-        "✓ " + title(done) + " is done. " + advice,
+        "✓ " + title(done) + " is done. " + advice(done),
         syllabus.passedOver(done, next.get(), open));
+  }
+
+  private String advice(String done) {
+    return ProjectTrack.isStage(done) || HandoutLayout.isHandout(workspace.root())
+        ? "Remember to commit it."
+        : "Compare with the reference: " + CourseCommand.of("compare", done);
   }
 
   /// @param optional the exercises to offer beside the next one
@@ -324,7 +341,7 @@ final class WatchedWeek {
     if (next.isPresent()) {
       hintsShown.add(next.get());
       hands.say("");
-      next.get().lines().forEach(hands::say);
+      next.get().lines().forEach(this::sayWrapped);
     } else {
       String place = moduleName() + "/" + lesson.of(id).place();
       hands.say("That was the last hint. The lesson has more: " + place);

@@ -163,6 +163,68 @@ class WatchedWeekTest {
     assertThat(screen.runs).containsExactly("toy-store.1", "toy-store.1,toy-store.2");
   }
 
+  private void writeDrill(String id, String requirements, String hint) {
+    module = root.resolve("exercises");
+    ToyRepository.write(
+        module.resolve(id + ".md"),
+        String.format(
+            Locale.ROOT,
+            """
+            # A drill
+
+            ### Level 1
+
+            <details><summary>Requirements</summary>
+
+            %s
+
+            </details>
+
+            <details><summary>Hint 1</summary>
+
+            %s
+
+            </details>
+
+            Test: `./course test %s` (1 tests)
+
+            ## Follow-ups
+
+            Why?
+            """,
+            requirements,
+            hint,
+            id));
+  }
+
+  @Test
+  void requirementsAndHints_wrapBetweenWords_butCodeDoesNot() {
+    String code = "store.get(key); // returns" + " null".repeat(15);
+    writeDrill(
+        "toy-store",
+        "-" + " eleven".repeat(13) + "\n\n```java\n" + code + "\n```",
+        "hints ".repeat(15));
+    watched("toy-store").key('h');
+    assertThat(screen.lines)
+        .containsSequence("-" + " eleven".repeat(11), "  eleven eleven")
+        .contains("  " + code)
+        .containsSequence("hints ".repeat(13).strip(), "hints hints");
+  }
+
+  @Test
+  void finishedDrill_namesItsFollowUps_andWaitsForTheNextKey() {
+    writeDrill("toy-cache", "Cache values.", "Use a map.");
+    writeDrill("toy-store", "Store values.", "Use a map.");
+    WatchedWeek week = watched("toy-cache");
+    done.addAll(List.of("toy-cache.1", "toy-cache"));
+    week.ended(true);
+    assertThat(screen.lines).contains("  read      exercises/toy-cache.md#follow-ups");
+    assertThat(screen.runs).containsExactly("toy-cache.1");
+
+    week.key('n');
+    assertThat(screen.runs).containsExactly("toy-cache.1", "toy-store.1");
+  }
+
   @Test
   void level_selectsTheEarlierLevels_butAStepOnlyItself() {
     var selection = TestSelection.parse("", "toy-store.2,4.2.2");
