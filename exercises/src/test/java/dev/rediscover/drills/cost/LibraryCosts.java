@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.RandomAccess;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -28,6 +27,28 @@ final class LibraryCosts {
           "pollFirst",
           "pollFirstEntry");
 
+  /// The views that count their entries. A descending view of a `TreeMap` may be unbounded, and
+  /// then asks its map.
+  private static final Set<String> RANGE_VIEW =
+      Set.of(
+          "java.util.TreeMap$AscendingSubMap", "java.util.concurrent.ConcurrentSkipListMap$SubMap");
+
+  /// `copyOf` returns these as they are.
+  private static final Set<String> IMMUTABLE =
+      Set.of(
+          "java.util.ImmutableCollections$ListN",
+          "java.util.ImmutableCollections$SetN",
+          "java.util.ImmutableCollections$MapN");
+
+  /// Its front is the end of an array.
+  private static final Set<String> REVERSED = Set.of("java.util.ReverseOrderListView$Rand");
+
+  /// These may hide a set.
+  private static final Set<String> WRAPPER =
+      Set.of(
+          "java.util.Collections$UnmodifiableCollection",
+          "java.util.Collections$SynchronizedCollection");
+
   private LibraryCosts() {}
 
   /// The cost of a call that is about to run.
@@ -39,15 +60,22 @@ final class LibraryCosts {
     return switch (method) {
       case "arraycopy" -> (int) operands[4];
       case "copyOfRange" -> range(operands);
-      case "copyOf" ->
-          operands.length == 1 ? size(target) : Math.min(size(target), (int) operands[1]);
-      case "<init>", "clone", "toArray", "containsValue", "frequency", "min", "max" -> size(target);
+      case "copyOf" -> ofCopy(operands);
+      case "<init>", "clone", "toArray", "frequency", "min", "max" -> size(target);
+      case "containsValue" -> target instanceof Map<?, ?> map ? scan(map.values(), operands[1]) : 0;
       case "addAll", "putAll" -> size(operands[operands.length - 1]);
       case "sort" -> range(operands);
       case "binarySearch" -> log2(range(operands));
-      case "size" -> target instanceof SortedMap && !(target instanceof TreeMap) ? size(target) : 0;
+      case "size" -> is(RANGE_VIEW, target) ? size(target) : 0;
       default -> ofList(method, operands) + ofSearch(method, operands) + ofTree(method, target);
     };
+  }
+
+  private static long ofCopy(Object[] operands) {
+    if (operands.length > 1) {
+      return Math.min(size(operands[0]), (int) operands[1]);
+    }
+    return is(IMMUTABLE, operands[0]) ? 0 : size(operands[0]);
   }
 
   /// A linked list walks to an index, and an array list shifts the elements after it.
@@ -58,7 +86,7 @@ final class LibraryCosts {
     if (list instanceof LinkedList && method.matches("(get|set|add|remove)At")) {
       return Math.min((int) operands[1], list.size() - (int) operands[1]);
     }
-    return switch (list instanceof RandomAccess ? method : "") {
+    return switch (list instanceof RandomAccess && !is(REVERSED, list) ? method : "") {
       case "addAt", "removeAt" -> list.size() - (int) operands[1];
       case "addFirst", "removeFirst", "remove" -> list.size();
       default -> 0;
@@ -67,19 +95,30 @@ final class LibraryCosts {
 
   /// Every collection but a set finds an element by scanning from its start.
   private static long ofSearch(String method, Object[] operands) {
-    long visited = 0;
     if (operands.length == 2
         && operands[0] instanceof Collection<?> elements
         && !(elements instanceof Set)
-        && List.of("contains", "indexOf", "remove", "removeFirstOccurrence").contains(method)) {
-      for (Object element : elements) {
-        visited++;
-        if (Objects.equals(operands[1], element)) {
-          break;
-        }
+        && List.of("contains", "indexOf", "remove", "removeFirstOccurrence").contains(method)
+        && !is(WRAPPER, elements)) {
+      return scan(elements, operands[1]);
+    }
+    return 0;
+  }
+
+  private static long scan(Collection<?> elements, Object wanted) {
+    long visited = 0;
+    for (Object element : elements) {
+      visited++;
+      if (Objects.equals(wanted, element)) {
+        break;
       }
     }
     return visited;
+  }
+
+  /// Whether a value is of one of these private classes of the JDK.
+  private static boolean is(Set<String> classes, Object value) {
+    return value != null && classes.contains(value.getClass().getName());
   }
 
   private static long ofTree(String method, Object target) {
