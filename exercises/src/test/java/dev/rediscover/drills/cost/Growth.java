@@ -5,6 +5,7 @@ import static dev.rediscover.lessons.Check.rule;
 import java.util.Locale;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// A limit on how much more an operation may cost at n = 16,384 than at n = 16. The solution is
 /// compared with itself, so its constant factors do not matter. Use it in an [Instrumented] test.
@@ -14,6 +15,9 @@ public enum Growth {
 
   /// Amortized O(log n), which grows by a factor of 3.5 between the two sizes.
   LOGARITHMIC(8, 100);
+
+  /// The number of calls in [#checkRounds].
+  public static final int ROUNDS = 50;
 
   private static final int SMALL = 16;
   private static final int LARGE = 16_384;
@@ -37,6 +41,21 @@ public enum Growth {
   /// Checks the cost per element of one call that processes n elements.
   public void checkPerElement(String rule, String did, IntFunction<Runnable> prepare) {
     judge(rule, did, "element", (n, _) -> Math.ceilDiv(Operations.of(prepare.apply(n)), n));
+  }
+
+  /// Checks [#ROUNDS] calls, for a structure that would not keep its size through n of them. So
+  /// few calls cannot amortize a resize, so the four most expensive ones are ignored.
+  public void checkRounds(String rule, String did, IntFunction<Runnable> prepare) {
+    judge(
+        rule,
+        did,
+        "round",
+        (n, _) -> {
+          Runnable round = prepare.apply(n);
+          long[] costs =
+              IntStream.range(0, ROUNDS).mapToLong(_ -> Operations.of(round)).sorted().toArray();
+          return costs[ROUNDS - 5];
+        });
   }
 
   private interface Measurement {

@@ -101,6 +101,14 @@ class DatabaseTest {
         });
   }
 
+  @LargeTest
+  @Test
+  @Step(1)
+  @SeeHint(1)
+  void randomFields_matchAModel() {
+    DatabaseModel.check(1, "get and delete see the latest set of that field");
+  }
+
   @Test
   @Step(2)
   @SeeHint(2)
@@ -146,6 +154,14 @@ class DatabaseTest {
           Database large = withFields(n);
           return i -> large.scan("wide", fieldName(i));
         });
+  }
+
+  @LargeTest
+  @Test
+  @Step(2)
+  @SeeHint(2)
+  void randomQueries_matchAModel() {
+    DatabaseModel.check(2, "scan and find return exactly the matching fields and keys, sorted");
   }
 
   @Test
@@ -203,6 +219,39 @@ class DatabaseTest {
     set("u1", "code", "2");
     advance(1_000);
     get("u1", "code", "2");
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @Step(3)
+  @SeeHint(3)
+  void calls_asTimePasses_doNotVisitEachTtl() {
+    Growth.LOGARITHMIC.check(
+        "set, get, delete and scan still take O(log n) time when fields have TTLs",
+        "give n fields a long TTL, then for each: clock +1 minute, get, scan, delete, set",
+        n -> {
+          var large = new Database(() -> now);
+          for (int i = 0; i < n; i++) {
+            large.set("wide", fieldName(i), "v");
+            large.expire("wide", fieldName(i), 1L << 40);
+          }
+          return i -> {
+            now += 60_000;
+            large.get("wide", fieldName(i));
+            large.scan("wide", fieldName(i));
+            large.delete("wide", fieldName(i));
+            large.set("wide", fieldName(i), "v");
+          };
+        });
+  }
+
+  @LargeTest
+  @Test
+  @Step(3)
+  @SeeHint(3)
+  void randomTtls_matchAModel() {
+    DatabaseModel.check(3, "a field exists for every method until its latest TTL has passed");
   }
 
   @Test
@@ -265,6 +314,15 @@ class DatabaseTest {
     restore(first);
     scan("u1", "", "name=Ada");
     ttl("u1", "name", -1);
+  }
+
+  @LargeTest
+  @Test
+  @Step(4)
+  @SeeHint(4)
+  void randomBackups_matchAModel() {
+    DatabaseModel.check(
+        4, "each backup has its own ID, and restore brings back its fields and remaining TTLs");
   }
 
   private static String fieldName(int number) {

@@ -302,6 +302,28 @@ class JobQueueTest {
         });
   }
 
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void calls_asTimePasses_doNotVisitEachJob() {
+    Growth.LOGARITHMIC.check(
+        "catching up with the clock visits neither all leases nor all jobs in backoff",
+        "lease n jobs for a day, then for each: clock +1 s, failed, add, take, done",
+        n -> {
+          long day = 86_400_000;
+          var large = new JobQueue(3, day, day, () -> now);
+          IntStream.range(0, n).forEach(_ -> large.add("a"));
+          long[] tickets = IntStream.range(0, n).mapToLong(_ -> large.take().ticket()).toArray();
+          return job -> {
+            now += 1_000;
+            large.failed(tickets[job]);
+            large.add("b");
+            large.done(large.take().ticket());
+          };
+        });
+  }
+
   @Property(tries = 300, afterFailure = AfterFailureMode.PREVIOUS_SEED)
   void everyJob_endsOnce(@ForAll("fates") List<Integer> fates) {
     var some = new JobQueue(3, 100, 1_000, () -> now);

@@ -164,6 +164,23 @@ class SharedLimiterTest {
         });
   }
 
+  @LargeTest
+  @Test
+  @Instrumented
+  @SeeHint(1)
+  void tryTake_asTimePasses_costsTheSameWithALargeBatch() {
+    Growth.CONSTANT.check(
+        "tryTake takes O(1) time when the clock moves",
+        "a batch of n tokens that last a day, n times: clock +1 s, a request",
+        n -> {
+          var batched = new SharedLimiter(wanted -> wanted, n, 86_400_000, () -> now);
+          return _ -> {
+            now += 1_000;
+            batched.tryTake();
+          };
+        });
+  }
+
   @Property(tries = 300, afterFailure = AfterFailureMode.PREVIOUS_SEED)
   void allServersTogether_keepTheLimit(@ForAll("requests") List<Integer> requests) {
     var shared = new Money();

@@ -75,6 +75,14 @@ class TransactionalStoreTest {
         });
   }
 
+  @LargeTest
+  @Test
+  @Step(1)
+  @SeeHint(1)
+  void randomTransactions_matchAModel() {
+    StoreModel.check(1, "get sees every change that was not rolled back");
+  }
+
   @Test
   @Step(2)
   @SeeHint(2)
@@ -95,6 +103,14 @@ class TransactionalStoreTest {
     store.begin().set("a", "2").delete("b").set("c", "2").commit().depth(1);
     store.get("a", "2").get("b", null).get("c", "2");
     store.rollback().get("a", "0").get("b", "0").get("c", null);
+  }
+
+  @LargeTest
+  @Test
+  @Step(2)
+  @SeeHint(2)
+  void randomNesting_matchesAModel() {
+    StoreModel.check(2, "commit and rollback end only the innermost transaction");
   }
 
   @Test
@@ -136,6 +152,14 @@ class TransactionalStoreTest {
           IntStream.range(0, n).forEach(i -> large.set("new " + i, "v" + i));
           return i -> large.count("v" + i);
         });
+  }
+
+  @LargeTest
+  @Test
+  @Step(3)
+  @SeeHint(3)
+  void randomCounts_matchAModel() {
+    StoreModel.check(3, "count returns the number of keys for which get would return the value");
   }
 
   @Test
@@ -189,6 +213,29 @@ class TransactionalStoreTest {
     alice.begin().get("a", "1").set("a", "2").count("1", 0);
     bob.set("b", "1").begin().set("a", "3").rollback().begin().get("a", "1").commit();
     alice.commit().get("a", "2").count("1", 1);
+  }
+
+  @LargeTest
+  @Test
+  @Step(4)
+  @SeeHint(4)
+  void randomClients_matchAModel() {
+    StoreModel.check(
+        4,
+        "a client sees committed data and its own changes, and conflicts exactly if another has committed a set or delete of a key that it uses");
+  }
+
+  @Test
+  @Step(4)
+  @SeeHint(4)
+  void deleteOfAnAbsentKey_conflicts() {
+    Client alice = start("a delete counts for conflicts even if the key is absent");
+    Client bob = alice.connect();
+    alice.begin().get("a", null);
+    bob.delete("a");
+    alice.conflict().begin().delete("b");
+    bob.set("b", "1");
+    alice.conflict().get("b", "1");
   }
 
   private Client start(String rule) {

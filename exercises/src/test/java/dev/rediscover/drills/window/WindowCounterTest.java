@@ -11,6 +11,9 @@ import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +78,31 @@ class WindowCounterTest {
         });
   }
 
+  @LargeTest
+  @Test
+  @Instrumented
+  @Step(1)
+  @SeeHint(1)
+  void newSecond_doesNotVisitEachHit() {
+    checkEachSecond(
+        "hit and total do not visit each hit when the clock moves",
+        "n hits",
+        "hit, total",
+        (large, _) -> large.hit(),
+        large -> {
+          large.hit();
+          large.total();
+        });
+  }
+
+  @LargeTest
+  @Test
+  @Step(1)
+  @SeeHint(1)
+  void randomHits_matchAModel() {
+    WindowModel.check(1, "total counts the hits that are less than one window old");
+  }
+
   @Test
   @Step(2)
   @SeeHint(2)
@@ -114,6 +142,33 @@ class WindowCounterTest {
             large.total();
           };
         });
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @Step(2)
+  @SeeHint(2)
+  void newSecond_doesNotVisitEachKey() {
+    checkEachSecond(
+        "no call visits all keys when the clock moves",
+        "hit n keys",
+        "hit, hitFor, count, total",
+        (large, i) -> large.hitFor("key " + i),
+        large -> {
+          large.hit();
+          large.hitFor("key 0");
+          large.count("key 1");
+          large.total();
+        });
+  }
+
+  @LargeTest
+  @Test
+  @Step(2)
+  @SeeHint(2)
+  void randomKeys_matchAModel() {
+    WindowModel.check(2, "count returns one key's hits in the window, and total all hits");
   }
 
   @Test
@@ -160,6 +215,32 @@ class WindowCounterTest {
           IntStream.range(0, 2 * n).forEach(i -> large.hitAt("a", i < n ? 92 : 100));
           return _ -> large.hitAt("a", 95);
         });
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @Step(3)
+  @SeeHint(3)
+  void lateHit_inANewSecond_doesNotVisitTheOthers() {
+    checkEachSecond(
+        "a late hit does not make any call shift or scan the other hits",
+        "n hits in two seconds",
+        "a late hit between them, count, total",
+        (large, i) -> large.hitAt("a", i % 2 == 0 ? 92 : 100),
+        large -> {
+          large.hitAt("a", 95);
+          large.count("a");
+          large.total();
+        });
+  }
+
+  @LargeTest
+  @Test
+  @Step(3)
+  @SeeHint(3)
+  void randomLateHits_matchAModel() {
+    WindowModel.check(3, "a late hit counts exactly while its own second is in the window");
   }
 
   @Test
@@ -225,6 +306,49 @@ class WindowCounterTest {
         n -> {
           WindowCounter large = withKeys(n);
           return _ -> large.activeKeys();
+        });
+  }
+
+  @LargeTest
+  @Test
+  @Instrumented
+  @Step(4)
+  @SeeHint(4)
+  void activeKeys_inANewSecond_doesNotVisitEachKey() {
+    checkEachSecond(
+        "activeKeys does not visit all keys when the clock moves",
+        "hit n keys",
+        "activeKeys",
+        (large, i) -> large.hitFor("key " + i),
+        WindowCounter::activeKeys);
+  }
+
+  @LargeTest
+  @Test
+  @Step(4)
+  @SeeHint(4)
+  void randomCalls_matchAModel() {
+    WindowModel.check(4, "activeKeys and the counts agree with the hits in the window");
+  }
+
+  /// Runs a round of calls in each second from 101 on. No hit leaves the window in that time.
+  private static void checkEachSecond(
+      String rule,
+      String filled,
+      String called,
+      ObjIntConsumer<WindowCounter> fill,
+      Consumer<WindowCounter> round) {
+    Growth.LOGARITHMIC.checkRounds(
+        rule,
+        filled + ", then " + Growth.ROUNDS + " rounds of: clock +1 s, " + called,
+        n -> {
+          var clock = new AtomicLong(100);
+          var large = new WindowCounter(Growth.ROUNDS + 10, clock::get);
+          IntStream.range(0, n).forEach(i -> fill.accept(large, i));
+          return () -> {
+            clock.incrementAndGet();
+            round.accept(large);
+          };
         });
   }
 
