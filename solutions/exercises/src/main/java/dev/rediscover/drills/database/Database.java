@@ -78,11 +78,17 @@ public final class Database {
   public List<String> scan(String key, String prefix) {
     // exercise memory-database begin: see level 2
     long now = clock.getAsLong();
-    return fieldsOf(key).tailMap(prefix).entrySet().stream()
-        .takeWhile(field -> field.getKey().startsWith(prefix))
-        .filter(field -> field.getValue().isLive(now))
-        .map(field -> field.getKey() + "=" + field.getValue().value())
-        .toList();
+    var matches = new ArrayList<String>();
+    // A stream would first ask the view for its size, which takes O(n) time.
+    for (var field : fieldsOf(key).tailMap(prefix).entrySet()) {
+      if (!field.getKey().startsWith(prefix)) {
+        break;
+      }
+      if (field.getValue().isLive(now)) {
+        matches.add(field.getKey() + "=" + field.getValue().value());
+      }
+    }
+    return matches;
     // exercise memory-database end
   }
 
