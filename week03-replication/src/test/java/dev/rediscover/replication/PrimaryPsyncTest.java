@@ -157,4 +157,18 @@ class PrimaryPsyncTest {
         .expect(true, "holds(" + (START + 100) + ")")
         .got(stream.backlog().holds(START + 100));
   }
+
+  @Test
+  void secondPartialResync_keepsTheFirstReplicasBytes() {
+    primary.psync(T, 7, id('a'), START + 101);
+    write(3 * Backlog.BLOCK_BYTES);
+    primary.psync(T, 8, id('a'), stream.offset() + 1);
+    write(Backlog.BLOCK_BYTES);
+    rule("the backlog keeps the missing bytes of every replica, not only of the latest")
+        .did(HOLDS_500, "a capacity of 1,000 bytes", "7 sends PSYNC <id a> " + (START + 101))
+        .did("three blocks are written before any byte is sent")
+        .did("8 resumes at the end of the stream, and another block is written")
+        .expect(true, "holds(" + (START + 100) + ")")
+        .got(stream.backlog().holds(START + 100));
+  }
 }

@@ -112,6 +112,20 @@ class PrimaryTimersTest {
   }
 
   @Test
+  void keepalive_withoutAnOnlineReplica_keepsItsPeriod() {
+    startWithPingPeriod(4000);
+    add(7, State.WAITS);
+    List<Effect> effects = ticks.until(20_000);
+    String keepalive = "send to 7: \n";
+    var check =
+        rule("a replica in WAITS gets a bare \\n every pingMillis, even if none is online")
+            .did("ping period 4000 ms, the last at t", "7 is in WAITS", "ticks up to t + 20000");
+    ticks.expectEvery(4000, keepalive, effects, check);
+    ticks.expectNoFlood(
+        4000, effects.stream().filter(effect -> effect.text().equals(keepalive)).count(), check);
+  }
+
+  @Test
   void heartbeat_isDueOnePeriodAfterTheLast() {
     startWithPingPeriod(4000);
     add(7, State.WAITS);
