@@ -255,7 +255,7 @@ public final class BoardListener implements TestExecutionListener {
     }
     int many = test.isTest() ? 1 : Math.max(1, affected.size());
     tests += many;
-    if (Outcome.of(how) == Outcome.SKIPPED) {
+    if (Outcome.of(how) == Outcome.SKIPPED || Outcome.of(how) == Outcome.NOT_JUDGED) {
       skipped += many;
     } else if (how != null) {
       failed += many;

@@ -20,7 +20,9 @@ public enum Outcome {
   SKIPPED("skipped"),
   /// It never began: its class failed before it, or an earlier check of its exercise did not end in
   /// time.
-  NOT_RUN("not run");
+  NOT_RUN("not run"),
+  /// The machine was too busy for it to judge.
+  NOT_JUDGED("not judged");
 
   private final String word;
 
@@ -51,7 +53,7 @@ public enum Outcome {
         return TIMED_OUT;
       }
       if (at instanceof TestAbortedException) {
-        return SKIPPED;
+        return at instanceof NotJudged ? NOT_JUDGED : SKIPPED;
       }
     }
     return thrown instanceof AssertionError ? WRONG : CRASHED;

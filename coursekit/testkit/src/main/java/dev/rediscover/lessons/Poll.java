@@ -39,15 +39,27 @@ public final class Poll {
     until(() -> what, limit(6), condition);
   }
 
-  /// Returns whether the condition became true before the limit or an interrupt. Each pause is a
-  /// tenth of the time waited so far, from 1 to 20 ms.
+  /// As [#within], for a condition that must become true, so a debugger suspends the limit.
+  public static boolean inTime(Duration limit, BooleanSupplier condition) {
+    return within(WaitLimit.unlessDebugging(limit), condition);
+  }
+
+  /// Returns whether the condition became true before the [WaitLimit] or an interrupt. Each pause is
+  /// a tenth of the time waited so far, from 1 to 20 ms.
   public static boolean within(Duration limit, BooleanSupplier condition) {
+    return within(WaitLimit.of(limit), condition);
+  }
+
+  static boolean within(WaitLimit limit, BooleanSupplier condition) {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
-      long waited = System.nanoTime() - start;
-      if (waited > limit.toNanos() || Thread.currentThread().isInterrupted()) {
+      if (Thread.currentThread().isInterrupted()) {
         return false;
+      } else if (limit.isOver()) {
+        // The thread may have been descheduled since it last looked.
+        return condition.getAsBoolean();
       }
+      long waited = System.nanoTime() - start;
       LockSupport.parkNanos(Math.clamp(waited / 10, 1_000_000, 20_000_000));
     }
     return true;

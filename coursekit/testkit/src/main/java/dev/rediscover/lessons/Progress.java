@@ -172,8 +172,9 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     all.putAll(results);
     for (ExerciseResult exercise : run) {
       if (exercise.state() == ExerciseResult.State.NOT_RUN
+          || exercise.state() == ExerciseResult.State.NOT_JUDGED
           || exercise.state() == ExerciseResult.State.SKIPPED) {
-        // None of its checks ran, so the earlier result stands.
+        // The run decided nothing, so the earlier result stands.
         if (exercise.state() == ExerciseResult.State.SKIPPED
             && !ProjectTrack.isStage(exercise.id())
             && !isDone(exercise.id())) {

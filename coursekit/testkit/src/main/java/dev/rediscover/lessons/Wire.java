@@ -2,6 +2,7 @@ package dev.rediscover.lessons;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,18 +28,34 @@ public final class Wire implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private final OutputStream out;
+  private Duration patience = WaitLimit.scaled(PATIENCE);
 
   private Wire(InetSocketAddress server) {
     try {
       socket = new Socket();
       socket.setTcpNoDelay(true);
-      socket.connect(server, (int) WaitLimit.scaled(PATIENCE).toMillis());
-      in = new BufferedInputStream(socket.getInputStream());
+      socket.connect(server, (int) patience.toMillis());
+      in = new BufferedInputStream(new LimitedInput(socket.getInputStream()));
       out = socket.getOutputStream();
     } catch (IOException e) {
       throw new UncheckedIOException("no connection to port " + server.getPort(), e);
     }
-    patience(WaitLimit.scaled(PATIENCE));
+  }
+
+  /// Gives each read from the socket its own [WaitLimit].
+  private final class LimitedInput extends FilterInputStream {
+    LimitedInput(InputStream source) {
+      super(source);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      return WaitLimit.of(patience)
+          .retry(millis -> {
+            socket.setSoTimeout(patience.isZero() ? 0 : millis);
+            return super.read(into, offset, length);
+          });
+    }
   }
 
   /// Connects to a server on this machine.
@@ -57,7 +74,7 @@ public final class Wire implements AutoCloseable {
 
   /// How long a read waits for the next bytes.
   public Wire patience(Duration limit) {
-    Unchecked.run(() -> socket.setSoTimeout((int) limit.toMillis()));
+    patience = limit;
     return this;
   }
 

@@ -142,7 +142,7 @@ public final class BoardRun implements AutoCloseable {
     }
     // Only the board knows of a test that called System.exit.
     Path board = board(workspace);
-    return results.stream().noneMatch(TestResult::isRed)
+    return results.stream().noneMatch(result -> result.isRed() || result.isUnjudged())
         && !(Files.exists(board) && Place.read(board).contains("\"green\": false"));
   }
 

@@ -21,7 +21,7 @@ final class Failures {
       case WRONG -> Verdict.WRONG;
       case TIMED_OUT -> Verdict.TIMED_OUT;
       case CRASHED -> Verdict.CRASHED;
-      case SKIPPED, NOT_RUN -> Verdict.SKIPPED;
+      case SKIPPED, NOT_RUN, NOT_JUDGED -> Verdict.SKIPPED;
     };
   }
 

@@ -94,6 +94,7 @@ public record Job(
   public Job withShortWaits() {
     var all = new HashMap<>(properties);
     all.put(WaitLimit.PROPERTY, "4");
+    all.put(WaitLimit.IGNORES_LOAD, "true");
     return withProperties(all);
   }
 

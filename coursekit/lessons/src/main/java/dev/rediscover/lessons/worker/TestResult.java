@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.worker;
 
+import dev.rediscover.lessons.NotJudged;
 import java.util.List;
 
 /// What came of one test method; where it ran several times, the worst of it.
@@ -33,6 +34,11 @@ public record TestResult(String test, Verdict verdict, String exercise, String m
     return verdict.compareTo(Verdict.SKIPPED) > 0;
   }
 
+  /// Whether the test ended with a `NotJudged` exception.
+  public boolean isUnjudged() {
+    return verdict == Verdict.SKIPPED && message.startsWith("NotJudged:");
+  }
+
   /// The test as people say it: `DictTest#find`.
   public String shortName() {
     return shortName(test);
@@ -49,6 +55,11 @@ public record TestResult(String test, Verdict verdict, String exercise, String m
   public String firstLines(int most, String indent) {
     List<String> lines = message.lines().filter(line -> !line.isBlank()).limit(most).toList();
     return String.join("\n", lines.stream().map(line -> indent + line.stripTrailing()).toList());
+  }
+
+  /// The same result with another message.
+  public TestResult withMessage(String other) {
+    return new TestResult(test, verdict, exercise, other, runs);
   }
 
   /// This and another run of the same test as one.

@@ -161,6 +161,7 @@ public final class WorkerPool implements AutoCloseable {
       // A worker keeps the properties of its previous job.
       var properties = new HashMap<>(job.properties());
       properties.putIfAbsent(WaitLimit.PROPERTY, "20");
+      properties.putIfAbsent(WaitLimit.IGNORES_LOAD, "false");
       Attempt attempt =
           worker.work(job.withProperties(properties), limit(job), _ -> {}, _ -> false);
       kept = true;

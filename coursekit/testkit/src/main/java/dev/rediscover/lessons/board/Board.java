@@ -306,7 +306,7 @@ public final class Board {
       for (CheckResult check : exercise.checks()) {
         switch (check.outcome()) {
           case PASSED -> {}
-          case SKIPPED, NOT_RUN ->
+          case SKIPPED, NOT_RUN, NOT_JUDGED ->
               lines.add("- skipped " + check.testName() + ": " + check.reason());
           default -> lines.addAll(story.lines(exercise, check));
         }

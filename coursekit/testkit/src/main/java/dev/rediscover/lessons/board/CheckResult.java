@@ -110,7 +110,8 @@ public final class CheckResult {
       thrown = how;
       invocation = displayName;
       story = how == null ? List.of() : Check.storyOf(how);
-      reason = now == Outcome.SKIPPED ? String.valueOf(how.getMessage()) : "";
+      boolean isAborted = now == Outcome.SKIPPED || now == Outcome.NOT_JUDGED;
+      reason = isAborted ? String.valueOf(how.getMessage()) : "";
     }
     ran = true;
   }

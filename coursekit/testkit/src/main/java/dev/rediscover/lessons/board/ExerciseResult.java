@@ -25,7 +25,8 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
     TIMED_OUT("timed out", "✗"),
     CRASHED("crashed", "✗"),
     SKIPPED("skipped", "-"),
-    NOT_RUN("not run", "·");
+    NOT_RUN("not run", "·"),
+    NOT_JUDGED("not judged", "?");
 
     final String word;
     final String mark;
@@ -118,6 +119,9 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
     }
     if (passed() == counted()) {
       return State.DONE;
+    }
+    if (checks.stream().anyMatch(check -> check.outcome() == Outcome.NOT_JUDGED)) {
+      return State.NOT_JUDGED;
     }
     if (!waitsFor().isEmpty()) {
       return State.WAITS;

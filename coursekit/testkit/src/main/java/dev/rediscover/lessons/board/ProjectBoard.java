@@ -3,6 +3,7 @@ package dev.rediscover.lessons.board;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.board.ExerciseResult.State;
 import dev.rediscover.lessons.page.LessonPage;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The board of the project track: every stage under its week, and the stage to work on next.
@@ -135,7 +137,8 @@ final class ProjectBoard {
 
   /// The stage to work on, with its page and its command.
   List<String> next() {
-    var lines = new ArrayList<>(ProgressNotes.stale(around.progress()));
+    var lines = new ArrayList<>(notJudged());
+    lines.addAll(ProgressNotes.stale(around.progress()));
     int stale = around.earlier().size();
     if (stale > 0 && serverFlags.isEmpty()) {
       String subject = stale == 1 ? " finished stage was" : " finished stages were";
@@ -155,6 +158,18 @@ final class ProjectBoard {
       lines.add(Layout.row("read", run.module() + "/final-projects.md"));
     }
     return lines;
+  }
+
+  private List<String> notJudged() {
+    return run.checks()
+        .filter(check -> check.outcome() == Outcome.NOT_JUDGED)
+        .flatMap(check ->
+            Stream.of(
+                "? not judged: " + check.testName(),
+                Layout.row("why", check.reason()),
+                Layout.row("fix", "this is not a failure; test again when the machine is idle"),
+                ""))
+        .toList();
   }
 
   private Optional<String> unfinishedInRun() {

@@ -93,7 +93,10 @@ public final class TestWatchdog {
       ThreadActivity.Interval interval = activity.sample(now);
       // One long gap means that the process was suspended, not that the test waited.
       long elapsed = Math.min(now - last, TimeUnit.SECONDS.toNanos(1));
-      charged += charge(interval, elapsed, collectedNow - collected, MachineLoad.factor());
+      // The measurement costs CPU time, so a test that is far from its limit does without it.
+      double slowdown = charged > limit.toNanos() / 4 ? MachineLoad.slowdown() : 1;
+      double load = Math.max(MachineLoad.factor(), slowdown);
+      charged += charge(interval, elapsed, collectedNow - collected, load);
       last = now;
       collected = collectedNow;
 

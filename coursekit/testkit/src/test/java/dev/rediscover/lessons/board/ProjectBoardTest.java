@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.NotJudged;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.limits.Patience;
@@ -101,6 +102,24 @@ class ProjectBoardTest {
             "test " + CourseCommand.PROGRAM + " test p1.2");
     assertThat(board(passed("p1.2"))).contains("✓ p1.1 Title done", "next: p2.1 Title");
     assertThat(board(passed("p2.1"), passed("p7.1"))).contains("all green");
+  }
+
+  @Test
+  void checkThatCouldNotJudge_isNeitherAPassNorAFailure() {
+    var busy = new NotJudged("the machine was busy");
+    var checks = List.of(passed("p1.1").checks().getFirst(), ended("", busy).checks().getFirst());
+    var stage = new ExerciseResult("p1.1", checks);
+    assertThat(board(stage))
+        .containsSubsequence(
+            "exercises/project 0 of 4 stages",
+            "? p1.1 Title not judged 1/2",
+            "why the machine was busy",
+            "next: p1.1 Title");
+
+    board(passed("p1.1"));
+    assertThat(board(stage))
+        .as("an earlier pass stands")
+        .contains("exercises/project 1 of 4 stages");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.limits.MachineLoad;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.LincheckUse;
 import dev.rediscover.lessons.worker.Listed;
@@ -112,6 +113,8 @@ public final class Court implements AutoCloseable {
     }
     kit.archive().learn(classList);
     Map<String, TestResult> first = runReference(test -> true);
+    // A failure of the machine must not move a test to the open mode.
+    first.putAll(runReference(suspects(first)::contains));
     var again = new ArrayList<String>();
     modes.replaceAll((test, mode) -> {
       if (first.get(test).verdict() == Verdict.PASSED) {
@@ -123,7 +126,7 @@ public final class Court implements AutoCloseable {
     if (!again.isEmpty()) {
       runReference(again::contains)
           .forEach((test, result) -> {
-            if (hasSymptom(result)) {
+            if (hasSymptom(result) || mayBeTooSlow(result)) {
               throw referenceFailure(result);
             }
             if (result.verdict() != Verdict.PASSED) {
@@ -132,6 +135,12 @@ public final class Court implements AutoCloseable {
           });
     }
     return Map.copyOf(faults);
+  }
+
+  /// Excluding a test for lack of time would make the maximum depend on the machine's load.
+  private boolean mayBeTooSlow(TestResult result) {
+    return result.verdict() == Verdict.TIMED_OUT
+        || (module.isProject() && result.isRed() && MachineLoad.isOverloaded());
   }
 
   private Map<String, TestResult> runReference(Predicate<String> isWanted) {
@@ -152,7 +161,7 @@ public final class Court implements AutoCloseable {
   }
 
   private static boolean hasSymptom(TestResult result) {
-    return result.isRed() && FaultSymptoms.inTest(result.message());
+    return result.isUnjudged() || (result.isRed() && FaultSymptoms.inTest(result.message()));
   }
 
   /// Makes all further processes start sooner. That takes some seconds, so it pays for many submissions.
@@ -196,7 +205,7 @@ public final class Court implements AutoCloseable {
   }
 
   /// A failure that the machine may have caused counts only if it happens again, and the reference
-  /// solution then passes the same exercise.
+  /// solution then passes the same exercise. A check that could not judge never counts.
   private Map<String, TestResult> judge(
       Launch launch,
       Map<String, byte[]> classes,
@@ -207,6 +216,8 @@ public final class Court implements AutoCloseable {
     if (!suspects.isEmpty()) {
       results.putAll(run(launch, classes, server, suspects::contains));
       requireWorkingMachine(results);
+      results.replaceAll((_, result) ->
+          result.withMessage(result.message().replace(FaultSymptoms.OVERLOADED, "")));
     }
     return results;
   }
@@ -226,6 +237,11 @@ public final class Court implements AutoCloseable {
   }
 
   private void requireWorkingMachine(Map<String, TestResult> results) {
+    for (TestResult result : results.values()) {
+      if (result.isUnjudged()) {
+        throw new GraderFailure("the machine was too busy to judge " + result.shortName());
+      }
+    }
     // A submission may write more than the reference does.
     if (results.values().stream().anyMatch(one -> one.message().contains(FaultSymptoms.NO_SPACE))
         && Scratch.hasLessThan(launch.limits().diskMb(), scratch)) {

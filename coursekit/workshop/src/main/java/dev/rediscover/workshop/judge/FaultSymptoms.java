@@ -9,6 +9,9 @@ public final class FaultSymptoms {
   static final String NO_SPACE = "No space left on device";
   static final String UNRESPONSIVE = "the process was unresponsive";
 
+  /// Ends the message of a failure until a second run and the reference solution have confirmed it.
+  static final String OVERLOADED = "\nThe machine was overloaded during this test";
+
   /// A shortage of disk space, memory, threads or files, or an end by SIGKILL or SIGTERM.
   private static final String RESOURCES =
       NO_SPACE
@@ -20,6 +23,7 @@ public final class FaultSymptoms {
       anyOf(
           RESOURCES,
           UNRESPONSIVE,
+          OVERLOADED,
           "Address (already )?in use|EADDRINUSE|BindException|there is no free port",
           "Cannot run program|the process ended while|the test was not reached");
 

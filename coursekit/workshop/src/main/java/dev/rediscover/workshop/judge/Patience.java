@@ -29,7 +29,7 @@ final class Patience {
   private double usedBefore;
 
   /// @param totalSeconds how long all steps may take
-  /// @param now the time of `System.nanoTime()`, here and below
+  /// @param now the time in nanoseconds, here and below
   Patience(double totalSeconds, long now) {
     this.totalSeconds = totalSeconds;
     this.start = now;

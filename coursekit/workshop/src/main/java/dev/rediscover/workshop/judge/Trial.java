@@ -146,10 +146,11 @@ final class Trial {
       case STARTED -> running = message.text();
       case FINISHED -> {
         double seconds = (heardAt - stepStart) / 1e9;
+        TestResult result = message.result();
         if (seconds >= waitSeconds) {
-          requireFairRun(message.result(), seconds, watch.lostSeconds() - lostBeforeStep);
+          result = markIfStarved(result, seconds, watch.lostSeconds() - lostBeforeStep);
         }
-        open.merge(message.result().test(), message.result(), Trial::worse);
+        open.merge(result.test(), result, Trial::worse);
         running = "";
       }
       case PART_DONE -> {
@@ -166,14 +167,15 @@ final class Trial {
     }
   }
 
-  /// A test's own waits go by the wall clock, so its failure is void if it lost most of its time.
-  static void requireFairRun(TestResult result, double seconds, double lostSeconds) {
-    if (result.isRed()
-        && result.verdict() != Verdict.NOT_DONE
-        && lostSeconds > seconds / 2
-        && !ENDLESS_LOOP.matcher(result.message()).find()) {
-      throw new GraderFailure("the machine was overloaded while " + result.shortName() + " ran");
-    }
+  /// The timers of Ratis and of a submitted server go by the wall clock, so a failure is suspect if
+  /// the test lost most of its time.
+  static TestResult markIfStarved(TestResult result, double seconds, double lostSeconds) {
+    boolean isSuspect =
+        result.isRed()
+            && result.verdict() != Verdict.NOT_DONE
+            && lostSeconds > seconds / 2
+            && !ENDLESS_LOOP.matcher(result.message()).find();
+    return isSuspect ? result.withMessage(result.message() + FaultSymptoms.OVERLOADED) : result;
   }
 
   /// A test that has threads runs several times, and must hold each time.

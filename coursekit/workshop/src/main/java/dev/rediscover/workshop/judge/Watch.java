@@ -1,5 +1,7 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.limits.LostTime;
+import dev.rediscover.lessons.limits.MachineLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,18 +23,14 @@ final class Watch implements AutoCloseable {
   /// The disk is looked at once in so many pauses.
   private static final int LOOK = 5;
 
-  private static final long SAMPLE_NANOS = 1_000_000_000;
-
   /// With less free space than this, a write may have failed.
   private static final int FULL_MB = 16;
 
-  private final LostTime lost = new LostTime(LostTime::measureSlowdown);
+  private final LostTime lost;
 
   /// The CPU seconds by process ID, including those of processes that have ended.
   private final Map<Long, Double> used = new HashMap<>();
 
-  private long sampledAt = System.nanoTime();
-  private double sampledCpu;
   private volatile boolean wasDiskFull;
   private final Process process;
   private final Path folder;
@@ -46,28 +44,18 @@ final class Watch implements AutoCloseable {
     this.process = process;
     this.folder = folder;
     this.diskMb = diskMb;
-    this.patience = new Patience(totalSeconds, System.nanoTime());
+    this.lost = new LostTime(System::nanoTime, () -> MachineLoad.slowdown(process.toHandle()));
+    this.patience = new Patience(totalSeconds, 0);
     this.thread = Thread.ofPlatform().daemon().start(this::watch);
   }
 
   /// Lets the process go on for so long from now.
   void allow(double seconds) {
-    patience.allow(seconds, now());
-  }
-
-  private long now() {
-    return System.nanoTime() - (long) (lostSeconds() * 1e9);
+    patience.allow(seconds, lost.elapsedNanos());
   }
 
   /// How long the machine has kept the process from running.
-  synchronized double lostSeconds() {
-    long now = System.nanoTime();
-    if (now - sampledAt >= SAMPLE_NANOS) {
-      double cpu = processorSeconds();
-      lost.add((now - sampledAt) / 1e9, cpu - sampledCpu);
-      sampledAt = now;
-      sampledCpu = cpu;
-    }
+  double lostSeconds() {
     return lost.seconds();
   }
 
@@ -94,7 +82,7 @@ final class Watch implements AutoCloseable {
         if (Scratch.hasLessThan(FULL_MB, folder)) {
           wasDiskFull = true;
         }
-        String over = patience.over(now(), this::processorSeconds);
+        String over = patience.over(lost.elapsedNanos(), this::processorSeconds);
         if (!over.isEmpty()) {
           end(over, true);
         } else if (i % LOOK == 0 && writtenMb() > diskMb) {
@@ -107,7 +95,7 @@ final class Watch implements AutoCloseable {
   }
 
   /// What the process and those that it started have had of the processors.
-  private synchronized double processorSeconds() {
+  private double processorSeconds() {
     for (var each : Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {
       Duration time = each.info().totalCpuDuration().orElse(Duration.ZERO);
       used.merge(each.pid(), time.toMillis() / 1e3, Math::max);

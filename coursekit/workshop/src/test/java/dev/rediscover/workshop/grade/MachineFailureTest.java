@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Grades while the machine fails. The toy's test of 1.0 reads the current fault from a file.
 @EnabledOnOs(OS.LINUX)
@@ -47,6 +49,8 @@ class MachineFailureTest {
           void reset() throws Exception {
             String fault = Files.readString(Path.of("FAULT"));
             if (fault.equals("killed")) Runtime.getRuntime().halt(137);
+            if (fault.equals("busy")) throw new dev.rediscover.lessons.NotJudged("no round");
+            if (fault.equals("slow")) throw new java.util.concurrent.TimeoutException(fault);
             if (fault.equals("in use")) {
               var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
               new ServerSocket(taken.getLocalPort(), 1, taken.getInetAddress());
@@ -76,7 +80,7 @@ class MachineFailureTest {
         .containsExactly(State.CRASHED);
 
     ToyGrader grader = submit("count = 0;", "report");
-    for (String each : List.of("killed", "in use")) {
+    for (String each : List.of("killed", "in use", "busy")) {
       Texts.write(fault, each);
       assertThat(grader.grade().getFirst().failure().orElse("")).contains(each);
       assertThat(grader.said()).containsOnlyOnce("ann: grading again");
@@ -87,10 +91,11 @@ class MachineFailureTest {
     assertThat(grader.grade().getFirst().points()).isEqualTo(1);
   }
 
-  @Test
-  void faultDuringTheReferenceRun_excludesNoTest() throws IOException {
-    Texts.write(fault, "in use");
-    assertThat(submit("", "first").grade().getFirst().failure().orElse("")).contains("in use");
+  @ParameterizedTest
+  @ValueSource(strings = {"in use", "slow"})
+  void faultDuringTheReferenceRun_excludesNoTest(String each) throws IOException {
+    Texts.write(fault, each);
+    assertThat(submit("", "first").grade().getFirst().failure().orElse("")).contains(each);
     assertThat(root.resolve("first/records/week01/.tests.json")).doesNotExist();
   }
 

@@ -79,6 +79,12 @@ class CourtTest {
   }
 
   @Test
+  void judge_aFailureUnderOverloadThatHappensAgain_isTheSubmissions() {
+    String fail = "throw new Error(\"no reply\\nThe machine was overloaded during this test\");";
+    assertThat(said(judge(fail))).endsWith("no reply");
+  }
+
+  @Test
   void judge_aSubmissionThatHalts_diesOfThatTest() {
     assertThat(said(judge("Runtime.getRuntime().halt(0);"))).contains("the process ended");
   }

@@ -50,6 +50,7 @@ class LessonsArchitectureTest {
   private static final Map<String, String> PINNED =
       Map.ofEntries(
           Map.entry("limits.Debugger", ROOT),
+          Map.entry("limits.LostTime", ROOT),
           Map.entry("limits.MachineLoad", ROOT),
           Map.entry("source.TemporaryFiles", ROOT),
           Map.entry("desk.SourceMerge", "update"),
