@@ -3,12 +3,13 @@ package dev.rediscover.net;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -159,10 +160,7 @@ class LineServerTest {
   }
 
   private void awaitNobody() {
-    long deadline = System.nanoTime() + Math.max(5, WaitLimit.seconds() / 4) * 1_000_000_000L;
-    while (server.clients() > 0 && System.nanoTime() - deadline < 0) {
-      Thread.yield();
-    }
+    Poll.inTime(Duration.ofSeconds(5), () -> server.clients() <= 0);
     rule("a disconnected client no longer counts toward the limit")
         .did(
             "a client resets its connection", "one closes in the middle of a line", "one says QUIT")

@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -63,7 +62,7 @@ class VirtualThreadServerTest {
         try (Wire client = Wire.to(server.port())) {
           assertThat(client.readToEnd()).as("what the client reads").isEmpty();
         }
-        assertThat(bugs.poll(10, TimeUnit.SECONDS)).as("the bug").isSameAs(bug);
+        assertThat(bugs.take()).as("the bug").isSameAs(bug);
       }
     }
   }

@@ -1,6 +1,6 @@
 package dev.rediscover.store;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
@@ -11,13 +11,11 @@ import java.util.function.BooleanSupplier;
 
 /// A thread that does one thing, and can be asked whether it has done it or waits for a lock.
 ///
-/// Nothing here sleeps: a thread that stands at a lock says so itself, so the answer is the same on a
-/// slow machine.
+/// The answer comes from the thread's state and not from a delay, so it is the same on a slow machine.
 ///
 /// Thread: the test's.
 final class Actor {
-  private static final Duration PATIENCE =
-      Duration.ofSeconds(Math.max(10, WaitLimit.seconds() / 2));
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Set<Long> ACTORS = ConcurrentHashMap.newKeySet();
 
@@ -55,24 +53,16 @@ final class Actor {
 
   /// Waits for the thread's end, and throws what it threw.
   void join() {
-    try {
-      if (!thread.join(PATIENCE)) {
-        throw new AssertionError(this + " has not ended; it " + state());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Poll.inTime(PATIENCE, () -> !thread.isAlive())) {
+      throw new AssertionError(this + " has not ended; it " + state());
     }
     rethrow();
   }
 
   /// Waits until `condition` holds or the thread has ended; throws what it threw.
   void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (thread.isAlive() && !condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError(this + " does not end; it " + state());
-      }
-      Thread.yield();
+    if (!Poll.inTime(PATIENCE, () -> !thread.isAlive() || condition.getAsBoolean())) {
+      throw new AssertionError(this + " does not end; it " + state());
     }
     rethrow();
   }

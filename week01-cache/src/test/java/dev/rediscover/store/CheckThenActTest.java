@@ -32,14 +32,13 @@ class CheckThenActTest {
     // Once by hand: to Lincheck an exception is a result like any other.
     new Race().setIfAbsent();
     ModelCheckingOptions options =
-        new ModelCheckingOptions()
+        ModelChecking.options()
             .threads(2)
             .actorsPerThread(1)
             .actorsBefore(0)
             .actorsAfter(0)
             .iterations(1)
             .invocationsPerIteration(100)
-            .minimizeFailedScenario(false)
             .addGuarantee(
                 ManagedStrategyGuaranteeKt.forClasses(LockedStore.class.getName())
                     .allMethods()

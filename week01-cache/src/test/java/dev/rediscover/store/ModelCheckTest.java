@@ -228,11 +228,10 @@ class ModelCheckTest {
     calls.get();
     calls.delete();
     ModelCheckingOptions options =
-        new ModelCheckingOptions()
+        ModelChecking.options()
             .sequentialSpecification(Specification.class)
             .iterations(0)
             .invocationsPerIteration(ORDERS)
-            .minimizeFailedScenario(false)
             .addGuarantee(
                 ManagedStrategyGuaranteeKt.forClasses(
                         Keyspace.class.getName(),

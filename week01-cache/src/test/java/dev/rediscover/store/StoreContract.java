@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -244,8 +243,7 @@ abstract class StoreContract {
   /// Lets some threads do `step` in [#ROUNDS] rounds. Nobody begins a round before all have come to it,
   /// so that they really meet.
   private static void together(Step step) {
-    AtomicInteger came = new AtomicInteger();
-    AtomicBoolean failed = new AtomicBoolean();
+    var line = new StartingLine(THREADS);
     List<Actor> actors = new ArrayList<>();
     for (int thread = 0; thread < THREADS; thread++) {
       int number = thread;
@@ -253,19 +251,13 @@ abstract class StoreContract {
           Actor.start(
               "thread " + thread,
               () -> {
-                boolean done = false;
                 try {
-                  for (int round = 0; round < ROUNDS && !failed.get(); round++) {
-                    came.incrementAndGet();
-                    while (came.get() < (round + 1) * THREADS && !failed.get()) {
-                      Thread.yield();
-                    }
+                  for (int round = 0; round < ROUNDS; round++) {
+                    line.await();
                     step.in(number, round);
                   }
-                  done = true;
                 } finally {
-                  // Nobody waits for one who will not come.
-                  failed.compareAndSet(false, !done);
+                  line.leave();
                 }
               }));
     }

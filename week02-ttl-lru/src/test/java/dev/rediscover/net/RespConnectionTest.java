@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.Poll;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -233,9 +234,9 @@ class RespConnectionTest {
   private String incrByAnotherThread() {
     AtomicReference<String> reply = new AtomicReference<>();
     Thread other = Thread.ofPlatform().daemon().start(() -> reply.set(talkOrFail()));
-    while (other.isAlive() && LockSupport.getBlocker(other) == null) {
-      Thread.yield();
-    }
+    Poll.soon(
+        "the second client gets a reply or blocks",
+        () -> !other.isAlive() || LockSupport.getBlocker(other) != null);
     return reply.get() == null ? "nothing: the node is locked" : reply.get();
   }
 

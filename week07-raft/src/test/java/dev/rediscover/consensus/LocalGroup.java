@@ -2,10 +2,10 @@ package dev.rediscover.consensus;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.ReservedPorts;
 import dev.rediscover.lessons.StarterField;
 import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.lessons.WaitLimit;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.Message;
@@ -37,8 +36,6 @@ import org.apache.ratis.util.LifeCycle;
 /// Ratis only logs an exception from a state machine, and a client would then retry for a long
 /// time. Every wait here ends at the first such exception instead.
 final class LocalGroup implements AutoCloseable {
-  private static final long POLL_NANOS = 2_000_000;
-
   final RaftGroup group;
 
   private final Path folder;
@@ -58,7 +55,7 @@ final class LocalGroup implements AutoCloseable {
 
   /// Enough attempts for a client to outlast every wait of this class.
   static int attempts() {
-    return (int) WaitLimit.seconds() * 100;
+    return 1_000_000;
   }
 
   /// Starts a member with a new state machine, on the directory that it had before.
@@ -176,18 +173,27 @@ final class LocalGroup implements AutoCloseable {
   }
 
   private void await(String event, BooleanSupplier hasHappened) {
-    long end = WaitLimit.endNanos();
-    while (!hasHappened.getAsBoolean()) {
-      List<String> stopped =
-          running.keySet().stream().filter(name -> !running.get(name).getInfo().isAlive()).toList();
-      if (failure.get() != null) {
-        throw Unchecked.rethrown(failure.get());
-      }
-      var check = rule("the group keeps running; check the earlier steps first");
-      check.did("wait until " + event).expect(List.of(), "servers that Ratis stopped").got(stopped);
-      check.expect("in time").got(System.nanoTime() - end < 0 ? "in time" : "still waiting");
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    var check = rule("the group keeps running; check the earlier steps first");
+    check.did("wait until " + event);
+    boolean isInTime =
+        Poll.within(
+            Poll.limit(1),
+            () -> {
+              if (hasHappened.getAsBoolean()) {
+                return true;
+              } else if (failure.get() != null) {
+                throw Unchecked.rethrown(failure.get());
+              }
+              check.expect(List.of(), "servers that Ratis stopped").got(stopped());
+              return false;
+            });
+    check.expect("in time").got(isInTime ? "in time" : "still waiting");
+  }
+
+  private List<String> stopped() {
+    return running.keySet().stream()
+        .filter(name -> !running.get(name).getInfo().isAlive())
+        .toList();
   }
 
   @Override

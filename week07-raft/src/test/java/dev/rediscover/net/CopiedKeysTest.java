@@ -4,9 +4,9 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.consensus.Place;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.resp.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,16 +63,15 @@ class CopiedKeysTest {
   @SeeHint(2)
   void snapshot_thatFails_saysSo() throws Exception {
     Path taken = Files.createDirectory(folder.resolve("next"));
-    rule("if the file cannot be written, the future of save completes exceptionally")
-        .did("save into a path that is a folder")
-        .expect("completed exceptionally")
-        .got(
-            empty()
-                .save(taken)
-                .handle((_, failure) ->
-                    failure == null ? "completed normally" : "completed exceptionally")
-                .completeOnTimeout("never completed", WaitLimit.seconds(), TimeUnit.SECONDS)
-                .join());
+    var check = rule("if the file cannot be written, the future of save completes exceptionally");
+    check.did("save into a path that is a folder");
+    CompletableFuture<String> end =
+        empty()
+            .save(taken)
+            .handle(
+                (_, failure) -> failure == null ? "completed normally" : "completed exceptionally");
+    Poll.within(Poll.limit(1), end::isDone);
+    check.expect("completed exceptionally").got(end.getNow("never completed"));
   }
 
   @Test

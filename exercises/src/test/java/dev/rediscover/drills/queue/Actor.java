@@ -1,15 +1,15 @@
 package dev.rediscover.drills.queue;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.Poll;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 
 /// A thread that makes one call, watched by a test: whether it waits, and what came of it.
@@ -17,7 +17,7 @@ import java.util.function.IntSupplier;
 /// Thread: the test's.
 final class Actor<R> {
   /// Far more than anything here takes: whoever is not done by then waits for ever.
-  private static final long PATIENCE_SECONDS = 8;
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -27,11 +27,6 @@ final class Actor<R> {
   private Actor(Callable<R> work) {
     task = new FutureTask<>(work);
     thread = Thread.ofPlatform().daemon().unstarted(task);
-  }
-
-  /// The wait limit, extended on a loaded machine.
-  private static long waitSeconds() {
-    return Math.max(PATIENCE_SECONDS, WaitLimit.seconds() * 2 / 5);
   }
 
   static <R> Actor<R> start(Callable<R> work) {
@@ -47,20 +42,20 @@ final class Actor<R> {
 
   /// What the thread comes to: `waits` until it is woken, `sleeps`, `ended`, or else `still runs`.
   String state() {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds());
-    while (System.nanoTime() - end < 0) {
-      ThreadInfo info = info();
-      if (info == null) {
-        return "ended: " + result();
-      }
-      switch (info.getThreadState()) {
-        case WAITING, TIMED_WAITING -> {
-          return sleeps(info) ? "sleeps instead of waiting for a signal" : "waits";
-        }
-        default -> Thread.onSpinWait();
-      }
+    var last = new AtomicReference<ThreadInfo>();
+    if (!Poll.inTime(PATIENCE, () -> hasEndedOrWaits(last.updateAndGet(_ -> info())))) {
+      return "is still spinning or blocked on a lock after " + PATIENCE.toSeconds() + " s";
     }
-    return "is still spinning or blocked on a lock after " + PATIENCE_SECONDS + " s";
+    if (last.get() == null) {
+      return "ended: " + result();
+    }
+    return sleeps(last.get()) ? "sleeps instead of waiting for a signal" : "waits";
+  }
+
+  private static boolean hasEndedOrWaits(ThreadInfo info) {
+    return info == null
+        || info.getThreadState() == Thread.State.WAITING
+        || info.getThreadState() == Thread.State.TIMED_WAITING;
   }
 
   /// How often the thread has begun to wait since it was started.
@@ -101,30 +96,24 @@ final class Actor<R> {
 
   /// As [#result()]; if the call never returns, `late` says what is wrong with that.
   R result(String late) {
-    try {
-      return task.get(waitSeconds(), TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw sneaky(e.getCause());
-    } catch (TimeoutException e) {
-      // Without the cause: it is the call that is wrong, and not the test that took too long.
+    if (!Poll.inTime(PATIENCE, task::isDone)) {
       throw new AssertionError(late);
-    } catch (InterruptedException e) {
-      throw new AssertionError("the test itself was interrupted", e);
     }
+    if (task.state() == Future.State.FAILED) {
+      throw sneaky(task.exceptionNow());
+    }
+    return task.resultNow();
   }
 
   /// Interrupts the call, and names what came of that.
   String interrupted() {
     thread.interrupt();
-    try {
-      return "it returned " + task.get(waitSeconds(), TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      return e.getCause().getClass().getSimpleName();
-    } catch (TimeoutException e) {
+    if (!Poll.inTime(PATIENCE, task::isDone)) {
       return "it is still blocked";
-    } catch (InterruptedException e) {
-      throw new AssertionError("the test itself was interrupted", e);
     }
+    return task.state() == Future.State.FAILED
+        ? task.exceptionNow().getClass().getSimpleName()
+        : "it returned " + task.resultNow();
   }
 
   void stop() {

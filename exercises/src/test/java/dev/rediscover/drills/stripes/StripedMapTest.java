@@ -6,13 +6,13 @@ import dev.rediscover.drills.cost.Growth;
 import dev.rediscover.drills.cost.Instrumented;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.SeeHint;
-import dev.rediscover.lessons.WaitLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -46,18 +46,16 @@ class StripedMapTest {
                 key,
                 value -> {
                   isInside.countDown();
-                  await(gate);
+                  awaitGate();
                   return value == null ? 1 : value + 1;
                 }));
-    await(isInside);
+    Poll.soon("the map calls the function", () -> isInside.getCount() == 0);
     return thread;
   }
 
-  private static void await(CountDownLatch latch) {
+  private void awaitGate() {
     try {
-      if (!latch.await(Math.max(20, WaitLimit.seconds()), TimeUnit.SECONDS)) {
-        throw new AssertionError("a call to the map made no progress for 20 s");
-      }
+      gate.await();
     } catch (InterruptedException e) {
       throw new AssertionError("the test itself was interrupted", e);
     }
@@ -65,15 +63,16 @@ class StripedMapTest {
 
   /// Whether a thread got through, and was not held up by the map.
   private static boolean getsThrough(Thread thread) {
-    while (thread.isAlive()) {
-      Thread.State state = thread.getState();
-      boolean stands = state == Thread.State.BLOCKED || state == Thread.State.WAITING;
-      if (stands && isInMap(thread) && thread.getState() == state) {
-        return false;
-      }
-      Thread.onSpinWait();
-    }
-    return true;
+    var isHeld = new AtomicBoolean();
+    Poll.soon(
+        "a call to the map returns or blocks",
+        () -> {
+          Thread.State state = thread.getState();
+          boolean stands = state == Thread.State.BLOCKED || state == Thread.State.WAITING;
+          isHeld.set(stands && isInMap(thread) && thread.getState() == state);
+          return isHeld.get() || !thread.isAlive();
+        });
+    return !isHeld.get();
   }
 
   private static boolean isInMap(Thread thread) {
