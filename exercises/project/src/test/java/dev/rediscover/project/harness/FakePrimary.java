@@ -2,6 +2,7 @@ package dev.rediscover.project.harness;
 
 import static dev.rediscover.project.harness.Expected.matching;
 
+import dev.rediscover.lessons.WaitLimit;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -106,11 +107,10 @@ public final class FakePrimary {
 
   /// Expects the replica to close the link, and not to come back within its retry interval.
   public void expectAbandoned() throws IOException {
-    long deadline = System.nanoTime() + run.limit().toNanos();
+    WaitLimit wait = WaitLimit.of(run.limit());
     try {
-      socket.setSoTimeout((int) run.limit().toMillis());
-      while (socket.getInputStream().read() >= 0) {
-        if (System.nanoTime() > deadline) {
+      while (read(socket, wait) >= 0) {
+        if (wait.isOver()) {
           throw new SocketTimeoutException();
         }
       }
@@ -124,10 +124,8 @@ public final class FakePrimary {
 
   /// Waits for a retry interval. A connection that was already under way may arrive and close.
   public void expectNoHandshake() throws IOException {
-    listener.setSoTimeout(RETRY_MILLIS);
-    try (Socket late = listener.accept()) {
-      late.setSoTimeout(RETRY_MILLIS);
-      if (late.getInputStream().read() >= 0) {
+    try (Socket late = nextConnection(RETRY_MILLIS)) {
+      if (read(late, WaitLimit.of(Duration.ofMillis(RETRY_MILLIS))) >= 0) {
         throw run.failure("no new handshake with the old primary", "the server reconnects");
       }
     } catch (SocketTimeoutException | SocketException e) {
@@ -156,9 +154,23 @@ public final class FakePrimary {
   }
 
   private void acceptWithin(int millis) throws IOException {
-    listener.setSoTimeout(millis);
-    socket = listener.accept();
+    socket = nextConnection(millis);
     link = new StageClient(run, socket, "primary").skippingKeepalives();
+  }
+
+  private Socket nextConnection(int limitMillis) throws IOException {
+    return WaitLimit.of(Duration.ofMillis(limitMillis))
+        .retry(millis -> {
+          listener.setSoTimeout(millis);
+          return listener.accept();
+        });
+  }
+
+  private static int read(Socket from, WaitLimit wait) throws IOException {
+    return wait.retry(millis -> {
+      from.setSoTimeout(millis);
+      return from.getInputStream().read();
+    });
   }
 
   /// Sends the snapshot and the first commands of the stream in one write.

@@ -1,5 +1,6 @@
 package dev.rediscover.project.harness;
 
+import dev.rediscover.lessons.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,23 +28,30 @@ final class NodeProgress {
     }
   }
 
+  private final Duration limit;
   private final List<Request> requests = new ArrayList<>();
   private int acknowledged;
   private boolean isWriteDue;
-  private long lastProgress = System.nanoTime();
+  private WaitLimit stall;
+
+  /// @param limit how long the node may go without acknowledging a write
+  NodeProgress(Duration limit) {
+    this.limit = limit;
+    stall = WaitLimit.of(limit);
+  }
 
   synchronized void reset() {
     requests.removeIf(request -> request.hasEnded);
     acknowledged = 0;
     isWriteDue = false;
-    lastProgress = System.nanoTime();
+    stall = WaitLimit.of(limit);
   }
 
   synchronized Request sent(Step step, boolean isWrite) {
     if (isWrite && !isWriteDue) {
       // The time that the clients spent on reads does not count against this write.
       isWriteDue = true;
-      lastProgress = System.nanoTime();
+      stall = WaitLimit.of(limit);
     }
     requests.add(new Request(step, isWrite));
     return requests.getLast();
@@ -57,7 +65,7 @@ final class NodeProgress {
     if (request.isWrite && request.hasResult()) {
       acknowledged++;
       isWriteDue = false;
-      lastProgress = System.nanoTime();
+      stall = WaitLimit.of(limit);
     }
   }
 
@@ -65,9 +73,9 @@ final class NodeProgress {
     return acknowledged;
   }
 
-  /// Whether the node has acknowledged no write for this long.
-  synchronized boolean isStalled(Duration limit) {
-    return System.nanoTime() - lastProgress > limit.toNanos();
+  /// Whether the node has acknowledged no write within the limit.
+  synchronized boolean isStalled() {
+    return stall.isOver();
   }
 
   /// The last write without a result, or else the last such read, or null.

@@ -3,6 +3,7 @@ package dev.rediscover.project.harness;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rediscover.lessons.Poll;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /// A process with all its children, and their output.
@@ -119,10 +119,7 @@ public final class ProcessTree implements AutoCloseable {
   void pause() throws IOException {
     signal("STOP");
     // Linux stops the threads only when one of them is next scheduled.
-    long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-    while (members().stream().anyMatch(this::hasYetToStop) && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(1_000_000);
-    }
+    Poll.within(Duration.ofSeconds(10), () -> members().stream().noneMatch(this::hasYetToStop));
   }
 
   void resume() throws IOException {
@@ -190,11 +187,13 @@ public final class ProcessTree implements AutoCloseable {
       awaitExit(Duration.ofSeconds(10));
     }
     members.forEach(ProcessHandle::destroyForcibly);
-    long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-    while (members.stream().anyMatch(ProcessTree::isRunning) && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(1_000_000);
-    }
+    awaitGone(members);
     RUNNING.remove(this);
+  }
+
+  /// Waits until killed processes have ended.
+  public static void awaitGone(List<ProcessHandle> members) {
+    Poll.within(Duration.ofSeconds(10), () -> members.stream().noneMatch(ProcessTree::isRunning));
   }
 
   /// A zombie counts as alive, but it has no command any more.

@@ -3,6 +3,7 @@ package dev.rediscover.project.harness;
 import static dev.rediscover.project.harness.Expected.OK;
 import static dev.rediscover.project.harness.Expected.error;
 
+import dev.rediscover.lessons.WaitLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -22,6 +24,8 @@ import java.util.stream.Stream;
 /// Elections take time, so its clients wait six times as long.
 public record RaftCluster(StageRun run, List<StageServer> nodes) {
   public static final Expected TRYAGAIN = error("TRYAGAIN");
+
+  static final int POLL_MILLIS = 10;
 
   private static final Expected SIZE =
       Expected.matching("an integer", reply -> reply.type() == ':');
@@ -188,14 +192,22 @@ public record RaftCluster(StageRun run, List<StageServer> nodes) {
 
   /// Whether the condition comes true within several of the usual election timeouts.
   public static boolean happens(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + SEVERAL_TIMEOUTS.toNanos();
-    while (System.nanoTime() < deadline) {
+    return pollsUntil(SEVERAL_TIMEOUTS, condition).isPresent();
+  }
+
+  /// The number of polls that found the condition false before it came true, or nothing if it did
+  /// not within the limit.
+  static OptionalInt pollsUntil(Duration limit, BooleanSupplier condition) {
+    WaitLimit wait = WaitLimit.of(limit);
+    for (int polls = 0; ; polls++) {
+      boolean isLast = wait.isOver();
       if (condition.getAsBoolean()) {
-        return true;
+        return OptionalInt.of(polls);
+      } else if (isLast) {
+        return OptionalInt.empty();
       }
-      StageRun.pause(10);
+      StageRun.pause(POLL_MILLIS);
     }
-    return condition.getAsBoolean();
   }
 
   static String names(List<StageServer> servers) {
@@ -223,7 +235,7 @@ public record RaftCluster(StageRun run, List<StageServer> nodes) {
   /// if it forwarded the command to that leader, so each attempt has its own connection and waits
   /// twice as long as the previous one, up to the full limit.
   public ServerReply expect(StageServer node, Expected expected, Object... argv) {
-    long deadline = System.nanoTime() + limit().toNanos();
+    WaitLimit total = WaitLimit.of(limit());
     for (Duration wait = Duration.ofSeconds(2); ; ) {
       ServerReply reply;
       try (StageClient client = connect(node)) {
@@ -236,7 +248,7 @@ public record RaftCluster(StageRun run, List<StageServer> nodes) {
         ReplyTypes.check(run, argv[0].toString(), reply);
         throw run.failure(
             expected.description() + " from " + node.name(), expected.contrast(reply));
-      } else if (System.nanoTime() > deadline && (reply != null || wait.equals(limit()))) {
+      } else if (reply == null ? wait.equals(limit()) : total.isOver()) {
         throw run.failure(
             expected.description() + " from " + node.name(),
             (reply == null ? "no reply" : reply) + ", still after " + limit().toSeconds() + " s");

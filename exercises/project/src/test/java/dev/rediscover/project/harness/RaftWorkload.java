@@ -75,7 +75,7 @@ public final class RaftWorkload implements AutoCloseable {
 
   /// Starts the clients of a node. They reconnect when it restarts.
   public void attach(StageServer node) {
-    progress.put(node, new NodeProgress());
+    progress.put(node, new NodeProgress(cluster.limit()));
     for (Role role : roles) {
       var client = new Client(node, role, new Random(random.between(0, 1_000_000)));
       threads.submit(client::run);
@@ -103,7 +103,7 @@ public final class RaftWorkload implements AutoCloseable {
     while (failure.get() == null && !waiting.isEmpty() && stalled.isEmpty()) {
       StageRun.pause(10);
       waiting = select(waiting, node -> node.acknowledgedWrites() < count);
-      stalled = select(waiting, node -> node.isStalled(cluster.limit()));
+      stalled = select(waiting, node -> node.isStalled());
     }
     // An anomaly says more about the cause than a stall does.
     checkHistory();

@@ -4,6 +4,7 @@ import static dev.rediscover.project.harness.Expected.OK;
 import static dev.rediscover.project.harness.Expected.PONG;
 import static dev.rediscover.project.harness.Expected.matching;
 
+import dev.rediscover.lessons.WaitLimit;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,14 +95,14 @@ public final class ReplicaProbe {
     String expected = StageClient.describe(List.of(last)) + " in the replication stream";
     Expected command = matching(expected, reply -> !reply.argv().isEmpty());
     var writes = new ArrayList<List<String>>();
-    long deadline = System.nanoTime() + run.limit().toNanos();
+    WaitLimit wait = WaitLimit.of(run.limit());
     while (true) {
       List<String> argv = link.receive(command).argv();
       if (String.join(" ", argv).equalsIgnoreCase(String.join(" ", last))) {
         return writes;
       } else if (!IGNORED.contains(argv.getFirst())) {
         writes.add(argv);
-      } else if (System.nanoTime() > deadline) {
+      } else if (wait.isOver()) {
         throw run.failure(expected, "only other commands");
       }
     }

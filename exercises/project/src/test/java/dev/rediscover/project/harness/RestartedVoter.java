@@ -4,21 +4,18 @@ import static dev.rediscover.project.harness.RaftCluster.happens;
 import static dev.rediscover.project.harness.RaftCluster.isLeader;
 import static dev.rediscover.project.harness.RaftCluster.term;
 
+import dev.rediscover.lessons.Poll;
+import java.time.Duration;
 import java.util.List;
 
 /// Checks from outside that a node keeps its term and vote. A node that runs alone reaches a term
 /// only by voting for itself, so a rival that needs its vote can never lead that term.
 ///
 /// Pauses hold each node in its term while the other gets there. An election timeout can still come
-/// first, which the terms reveal, and the round is then repeated. Waits are counted in polls,
-/// because a busy machine slows the nodes as much as it slows the polls.
+/// first, which the terms reveal, and the round is then repeated.
 public final class RestartedVoter {
   private static final int ROUNDS = 2;
   private static final int MAX_ATTEMPTS = 8;
-  private static final int POLL_MILLIS = 10;
-
-  /// Several of the usual election timeouts.
-  private static final int POLLS_TO_RAISE_TERM = 200;
 
   /// A round counts if both nodes stay in the term for this many polls.
   private static final int POLLS_TO_VOTE = 10;
@@ -39,26 +36,13 @@ public final class RestartedVoter {
   public void check() {
     RaftCluster.start(List.of(voter));
     StageClient client = voter.connect();
-    if (!StageServer.canPause() || !raisesTerm(client)) {
+    if (!StageServer.canPause() || !happens(() -> term(client) > 1)) {
       run.note("the vote cannot be observed without SIGSTOP and a raft_term that rises");
       return;
     }
-    int rounds = 0;
-    for (int attempt = 0; attempt < MAX_ATTEMPTS && rounds < ROUNDS; attempt++) {
-      reset();
-      rounds += playRound() ? 1 : 0;
-    }
+    Rounds.atMost(MAX_ATTEMPTS)
+        .play(ROUNDS, "an election timeout came before the vote", this::playRound);
     reset();
-  }
-
-  private static boolean raisesTerm(StageClient client) {
-    for (int poll = 0; poll < POLLS_TO_RAISE_TERM; poll++) {
-      if (term(client) > 1) {
-        return true;
-      }
-      StageRun.pause(POLL_MILLIS);
-    }
-    return false;
   }
 
   private void reset() {
@@ -68,11 +52,12 @@ public final class RestartedVoter {
 
   /// Returns whether the restarted voter had time to answer the rival in the term of its vote.
   private boolean playRound() {
+    reset();
     // A library may start in term 1 without an election.
     long term = awaitTerm(voter.start().connect(), 2);
     run.event(voter.name(), voter.name() + " is alone, so it has voted for itself in term " + term);
     // A library may report a term while it is still saving it.
-    StageRun.pause(POLLS_TO_VOTE * POLL_MILLIS);
+    Poll.within(Duration.ofMillis(POLLS_TO_VOTE * RaftCluster.POLL_MILLIS), () -> false);
     voter.kill();
     StageClient rivalClient = rival.start().connect();
     awaitTerm(rivalClient, term - 1);
@@ -86,26 +71,22 @@ public final class RestartedVoter {
     rival.resume();
     awaitTerm(rivalClient, term);
     voter.resume();
-    return watchElection(voterClient, rivalClient, term) >= POLLS_TO_VOTE;
+    return RaftCluster.pollsUntil(run.limit(), () -> hasTermEnded(voterClient, rivalClient, term))
+            .orElse(POLLS_TO_VOTE)
+        >= POLLS_TO_VOTE;
   }
 
-  /// Returns the number of polls for which both nodes stayed in the term.
-  private int watchElection(StageClient voterClient, StageClient rivalClient, long term) {
-    long deadline = System.nanoTime() + run.limit().toNanos();
-    int polls = 0;
-    while (System.nanoTime() < deadline) {
-      boolean hasWon = isLeader(rivalClient);
-      if (term(rivalClient) != term || term(voterClient) != term) {
-        break;
-      } else if (hasWon) {
-        throw run.failure(
-            "no leader in term " + term + ", in which each node has voted for itself",
-            rival.name() + " leads that term, so " + voter.name() + " has voted twice");
-      }
-      polls++;
-      StageRun.pause(POLL_MILLIS);
+  /// Whether either node has left the term. Fails if the rival leads it.
+  private boolean hasTermEnded(StageClient voterClient, StageClient rivalClient, long term) {
+    boolean hasWon = isLeader(rivalClient);
+    if (term(rivalClient) != term || term(voterClient) != term) {
+      return true;
+    } else if (hasWon) {
+      throw run.failure(
+          "no leader in term " + term + ", in which each node has voted for itself",
+          rival.name() + " leads that term, so " + voter.name() + " has voted twice");
     }
-    return polls;
+    return false;
   }
 
   private long awaitTerm(StageClient client, long least) {

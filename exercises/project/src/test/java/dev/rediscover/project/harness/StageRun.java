@@ -5,6 +5,7 @@ import static dev.rediscover.project.harness.Expected.PONG;
 import dev.rediscover.history.Anomaly;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -231,10 +232,10 @@ public final class StageRun implements AutoCloseable {
 
   /// Waits until the attempt returns null. Otherwise it returns what it saw instead.
   public void await(String expected, Duration within, Supplier<String> attempt) {
-    long deadline = System.nanoTime() + within.toNanos();
+    WaitLimit wait = WaitLimit.of(within);
     for (long pause = 2; ; pause = Math.min(50, pause * 2)) {
       // A slow attempt that began before the deadline may report a state that is out of date.
-      boolean isLast = System.nanoTime() > deadline;
+      boolean isLast = wait.isOver();
       String got = attempt.get();
       if (got == null) {
         return;

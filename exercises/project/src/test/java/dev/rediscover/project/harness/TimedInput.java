@@ -2,6 +2,7 @@ package dev.rediscover.project.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rediscover.lessons.WaitLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -16,7 +17,7 @@ final class TimedInput extends InputStream {
   private final StringBuilder seen = new StringBuilder();
   private int position;
   private int end;
-  private long deadline;
+  private WaitLimit wait = WaitLimit.of(Duration.ZERO);
   private long consumed;
 
   TimedInput(Socket socket) {
@@ -24,7 +25,7 @@ final class TimedInput extends InputStream {
   }
 
   void begin(Duration limit) {
-    deadline = System.nanoTime() + limit.toNanos();
+    wait = WaitLimit.of(limit);
     seen.setLength(0);
   }
 
@@ -40,12 +41,14 @@ final class TimedInput extends InputStream {
   /// The next byte without consuming it, or -1 at the end of the stream.
   int peek() throws IOException {
     if (position == end) {
-      long millis = (deadline - System.nanoTime()) / 1_000_000;
-      if (millis <= 0) {
+      if (wait.isOver()) {
         throw new SocketTimeoutException();
       }
-      socket.setSoTimeout((int) millis);
-      int count = socket.getInputStream().read(buffer);
+      int count =
+          wait.retry(millis -> {
+            socket.setSoTimeout(millis);
+            return socket.getInputStream().read(buffer);
+          });
       position = 0;
       end = Math.max(0, count);
     }

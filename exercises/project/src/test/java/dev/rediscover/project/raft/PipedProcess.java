@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /// A process that exchanges lines with this JVM over its standard input and output.
 ///
@@ -158,17 +157,10 @@ final class PipedProcess implements AutoCloseable {
     descendants.forEach(ProcessHandle::destroyForcibly);
     if (isSupervised) {
       // The supervisor now kills the rest of the group, including orphans.
-      awaitGone(List.of(process.toHandle()));
+      ProcessTree.awaitGone(List.of(process.toHandle()));
     }
     process.toHandle().destroyForcibly();
-    awaitGone(List.of(process.toHandle()));
-    awaitGone(descendants);
-  }
-
-  private static void awaitGone(List<ProcessHandle> members) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-    while (members.stream().anyMatch(ProcessTree::isRunning) && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(1_000_000);
-    }
+    ProcessTree.awaitGone(List.of(process.toHandle()));
+    ProcessTree.awaitGone(descendants);
   }
 }

@@ -1,7 +1,9 @@
 package dev.rediscover.project.raft;
 
+import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.project.harness.OutputExcerpt;
 import dev.rediscover.project.harness.ServerCommand;
+import dev.rediscover.project.harness.StageRun;
 import dev.rediscover.project.harness.TestPorts;
 import dev.rediscover.project.raft.program.LineProgram;
 import dev.rediscover.project.raft.program.ProgramFault;
@@ -18,8 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,9 +29,7 @@ final class ProgramSession implements AutoCloseable {
   private static final int POLL_MILLIS = 100;
 
   /// A program that has listened for a second without a greeting runs as an ordinary server.
-  private static final int POLLS_WHILE_LISTENING = 10;
-
-  private static final int IDLE = Integer.MIN_VALUE;
+  private static final Duration WHILE_LISTENING = Duration.ofSeconds(1);
 
   private record Line(char direction, String text) {}
 
@@ -43,9 +41,8 @@ final class ProgramSession implements AutoCloseable {
   private final String commandLine;
   private final PipedProcess process;
 
-  /// How often the timer has seen the current wait. Unlike a deadline, this does not count the time
-  /// during which the machine is suspended.
-  private final AtomicInteger polls = new AtomicInteger();
+  /// The limit of the current wait, or null between two waits.
+  private volatile WaitLimit wait;
 
   private volatile boolean hasGreeted;
   private volatile boolean isClosed;
@@ -72,6 +69,7 @@ final class ProgramSession implements AutoCloseable {
       throw new TimingFault(
           "a running process", "cannot start it: " + e.getMessage(), "--server names a program");
     }
+    wait = WaitLimit.of(startLimit);
     Thread.ofPlatform().daemon().start(this::enforceLimits);
   }
 
@@ -84,7 +82,7 @@ final class ProgramSession implements AutoCloseable {
 
   /// Sends an input. The time limit applies until [#endWait].
   void write(String line) {
-    polls.set(0);
+    wait = WaitLimit.of(limit);
     while (process.hasUnreadOutput()) {
       String extra = read();
       if (!extra.isEmpty()) {
@@ -105,7 +103,7 @@ final class ProgramSession implements AutoCloseable {
   }
 
   void endWait() {
-    polls.set(IDLE);
+    wait = null;
   }
 
   private void note(char direction, String text) {
@@ -133,16 +131,20 @@ final class ProgramSession implements AutoCloseable {
   }
 
   private void enforceLimits() {
-    int listening = 0;
+    WaitLimit listening = null;
     while (!isClosed && timeout == null) {
-      LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
+      StageRun.pause(POLL_MILLIS);
       boolean isStarting = !hasGreeted;
-      long waited = (long) polls.incrementAndGet() * POLL_MILLIS;
-      if (isStarting && isListening() && ++listening > POLLS_WHILE_LISTENING) {
+      if (isStarting && listening == null && isListening()) {
+        listening = WaitLimit.of(WHILE_LISTENING);
+      }
+      WaitLimit current = wait;
+      boolean isOver = current != null && current.isOver() && current.equals(wait);
+      if (isStarting && listening != null && listening.isOver() && !hasGreeted) {
         timeout = new TimingFault.NoGreeting("started as an ordinary server");
-      } else if (isStarting && waited > startLimit.toMillis()) {
+      } else if (isStarting && isOver) {
         timeout = new TimingFault.NoGreeting("did not greet in " + startLimit.toSeconds() + " s");
-      } else if (!isStarting && waited > limit.toMillis()) {
+      } else if (isOver) {
         timeout =
             new TimingFault(
                 "an answer that ends with done",

@@ -9,6 +9,7 @@ import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.ServerReply;
@@ -121,8 +122,8 @@ class AofRewriteStageTest extends Stage {
       expectCounts(client, ++count);
       client.receive(STARTED.or(error("")));
       expectCounts(client, ++count);
-      long deadline = System.nanoTime() + run.limit().toNanos();
-      while (client.info("aof_rewrite_in_progress").equals("1") && System.nanoTime() < deadline) {
+      WaitLimit wait = WaitLimit.of(run.limit());
+      while (client.info("aof_rewrite_in_progress").equals("1") && !wait.isOver()) {
         client.sendRaw(writes);
         expectCounts(client, ++count);
       }

@@ -7,6 +7,7 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.project.harness.ClusterFixture;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.FlakyLink;
@@ -157,13 +158,13 @@ class ClusterWorkloadStageTest extends Stage {
   /// Sends the command to one node after another, and follows their redirects.
   private ServerReply route(Object... argv) {
     ServerReply reply = clients.get(commandCount++ % nodes.size()).call(argv);
-    long deadline = System.nanoTime() + run.limit().toNanos();
+    WaitLimit wait = WaitLimit.of(run.limit());
     for (int hops = 0; reply.isError() && reply.text().matches("(MOVED|ASK) .*"); hops++) {
       String redirect = reply.text();
       int node = nodes.stream().map(n -> redirect.endsWith(n.address())).toList().indexOf(true);
       require(node >= 0, "a redirect to a node of the cluster", reply);
       if (hops > 3) {
-        require(System.nanoTime() < deadline, "a node that runs the command", "endless redirects");
+        require(!wait.isOver(), "a node that runs the command", "endless redirects");
         // Nodes that gossip may disagree for a moment.
         StageRun.pause(50);
       }

@@ -7,9 +7,11 @@ import static dev.rediscover.project.harness.Expected.error;
 import static dev.rediscover.project.harness.Expected.integer;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.project.harness.FakePrimary;
 import dev.rediscover.project.harness.RdbFixture;
 import dev.rediscover.project.harness.ReplicaProbe;
+import dev.rediscover.project.harness.Rounds;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageServer;
@@ -72,10 +74,11 @@ class FailoverStageTest extends Stage {
     old.expectNoHandshake();
     client.awaitInfo("role", "master");
     // A retry that found the port closed went unnoticed, so the next primary keeps listening.
-    boolean wasRetryPending = false;
-    for (int round = 0; round < 10 && !wasRetryPending; round++) {
-      wasRetryPending = promoteAfterABrokenLink(client);
-    }
+    Rounds.atMost(10)
+        .play(
+            1,
+            "the replica retried before its promotion",
+            () -> Unchecked.get(() -> promoteAfterABrokenLink(client)));
   }
 
   /// Returns false if the replica retried before the promotion, which left no retry to cancel.

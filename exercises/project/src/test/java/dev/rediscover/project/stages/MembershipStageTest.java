@@ -12,6 +12,7 @@ import static dev.rediscover.project.harness.RaftCluster.without;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.project.harness.RaftCluster;
+import dev.rediscover.project.harness.Rounds;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageServer;
@@ -163,11 +164,7 @@ class MembershipStageTest extends Stage {
   void overwrittenChange_isUndoneWithoutARestart() {
     startSecondGroup();
     // If the old leader is elected again, a wrong configuration looks like a completed request.
-    for (int round = 0; round < 3; round++) {
-      if (overwriteChange()) {
-        return;
-      }
-    }
+    Rounds.atMost(3).play(1, "the change took effect after all", this::overwriteChange);
   }
 
   /// Returns false if the change has taken effect, so that its undoing could not be checked.
@@ -239,18 +236,19 @@ class MembershipStageTest extends Stage {
     write(cluster.running());
     rule("a removed ID can be added again with an empty directory, and receives all data");
     // A new leader remembers nothing of the node, so the round is repeated after an election.
-    for (int round = 0; round < 3; round++) {
-      StageClient witness = cluster.node(1).connect();
-      long term = term(witness);
-      node.kill();
-      cluster.remove(cluster.node(1), node);
-      cluster.emptyDirectory(node);
-      cluster.add(cluster.node(1), node.start());
-      cluster.awaitSameSize(cluster.running());
-      if (term(witness) == term) {
-        return;
-      }
-    }
+    Rounds.atMost(3).play(1, "the leader changed", () -> addAgainWithoutData(node));
+  }
+
+  /// Returns whether the term stayed the same.
+  private boolean addAgainWithoutData(StageServer node) {
+    StageClient witness = cluster.node(1).connect();
+    long term = term(witness);
+    node.kill();
+    cluster.remove(cluster.node(1), node);
+    cluster.emptyDirectory(node);
+    cluster.add(cluster.node(1), node.start());
+    cluster.awaitSameSize(cluster.running());
+    return term(witness) == term;
   }
 
   @Test

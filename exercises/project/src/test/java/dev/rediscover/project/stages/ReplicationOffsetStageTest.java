@@ -3,6 +3,7 @@ package dev.rediscover.project.stages;
 import static dev.rediscover.project.harness.Expected.bulk;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.project.harness.FakePrimary;
 import dev.rediscover.project.harness.RdbFixture;
 import dev.rediscover.project.harness.ServerReply;
@@ -56,14 +57,14 @@ class ReplicationOffsetStageTest extends Stage {
   void replica_acknowledgesTheBytesThatItHasApplied() throws IOException {
     StageClient client = synchronize(random.between(1000, 99_999));
     rule("GETACK is answered at once, and counts toward the offset");
-    long deadline = System.nanoTime() + run.limit().toNanos();
+    WaitLimit wait = WaitLimit.of(run.limit());
     for (int round = 1; round <= 30; round++) {
       primary.stream("PING");
       primary.stream("SET", random.word(), random.bytes(random.between(1, 200)));
       long before = primary.offset();
       primary.stream(round % 2 == 0 ? "REPLCONF" : "replconf", "GETACK", "*");
       primary.awaitAck(before);
-      require(System.nanoTime() < deadline, "30 prompt answers", round + " within the time limit");
+      require(!wait.isOver(), "30 prompt answers", round + " within the time limit");
     }
     client.awaitInfo("master_repl_offset", primary.offset());
   }

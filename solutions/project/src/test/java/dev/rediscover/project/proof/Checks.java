@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.NotJudged;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.Stage;
@@ -55,7 +56,7 @@ final class Checks {
 
     /// Returns the failure, or nothing if the check passes.
     ///
-    /// @throws TestAbortedException if the check is skipped, which in CI is an error instead
+    /// @throws TestAbortedException if the check is [NotJudged], or skipped outside CI
     Optional<StageFailure> run(StageRun run) throws ReflectiveOperationException {
       Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
       constructor.setAccessible(true);
@@ -73,6 +74,8 @@ final class Checks {
       } catch (InvocationTargetException e) {
         if (e.getCause() instanceof StageFailure failure) {
           return Optional.of(failure);
+        } else if (e.getCause() instanceof NotJudged busy) {
+          throw busy;
         } else if (e.getCause() instanceof TestAbortedException skip) {
           String message = this + " was skipped: " + skip.getMessage();
           assumeTrue("true".equals(System.getenv("CI")), message);
