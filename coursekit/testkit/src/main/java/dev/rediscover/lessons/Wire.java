@@ -28,7 +28,8 @@ public final class Wire implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private final OutputStream out;
-  private Duration patience = WaitLimit.scaled(PATIENCE);
+  private final Duration patience = WaitLimit.scaled(PATIENCE);
+  private boolean hasFixedLimit;
 
   private Wire(InetSocketAddress server) {
     try {
@@ -42,7 +43,7 @@ public final class Wire implements AutoCloseable {
     }
   }
 
-  /// Gives each read from the socket its own [WaitLimit].
+  /// Gives each read from the socket its own [WaitLimit], unless the test has fixed the limit.
   private final class LimitedInput extends FilterInputStream {
     LimitedInput(InputStream source) {
       super(source);
@@ -50,9 +51,12 @@ public final class Wire implements AutoCloseable {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
+      if (hasFixedLimit) {
+        return super.read(into, offset, length);
+      }
       return WaitLimit.of(patience)
           .retry(millis -> {
-            socket.setSoTimeout(patience.isZero() ? 0 : millis);
+            socket.setSoTimeout(millis);
             return super.read(into, offset, length);
           });
     }
@@ -72,9 +76,10 @@ public final class Wire implements AutoCloseable {
     return new Wire(new InetSocketAddress(address.substring(0, colon), port));
   }
 
-  /// How long a read waits for the next bytes.
+  /// How long a read waits for the next bytes, by the wall clock.
   public Wire patience(Duration limit) {
-    patience = limit;
+    hasFixedLimit = true;
+    Unchecked.run(() -> socket.setSoTimeout((int) limit.toMillis()));
     return this;
   }
 

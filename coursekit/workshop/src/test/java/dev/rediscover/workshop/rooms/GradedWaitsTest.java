@@ -17,6 +17,7 @@ class GradedWaitsTest {
       Pattern.compile(
           "Thread\\.(yield|onSpinWait|sleep)\\(|parkNanos\\(|System\\.nanoTime\\(|assertTimeout"
               + "|(or|completeOn)Timeout\\(|setSoTimeout\\((?!millis\\))|new ModelCheckingOptions"
+              + "|\\.patience\\((?!\\))"
               + "|WaitLimit\\.(seconds|endNanos)|\\.(join|waitFor)\\((\\d|Duration|[A-Z_]+\\))"
               + "|\\.(await|get|poll|tryAcquire|tryLock|waitFor)\\([^;]*\\b[A-Z]*SECONDS\\)");
 
