@@ -75,7 +75,12 @@ final class StageGrading {
   ///
   /// @param java the submission's Java classes, of which only `Raft` may count
   static Judged judge(
-      Court court, Workpiece java, ServerSources server, Set<String> stages, String print) {
+      Court court,
+      Workpiece java,
+      ServerSources server,
+      Set<String> stages,
+      List<String> omitted,
+      String print) {
     Predicate<String> isJava = stage -> server.isRaftInJava() && ProjectTrack.isSimulated(stage);
     var broken = new ArrayList<BrokenFile>();
     for (BrokenFile file : java.broken()) {
@@ -89,7 +94,7 @@ final class StageGrading {
         List<String> needing = stages.stream().filter(isJava.negate()).toList();
         broken.add(new BrokenFile("The server", built.error(), needing));
       }
-      Map<String, TestResult> results = court.judge(java.classes(), built);
+      Map<String, TestResult> results = court.judge(java.classes(), built, omitted);
       return new Judged(print, List.copyOf(results.values()), "", java.notes(), broken);
     }
   }

@@ -60,16 +60,16 @@ final class VersionRunner implements AutoCloseable {
     if (!piece.error().isEmpty()) {
       return new Judged(print, List.of(), piece.error(), piece.notes());
     }
-    ServerSources server = ServerSources.in(sources.files());
-    if (!server.files().isEmpty()) {
-      return StageGrading.judge(court, piece, server, exercises, print);
-    }
     var omitted =
         new ArrayList<>(new RetiredGrading(module, sources.files()).omitted(tests.retired()));
     tests.withRetired().stream()
         .filter(test -> !exercises.contains(test.exercise()))
         .map(Listed::test)
         .forEach(omitted::add);
+    ServerSources server = ServerSources.in(sources.files());
+    if (!server.files().isEmpty()) {
+      return StageGrading.judge(court, piece, server, exercises, omitted, print);
+    }
     Map<String, TestResult> results = court.judge(piece.classes(), piece.server(), omitted);
     return new Judged(print, List.copyOf(results.values()), "", piece.notes(), piece.broken());
   }

@@ -194,9 +194,11 @@ public final class Court implements AutoCloseable {
   }
 
   /// The same for a project whose server is in another language.
-  public Map<String, TestResult> judge(Map<String, byte[]> classes, BuiltServer server) {
+  public Map<String, TestResult> judge(
+      Map<String, byte[]> classes, BuiltServer server, List<String> omitted) {
     Launch own = launch.with(server.properties());
-    return judge(own, classes, Map.of(), test -> !faults.containsKey(test));
+    return judge(
+        own, classes, Map.of(), test -> !faults.containsKey(test) && !omitted.contains(test));
   }
 
   /// Builds a server in another language from the texts of its files.
