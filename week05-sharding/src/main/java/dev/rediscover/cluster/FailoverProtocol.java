@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// - `node.configEpoch`: the highest configEpoch known for the node
 /// - `map.currentEpoch` and `map.votedEpoch`: the specification's currentEpoch and lastVoteEpoch
 ///
-/// They only read these:
+/// They may read these:
 ///
 /// - `node.isPfail()`, `node.isFail()` and `node.votes()`, which is true for a primary with slots
 /// - `node.heardAt`: when the node's last message of any type arrived
@@ -162,8 +162,7 @@ final class FailoverProtocol extends AbstractFailover {
 
   /// Exercise 6.7, step 5: the timer of a candidate in an automatic failover.
   void onElectionTick() {
-    throw new UnsupportedOperationException(
-        "exercise 6.7: schedule, postpone, start or retry the election");
+    throw new UnsupportedOperationException("exercise 6.7: schedule, start or retry the election");
   }
 
   /// Exercise 6.7, step 6: a vote arrives, with the voter's currentEpoch.
