@@ -89,6 +89,6 @@ public final class FormerlyGiven {
         .anyMatch(element ->
             element instanceof ConstantInstruction constant
                 && constant.constantValue() instanceof String text
-                && text.startsWith("exercise " + id + ":"));
+                && PlaceholderText.exercise(text).filter(id::equals).isPresent());
   }
 }

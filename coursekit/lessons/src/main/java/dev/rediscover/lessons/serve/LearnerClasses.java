@@ -17,16 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// The classes that go before the reference server on the class path: the learner's weeks, with the
 /// reference's methods in place of each unfinished exercise.
 @NullMarked
 public final class LearnerClasses {
-  private static final Pattern PLACEHOLDER = Pattern.compile("exercise (\\d+\\.\\d+): .*");
-
   /// The exercises for which `--own-raft` runs the learner's code or nothing, not the reference.
   private static final List<String> EXTENSIONS = List.of("7.6", "7.7", "7.8");
 
@@ -115,9 +111,7 @@ public final class LearnerClasses {
   private void add(ClassSet mine, ClassSet reference, StarterMethods starter) {
     // The check of the source misses a placeholder in a method that the learner has renamed.
     mine.constants(StringEntry.class)
-        .map(text -> PLACEHOLDER.matcher(text.stringValue()))
-        .filter(Matcher::matches)
-        .forEach(placeholder -> states.remove(placeholder.group(1)));
+        .forEach(text -> PlaceholderText.exercise(text.stringValue()).ifPresent(states::remove));
     var graft = new ReferenceGraft(mine, reference, starter);
     for (Map.Entry<MemberId, String> entry : starter.exercises().entrySet()) {
       MemberId method = entry.getKey();
