@@ -4,6 +4,7 @@ const data = JSON.parse(byId("trace").textContent);
 const COLORS = 8;
 const GOLDEN_ANGLE = 137.508;
 const NEARBY = 7;
+const PLAY_MILLIS = 1000;
 
 const cells = data.cells.map(([from, to, label, note, color, isSettled]) =>
   ({from, to, label, note, color, isSettled}));
@@ -26,6 +27,8 @@ const origin = data.isLog ? 1 : 0;
 const extent = cells.reduce((most, cell) => Math.max(most, cell.to), 0) + 1 - origin;
 const palette = assignColors();
 let current = 0;
+// The timer of the next step while the run is playing, otherwise null.
+let playing = null;
 
 // For each term, the terms that are ever next to it in a log, or at the same index of another log.
 function touchingTerms() {
@@ -169,6 +172,7 @@ function nearby() {
 }
 
 function show(at) {
+  pause();
   current = at;
   const step = steps[at];
   byId("slider").max = stops().length - 1;
@@ -189,6 +193,22 @@ function show(at) {
   reveal();
 }
 
+function pause() {
+  clearTimeout(playing);
+  playing = null;
+  byId("play").textContent = "Play";
+}
+
+// Shows a step and schedules the next one. Any other navigation pauses.
+function play(at) {
+  show(at);
+  if (at < last) {
+    playing = setTimeout(() => play(neighbor(at, 1)), PLAY_MILLIS);
+    byId("play").textContent = "Pause";
+  }
+}
+
+byId("play").onclick = () => (playing === null ? play(current === last ? 0 : neighbor(current, 1)) : pause());
 byId("first").onclick = () => show(0);
 byId("back").onclick = () => show(neighbor(current, -1));
 byId("next").onclick = () => show(neighbor(current, 1));
@@ -196,7 +216,7 @@ byId("last").onclick = () => show(last);
 byId("cause").onclick = () => steps[current].cause >= 0 && show(steps[current].cause);
 byId("skip").onchange = () => show(current);
 byId("slider").oninput = event => show(stops()[event.target.value]);
-const KEYS = {ArrowLeft: "back", ArrowRight: "next", Home: "first", End: "last", s: "cause", r: "skip"};
+const KEYS = {ArrowLeft: "back", ArrowRight: "next", Home: "first", End: "last", p: "play", s: "cause", r: "skip"};
 document.addEventListener("keydown", event => {
   if (KEYS[event.key] && !event.altKey && !event.ctrlKey && !event.metaKey) {
     event.preventDefault();

@@ -82,7 +82,7 @@ public final class Page {
   private void footer(Html html) {
     html.add("<footer>\n<p class=\"note\">").text(trace.display().legend());
     html.add(" A blue frame marks a change. Keys: ← and → step, Home and End jump,");
-    html.add(" S goes to the sender.");
+    html.add(" P plays, S goes to the sender.");
     if (trace.omitted() > 0) {
       html.add(" This run is long, so %,d early or routine steps are omitted.", trace.omitted());
     }
