@@ -47,7 +47,7 @@ export class FakeCluster {
 
   /** For each slot the primary whose virtual node comes next on the ring. */
   #onRing() {
-    const points = this.nodes.filter(node => !node.of && !node.leaves)
+    const points = this.nodes.filter(node => !node.of && !node.heir && !node.leaves)
       .flatMap(node => node.places.map(place => ({place, node}))).sort((a, b) => a.place - b.place);
     let next = 0;
     return this.#owners.map((_, slot) => {
@@ -68,6 +68,8 @@ export class FakeCluster {
       if (node.gone !== null && !node.flags.includes('fail') && this.#seconds - node.gone >= TIMEOUT) {
         node.flags = [...node.flags.filter(flag => flag !== 'fail?'), 'fail'];
         this.tell(`127.0.0.1:${node.port} has failed`);
+      }
+      if (node.flags.includes('fail') && !node.heir && this.#hasMajority()) {
         this.#replace(node);
       }
     }
@@ -79,6 +81,12 @@ export class FakeCluster {
     }
   }
 
+  /** A failover needs the votes of a majority of the primaries. */
+  #hasMajority() {
+    const primaries = [...new Set(this.#owners)];
+    return primaries.filter(node => node.gone === null).length > primaries.length / 2;
+  }
+
   #replace(primary) {
     const heir = this.nodes.find(node => node.of === primary && node.gone === null);
     if (heir) {
@@ -87,7 +95,8 @@ export class FakeCluster {
       heir.places = primary.places;
       this.#owners = this.#owners.map(owner => owner === primary ? heir : owner);
       this.nodes.filter(node => node.of === primary).forEach(node => (node.of = heir));
-      primary.heir = heir;
+      this.nodes.filter(node => node === primary || node.heir === primary).forEach(node => (node.heir = heir));
+      this.#plan = this.#plan.map(move => (move.to === primary ? {...move, to: heir} : move));
       this.tell(`127.0.0.1:${heir.port} was promoted to primary, epoch ${heir.epoch}`);
     }
   }
@@ -107,10 +116,10 @@ export class FakeCluster {
       Object.assign(node, {gone: null, flags: [], of: node.heir ?? node.of, heir: null});
       this.tell(`127.0.0.1:${node.port} is back`);
     } else if (action === 'remove') {
-      if (!node.of && this.nodes.filter(each => !each.of).length === 1) {
+      if (!node.of && !this.nodes.some(each => each !== node && !each.of && !each.heir && !each.leaves)) {
         throw new Error('The last primary has to stay.');
       }
-      this.nodes.filter(each => each === node || each.of === node).forEach(each => (each.leaves = true));
+      this.nodes.filter(each => [each, each.of, each.heir].includes(node)).forEach(each => (each.leaves = true));
       this.#rebalance();
     } else {
       throw new Error(`Unknown action: ${action}.`);
@@ -139,7 +148,7 @@ export class FakeCluster {
   view() {
     const served = this.#owners.every(owner => !owner?.flags.includes('fail'));
     return {
-      self: this.nodes[0].id, state: served ? 'ok' : 'fail', epoch: this.alone ? null : this.#epoch, playground: this.playground,
+      self: (this.nodes.find(node => node.gone === null) ?? this.nodes[0]).id, state: served ? 'ok' : 'fail', epoch: this.alone ? null : this.#epoch, playground: this.playground,
       nodes: this.nodes.map(node => this.#viewOf(node)),
       ring: {points: this.nodes.filter(node => !node.of && !node.flags.includes('fail'))
         .flatMap(({id, places}) => places.map(place => [place, id])).sort(([a], [b]) => a - b)},

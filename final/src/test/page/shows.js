@@ -71,6 +71,23 @@ test('a primary that is stopped is replaced, and comes back as a replica', () =>
   assert.match(await row(page, '7001').innerText(), /replica/);
 }));
 
+test('a failover waits for a majority, and a replaced primary gets no slots', () => open({}, async (page, port) => {
+  await button(page, 'Stop 7000').click();
+  await button(page, 'Stop 7001').click();
+  await button(page, 'Start 7001').waitFor();
+  port.tick(3);
+  await sees(page, 'h1', 'The cluster is down');
+  await button(page, 'Start 7001').click();
+  await button(page, 'Stop 7001').waitFor();
+  port.tick();
+  await sees(page, '#log', '127.0.0.1:7003 was promoted to primary');
+  await button(page, 'Add node').click();
+  await row(page, '7006').waitFor();
+  port.tick(20);
+  await row(page, '7006').filter({hasText: /\d\sslots/}).waitFor();
+  assert.equal(port.cluster.view().state, 'ok');
+}));
+
 test('a node is partitioned and healed', () => open({}, async (page, port) => {
   await button(page, 'Partition 7005').click();
   await sees(page, 'h1', '7005 is partitioned');
