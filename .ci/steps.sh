@@ -84,7 +84,7 @@ step project project
 step pages proofs
   paths '*'
   tests BookTest CommandCheckTest DocumentedCommandsTest HandoutPagesTest RealClusterTest
-  tests PastedCommandsTest SyllabusPageTest TrackHoursTest
+  tests PastedCommandsTest RaftDemoTest SyllabusPageTest TrackHoursTest
   proofs lessons
 
 for module in week01-cache week02-ttl-lru week03-replication week05-sharding week07-raft; do
