@@ -83,8 +83,10 @@ test_io_threads() {
 # docs/releasing.md lists what stands in for each service in the dry runs. This one runs in a clone,
 # because the book in the working tree must stay at the root of its site.
 dry_run_book() {
+  local -x GITHUB_SERVER_URL=https://github.com GITHUB_REPOSITORY=example/rediscover
   git clone --quiet . "$scratch/book" &&
-    PROOF_CHECKOUT=$PWD "$scratch/book/distribution/release/build-book" /rediscover
+    PROOF_CHECKOUT=$PWD "$scratch/book/distribution/release/build-book" /rediscover &&
+    BASE=/rediscover/ node --test "$scratch/book/book/tests/demos.js"
 }
 
 dry_run_image() {

@@ -1,6 +1,7 @@
 import {join} from 'node:path';
 import {sidebar} from '../build/course.js';
 import {slug} from '../build/markdown.js';
+import {originOf} from '../build/origin.js';
 import {inTheBook} from '../build/renderer.js';
 import {ROOT} from '../build/repository.js';
 import {searchOptions} from '../build/search.js';
@@ -8,6 +9,7 @@ import {kills} from '../build/write.js';
 
 // To host the book under a path: BASE=/rediscover/ node build/book.js
 const base = process.env.BASE ?? '/';
+const origin = originOf(process.env);
 
 export default {
   title: 'Rediscover',
@@ -37,7 +39,11 @@ export default {
       board: {text: 'Progress board', link: '/board.html'},
       mutants: kills.map(({file, title}) => ({text: title, link: `/${file.replace(/index\.md$/, '').replace(/\.md$/, '.html')}`})),
     }),
-    nav: [{text: 'Start here', link: '/START-HERE.md'}, {text: 'Progress board', link: '/board.md'}],
+    nav: [
+      {text: 'Start here', link: '/START-HERE.md'},
+      {text: 'Progress board', link: '/board.md'},
+      ...(origin ? [{text: 'Repository', link: origin}] : []),
+    ],
     docFooter: {prev: 'Previous', next: 'Next'},
     notFound: {
       title: 'Page not found',

@@ -103,7 +103,7 @@ export function sidebar(generated) {
     ...group('Getting started', [
       ...existing(HOME).map(page => item(page, 'Home')),
       ...existing('README.md').map(page => item(page, 'Overview')),
-      ...items(existing('START-HERE.md', 'GLOSSARY.md')),
+      ...items(existing('START-HERE.md', 'book/demos/README.md', 'GLOSSARY.md')),
       generated.board,
     ]),
     ...weeks.flatMap(week => group(week.page.title, weekItems(week))),

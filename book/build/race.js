@@ -25,7 +25,9 @@ export function drawRace(text, escapeHtml) {
     return `<li>${lifelines.join('')}${drawStep(symbols, escapeHtml(label), parties)}</li>`;
   });
   const names = parties.map(({name}) => `<span>${name}</span>`).join(' ');
-  return {html: `<figure class="race"><div class="parties">${names}</div><ol>${rows.join('')}</ol></figure>\n`, rest: rest.join('\n\n')};
+  const html = `<figure class="race" aria-label="Race diagram: ${parties.map(({name}) => name).join(', ')}">`
+    + `<div class="parties">${names}</div><ol>${rows.join('')}</ol></figure>\n`;
+  return {html, rest: rest.join('\n\n')};
 }
 
 /** Separates the lifelines from the labels, and joins each label with its indented second line. */

@@ -1,6 +1,7 @@
 // What the site's Markdown renderer does besides the usual, so that the lessons need no words for it.
 
-import {address, exercisePages, isFigure, link} from './repository.js';
+import {address, designs, exercisePages, isFigure, link} from './repository.js';
+import {demoFrame} from './demos.js';
 import {draw, isDrawing} from './drawing.js';
 import {drawRace, isRace} from './race.js';
 
@@ -13,8 +14,23 @@ const WORDY_LETTERS = 60;
 /** Words of commands up to this length stay in one piece: `-pl`, `week01-cache`. */
 const WHOLE_LETTERS = 26;
 
+const ALL_ANSWERS = '<p><button type="button" class="all-answers">Open all answers</button></p>\n';
+
 /** Links lead into the book, drawings become SVG, tables fit a phone, and `<id>` in a sentence is what it says. */
 export function inTheBook(md, base) {
+  md.core.ruler.push('demos', state => {
+    for (let at = 1; at < state.tokens.length; at++) {
+      const content = state.tokens[at - 1].type === 'paragraph_open' && demoFrame(state.tokens[at].content, base);
+      if (content) {
+        state.tokens.splice(at - 1, 3, Object.assign(new state.Token('html_block', '', 0), {content}));
+      }
+    }
+  });
+  md.core.ruler.push('answers', ({env, tokens, Token}) => {
+    if (!env.isForSearch && designs.some(({path}) => path === env.frontmatter?.source)) {
+      tokens.splice(tokens.findIndex(({tag}) => tag === 'h2'), 0, Object.assign(new Token('html_block', '', 0), {content: ALL_ANSWERS}));
+    }
+  });
   md.core.ruler.push('links', state => {
     const source = state.env.frontmatter?.source;
     if (source) {
@@ -36,7 +52,7 @@ export function inTheBook(md, base) {
   md.renderer.rules.fence = (tokens, index, ...rest) => {
     const {info, content} = tokens[index];
     if (info.trim() === 'mermaid') {
-      return `<figure class="diagram"><pre>${md.utils.escapeHtml(content)}</pre></figure>\n`;
+      return `<figure class="diagram" aria-label="${md.utils.escapeHtml(diagramName(content))}"><pre>${md.utils.escapeHtml(content)}</pre></figure>\n`;
     }
     if (info.trim() === 'text' && isRace(content)) {
       const {html, rest: results} = drawRace(content, md.utils.escapeHtml);
@@ -52,6 +68,12 @@ export function inTheBook(md, base) {
     // Passing the page to Vue as one string skips the template compiler, which is slow and would interpret `{{ }}`.
     return env.frontmatter?.static && !env.isForSearch ? `<div v-html="${md.utils.escapeHtml(JSON.stringify(html))}"></div>` : html;
   };
+}
+
+/** The accessible name of a Mermaid diagram, which lists its participants. */
+function diagramName(source) {
+  const participants = [...source.matchAll(/^\s*(?:participant|actor) (?:\S+ as )?(.+)$/gm)].map(([, name]) => name.replace(/<br\/?>/g, ' '));
+  return participants.length > 0 ? `Sequence diagram: ${participants.join(', ')}` : 'Diagram';
 }
 
 /** A phone shows each row of a wordy table as a paragraph: so each cell must know the head of its column. */

@@ -64,7 +64,11 @@ export const exercisePages = pages.filter(({exercise}) => exercise).sort((a, b) 
   (posix.dirname(a.path) === posix.dirname(b.path) && rowOf(a) - rowOf(b))
     || a.exercise.id.localeCompare(b.exercise.id, 'en', {numeric: true}));
 
-export const drills = pages.filter(({path}) => /^exercises\/(?!README)[^/]+$/.test(path));
+const drillIndex = targets(pageOf.get('exercises/README.md')?.text ?? '').map(({to}) => `exercises/${to}`);
+
+/** The drills, in the order in which their README links to them. */
+export const drills = pages.filter(({path}) => /^exercises\/(?!README)[^/]+$/.test(path))
+  .sort((a, b) => drillIndex.indexOf(a.path) - drillIndex.indexOf(b.path));
 
 export const DESIGN = 'exercises/system-design';
 

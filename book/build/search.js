@@ -1,6 +1,7 @@
 // The options of the search. A query for a term lists the page that teaches it first.
 
 import {targets} from './markdown.js';
+import {namesOf} from './names.js';
 import {DESIGN, exercisePages, link, pageOf, resolve} from './repository.js';
 
 /** The terms that a section teaches, by its address: an exercise's title, glossary entries, and a design's other names. */
@@ -42,9 +43,13 @@ export const searchOptions = base => ({
   _render: indexedHtml,
   miniSearch: {
     options: {
-      fields: ['title', 'titles', 'text', 'terms'],
+      fields: ['title', 'titles', 'text', 'terms', 'names'],
+      storeFields: ['title', 'titles', 'names'],
       // Runs only during the build.
-      extractField: (section, field) => (field === 'terms' ? taught.get(section.id.slice(base.length - 1)) : section[field]),
+      extractField: (section, field) => {
+        const id = section.id.slice(base.length - 1);
+        return field === 'names' ? namesOf(id) : field === 'terms' ? taught.get(id) : section[field];
+      },
       // An exercise number such as 1.2 is one token.
       tokenize: text => text.split(/(?:(?!(?<=\d)\.(?=\d))[\n\r\p{Z}\p{P}])+/u),
     },
@@ -54,7 +59,17 @@ export const searchOptions = base => ({
       fuzzy: term => (/\d/.test(term) || term.length < 6 ? false : 0.2),
       // Otherwise 7.2 would also find 7.21.
       prefix: term => !/^p?\d+\.\d+$/.test(term),
-      boostDocument: id => (/\/(week\d|exercises\/|GLOSSARY)/.test(id) ? 1 : 0.3),
+      // MiniSearch shows the whole query only to this function, which runs before boostDocument.
+      boostTerm: (_term, _index, terms) => {
+        globalThis.searchQuery = terms.join(' ');
+        return 1;
+      },
+      boostDocument: (id, _term, {names}) => {
+        if (names?.split(',').includes(globalThis.searchQuery)) {
+          return 1000;
+        }
+        return /\/(week\d|exercises\/|GLOSSARY)/.test(id) ? 1 : 0.3;
+      },
     },
   },
 });

@@ -11,10 +11,10 @@ const RUNS = 'target/simulation';
 const TYPES = {'.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css', '.json': 'application/json',
   '.svg': 'image/svg+xml', '.jpg': 'image/jpeg', '.png': 'image/png', '.woff2': 'font/woff2'};
 
-/** Starts to listen, on this machine only. Port 0 is any that is free. */
-export function serve(port, root = ROOT) {
+/** Starts to listen, on this machine only. Port 0 is any that is free. `base` is the path that the site was built for. */
+export function serve(port, root = ROOT, base = '/') {
   const server = createServer((request, response) => {
-    const path = pathOf(request.url);
+    const path = pathOf(request.url.startsWith(base) ? request.url.slice(base.length - 1) : '/404');
     if (path === '/learner.json') {
       response.writeHead(200, {'Content-Type': TYPES['.json'], 'Cache-Control': 'no-store'});
       response.end(JSON.stringify({served: true, modules: learner(root)}));

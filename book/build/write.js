@@ -4,8 +4,10 @@ import {cpSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
 import {dirname, join} from 'node:path';
 import {codePages} from './code.js';
 import {modules, sections} from './course.js';
+import {demoFiles} from './demos.js';
 import {killPages} from './kills.js';
 import {splitNavigation} from './navigation.js';
+import {originOf, withCloneCommand} from './origin.js';
 import {readReport} from './report.js';
 import {HOME, ROOT, linked, pages} from './repository.js';
 import {runPage} from './runs.js';
@@ -19,7 +21,8 @@ export function write() {
   rmSync(TARGET, {recursive: true, force: true});
   for (const page of pages) {
     const {text, ...footer} = splitNavigation(page);
-    put(page.file, matter({source: page.path, static: true, ...footer, ...(page.path === HOME && {aside: false})}) + text);
+    put(page.file, matter({source: page.path, static: true, ...footer, ...(page.path === HOME && {aside: false})})
+      + withCloneCommand(text, originOf(process.env)));
   }
   for (const {file, text} of kills) {
     put(file, matter({static: true}) + text);
@@ -33,6 +36,9 @@ export function write() {
   }
   for (const {file, html} of report.traces.map(runPage)) {
     put(`public/${file}`, html);
+  }
+  for (const [file, text] of demoFiles()) {
+    put(`public/${file}`, text);
   }
   copy(join(ROOT, 'book/build/code.css'), 'code.css');
   copy(join(ROOT, 'book/node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js'), 'mermaid.js');

@@ -2,6 +2,7 @@
 
 import {mkdirSync, writeFileSync} from 'node:fs';
 import {dirname, join} from 'node:path';
+import {withViewer} from '../build/demos.js';
 import {REPORT} from '../build/report.js';
 import {read} from '../build/repository.js';
 
@@ -9,11 +10,10 @@ export const TRACE = 'read-quorum-write-quorum-17.html';
 export const TRACE_PATH = `solutions/week05-sharding/target/simulation/${TRACE}`;
 
 export function writeFixture(checkout) {
-  const resource = (_, name) => read(`coursekit/simulator/src/main/resources/dev/rediscover/simulator/${name}`);
   const files = {
     [`${REPORT}/exercises.txt`]: read('book/tests/fixture/exercises.txt'),
     [`${REPORT}/week05.txt`]: read('book/tests/fixture/week05.txt'),
-    [TRACE_PATH]: read('book/tests/fixture/trace.html').replace(/{{([\w.]+)}}/g, resource),
+    [TRACE_PATH]: withViewer(read('book/tests/fixture/trace.html')),
   };
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(checkout, path)), {recursive: true});

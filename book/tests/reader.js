@@ -1,73 +1,23 @@
 // The book in a real browser, as a reader has it: on a phone, at a desk, by day and by night.
 
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
-import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
-import {tmpdir} from 'node:os';
+import {mkdirSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {after, test} from 'node:test';
-import {chromium} from 'playwright-core';
+import {test} from 'node:test';
 import {sections} from '../build/course.js';
 import {designs, isFigure, link, linked, pages, read} from '../build/repository.js';
-import {serve} from '../build/serve.js';
+import {DESK, PHONE, browser, copy, diagramsDone, follow, home, started, visit} from './browser.js';
 import {TRACE} from './fixture.js';
 import {labelTroubles, troubles} from './legible.js';
-
-const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], {encoding: 'utf8'}).trim();
-const browser = await chromium.launch({executablePath});
-// Somebody's copy of the repository, with what a run of the tests leaves there.
-const copy = mkdtempSync(join(tmpdir(), 'book-'));
-const server = await serve(0, copy);
-const home = `http://127.0.0.1:${server.address().port}`;
-
-after(async () => {
-  await browser.close();
-  server.close();
-  rmSync(copy, {recursive: true});
-});
 
 const all = sections();
 const [week] = all;
 const exercise = id => all.flatMap(({exercises}) => exercises).find(each => each.id === id);
 
-const PHONE = {width: 360, height: 740};
-const DESK = {width: 1440, height: 900};
 /** One page for each set of colors. These are checked in both themes. */
 const STYLED = ['/', exercise('6.4').link, '/kill-matrix/exercises.html', `/kill-matrix/runs/${TRACE}`, '/board.html', '/code/LICENSE.html'];
 /** Pages with wide tables, code or images, which only a phone is too narrow for. */
 const WIDE = ['/overview.html', '/GLOSSARY.html', week.link, exercise('1.1').link, all.at(-1).exercises[0].link, '/docs/memory.html'];
-
-/** A page is displayed before its script has started. */
-const started = page => page.waitForFunction(() => document.querySelector('#app').__vue_app__);
-
-/** Waits until no diagram of the page is still to be rendered. */
-const diagramsDone = page => page.waitForFunction(() =>
-  [...document.querySelectorAll('.vp-doc .diagram')].every(({dataset}) => ['rendered', 'failed'].includes(dataset.state)));
-
-/** Navigates as a click on a link does, which is much cheaper than loading the site again. */
-async function follow(page, {link: href, title}) {
-  await page.evaluate(to => document.body.appendChild(Object.assign(document.createElement('a'), {href: to})).click(), href);
-  await page.locator('main h1', {hasText: title}).waitFor();
-}
-
-/** Opens a page, lets a test use it, and expects that the browser had nothing to complain about. */
-async function visit(path, options, use) {
-  const context = await browser.newContext({viewport: DESK, ...options});
-  const page = await context.newPage();
-  page.setDefaultTimeout(120_000);
-  page.setDefaultNavigationTimeout(120_000);
-  const complaints = [];
-  page.on('console', message => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
-  page.on('pageerror', error => complaints.push(error.stack));
-  page.on('request', request => /^(data:|blob:)/.test(request.url()) || request.url().startsWith(home) || complaints.push(`asked ${request.url()}`));
-  try {
-    await page.goto(home + path);
-    await use(page);
-    assert.deepEqual(complaints, []);
-  } finally {
-    await context.close();
-  }
-}
 
 for (const [name, viewport, colorScheme, paths] of [['phone', PHONE, 'dark', [...STYLED, ...WIDE]], ['desk', DESK, 'light', STYLED]]) {
   test(`${name}, ${colorScheme}: every kind of page fits, and nothing complains`, () => visit('/', {viewport, colorScheme}, async page => {
@@ -113,7 +63,7 @@ test('the search lists the page that teaches a term, or the design of a product,
   await page.locator('main h1', {hasText: exercise('2.2').title}).waitFor();
 }));
 
-test('every sequence diagram is rendered and is legible on a phone without scrolling', () => {
+test('every sequence diagram is rendered, has a name and is legible on a phone without scrolling', () => {
   const withDiagrams = pages.filter(({text}) => /^```mermaid$/m.test(text));
   ['4.2', '6.4', '7.3'].forEach(id => assert.ok(withDiagrams.some(page => page.exercise?.id === id), `${id} has no diagram`));
   return visit('/', {viewport: {width: 390, height: 844}}, async page => {
@@ -125,20 +75,23 @@ test('every sequence diagram is rendered and is legible on a phone without scrol
         svg.closest('details')?.setAttribute('open', '');
         const boxes = [svg, ...svg.querySelectorAll('text')].map(element => element.getBoundingClientRect());
         const sizes = [...svg.querySelectorAll('text')].map(text => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a);
-        return {fits: boxes.every(({left, right}) => left >= 0 && right <= innerWidth), fontSize: Math.min(...sizes)};
+        return {fits: boxes.every(({left, right}) => left >= 0 && right <= innerWidth), fontSize: Math.min(...sizes),
+          name: svg.getAttribute('aria-label')};
       }));
       assert.equal(diagrams.length, each.text.match(/^```mermaid$/gm).length, each.path);
       assert.deepEqual(diagrams.filter(({fits, fontSize}) => !fits || fontSize < 11), [], each.path);
+      diagrams.forEach(({name}) => assert.match(name, /^Sequence diagram: .+, .+/, each.path));
     }
   });
 });
 
-test('the home page has the map and four ways in, and leads to the two-week plan', () => visit('/', {}, async page => {
+test('the home page opens on the cluster, has the map and four ways in, and leads to the two-week plan', () => visit('/', {}, async page => {
   await started(page);
   const ways = await page.locator('.ways h2').evaluateAll(list => list.map(({id}) => id));
   assert.deepEqual(ways, ['learn', 'prepare-for-interviews', 'teach', 'run-the-server']);
-  const bottom = await page.locator('.home img').evaluate(map => map.decode().then(() => map.getBoundingClientRect().bottom));
-  assert.ok(bottom < DESK.height, `the map ends ${bottom} pixels from the top`);
+  await page.locator('.home img').evaluate(map => map.decode());
+  const {y, height} = await page.locator('.demo iframe').first().contentFrame().getByRole('button', {name: 'Stop 7000'}).boundingBox();
+  assert.ok(y + height < DESK.height, `the first Stop button ends ${y + height} pixels from the top`);
   await page.getByRole('link', {name: 'two-week plan'}).click();
   await page.locator('main h2', {hasText: 'Two weeks of interview preparation'}).waitFor();
 }));
@@ -150,6 +103,7 @@ test('every race diagram keeps its arrows, names their operations and fits a pho
     const arrows = await page.locator('.race .arrow').evaluateAll(list => list.map(arrow => arrow.classList.contains('left')));
     assert.notEqual(arrows.length, 0, design.path);
     assert.deepEqual(arrows, design.text.match(/->\||\|<-/g).map(head => head === '|<-'), design.path);
+    assert.equal(await page.getByRole('figure', {name: /^Race diagram: \w+, \w+/}).count(), await page.locator('.race').count(), design.path);
     const unnamed = await page.locator('.race li:has(.arrow):not(:has(b))').allTextContents();
     assert.deepEqual(unnamed, [], design.path);
     const outside = await page.locator('.race .label, .race .parties span').evaluateAll(list => list.filter(element => {

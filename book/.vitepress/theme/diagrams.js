@@ -41,6 +41,7 @@ export async function renderDiagrams() {
       // Mermaid measures the labels, so the font must be loaded first.
       const [mermaid] = await Promise.all([library(), document.fonts.load('14px Inter', source)]);
       figure.innerHTML = (await mermaid.render(`diagram-${count++}`, source)).svg;
+      figure.querySelector('svg').setAttribute('aria-label', figure.getAttribute('aria-label'));
       figure.dataset.state = 'rendered';
     } catch (error) {
       figure.dataset.state = 'failed';

@@ -1,5 +1,6 @@
 import {onContentUpdated, withBase} from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
+import {toggleAnswers} from './answers.js';
 import Board from './Board.vue';
 import {renderDiagrams} from './diagrams.js';
 import './style.css';
@@ -35,6 +36,7 @@ export default {
     app.component('Board', Board);
     if (!import.meta.env.SSR) {
       printOnWhite();
+      addEventListener('click', toggleAnswers);
       router.onAfterRouteChange = () => redirectToExercise(siteData.value.themeConfig.sidebar);
     }
   },

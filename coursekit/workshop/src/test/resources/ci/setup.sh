@@ -19,6 +19,10 @@ install_node_modules() {
   :
 }
 
+node() {
+  :
+}
+
 mvn() {
   case $* in
     '-B -q -T2 test-compile')

@@ -38,6 +38,7 @@ final class HandoutFiles {
       compare course course.cmd serve serve.cmd
       coursekit/Doctor.java final/jvm-flags
       book/README.md book/package.json book/package-lock.json book/read.js
+      book/demos/README.md final/src/test/page/fake-cluster.js
       vibing-history/action-history.md vibing-history/collaboration-strategy.md
       vibing-history/context-history.md vibing-history/explain-this-line.md
       docs/learner-tools.md docs/syllabus.md
@@ -54,6 +55,8 @@ final class HandoutFiles {
           ".mvn", "[\\w-]+\\.(args|bsh|sh|cmd|config|java|txt)",
           "book/.vitepress", "(theme/)?[\\w-]+\\.(js|vue|css)",
           "book/build", "[\\w-]+\\.(js|css)",
+          "book/demos", "[\\w-]+\\.(js|css|html)",
+          "final/src/main/resources/page", "[\\w/.-]+\\.(html|js|css|svg|txt)",
           "docs/images", "[\\w-]+\\.(svg|jpg|png)");
 
   /// The modules that keep their main sources.

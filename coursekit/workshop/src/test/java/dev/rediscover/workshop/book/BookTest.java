@@ -15,6 +15,12 @@ final class BookTest {
     NodeTests book = NodeTests.in(Path.of("../../book"));
     book.prepare("tests/build.js");
     book.run(
-        Map.of(), "tests/kills.js", "tests/links.js", "tests/reader.js", "tests/trace-colors.js");
+        Map.of(),
+        "tests/demos.js",
+        "tests/finding.js",
+        "tests/kills.js",
+        "tests/links.js",
+        "tests/reader.js",
+        "tests/trace-colors.js");
   }
 }

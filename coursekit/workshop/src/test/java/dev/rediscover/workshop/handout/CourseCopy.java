@@ -17,7 +17,7 @@ final class CourseCopy {
   static Course in(Path copy) throws IOException {
     var paths = new ArrayList<String>();
     new TestShell(ORIGINAL)
-        .git("ls-files", "--cached", "--others", "--exclude-standard", ":!final/src")
+        .git("ls-files", "--cached", "--others", "--exclude-standard", ":!final/src/*/java/*")
         .lines()
         .forEach(paths::add);
     for (String module :

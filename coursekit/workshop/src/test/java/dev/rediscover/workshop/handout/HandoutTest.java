@@ -247,6 +247,20 @@ class HandoutTest {
   }
 
   @Test
+  void demonstrationsOfTheBookAreComplete() {
+    String[] list = {
+      "ls-files",
+      "book/demos",
+      "final/src/test/page/fake-cluster.js",
+      "final/src/main/resources/page",
+      ":!final/*.md"
+    };
+    assertThat(new TestShell(handout).git(list))
+        .contains("lost-write.html")
+        .isEqualTo(new TestShell(ORIGINAL).git(list));
+  }
+
+  @Test
   void startersInOtherLanguagesAreComplete() {
     String starters = "coursekit/lessons/src/main/starters";
     assertThat(new TestShell(handout).git("ls-files", starters))

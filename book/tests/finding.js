@@ -1,0 +1,63 @@
+// Finding the weeks, plans, drills and answers, in a real browser.
+
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {weeks} from '../build/course.js';
+import {designs, exercisePages, link, read} from '../build/repository.js';
+import {follow, started, visit} from './browser.js';
+
+const week = number => link(weeks[number - 1].page);
+const INTERVIEW_PLAN = '/docs/syllabus.html#two-weeks-of-interview-preparation';
+
+const FIRST = {
+  'hash table': week(1), 'eviction': week(2), 'persistence': week(3), 'replication': week(4), 'consistent hashing': week(5),
+  'sharding': week(5), 'Redis Cluster': week(6), 'cluster': week(6), 'raft': week(7), 'consensus': week(7), 'Ratis': week(8),
+  'week 7': week(7), 'week4': week(4), 'week 2 plan': `${week(2)}plan.html`,
+  'interview plan': INTERVIEW_PLAN, 'two-week plan': INTERVIEW_PLAN,
+  'study plan': '/docs/syllabus.html#eight-weeks-of-self-study', 'semester': '/docs/syllabus.html#a-14-week-term',
+  'drills': '/exercises/', 'trie': '/exercises/autocomplete.html', 'skip list': '/exercises/skip-list.html',
+  'LRU cache': '/exercises/lru-cache.html', 'HyperLogLog': '/exercises/distinct-counter.html',
+  'token bucket': '/exercises/token-bucket.html', 'consistent hashing drill': '/exercises/hash-ring.html',
+  // A longer query is not captured by a name that it contains.
+  'replication backlog': exercisePages.map(link).find(address => address.includes('/4.1-')),
+};
+
+test('the search lists a week, plan or drill first for its usual names', () => visit('/', {}, async page => {
+  await started(page);
+  await page.keyboard.press('Control+k');
+  const input = page.locator('.VPLocalSearchBox input');
+  const best = page.locator('.VPLocalSearchBox .result').first();
+  const found = {};
+  for (const [query, address] of Object.entries(FIRST)) {
+    await input.fill('');
+    await best.waitFor({state: 'detached'});
+    await input.fill(query);
+    const href = await best.getAttribute('href');
+    found[query] = address.includes('#') ? href : href.replace(/#.*/, '');
+  }
+  assert.deepEqual(found, FIRST);
+}));
+
+test('the sidebar lists the drills in the order of their index', () => visit('/exercises/', {}, async page => {
+  const rows = [...read('exercises/README.md').matchAll(/^\| \[.+?\]\(([\w-]+)\.md\)/gm)].map(([, name]) => `/exercises/${name}.html`);
+  assert.ok(rows.length > 20);
+  await started(page);
+  const links = page.locator('.VPSidebar a[href^="/exercises/"]');
+  await links.first().waitFor({state: 'attached'});
+  const listed = await links.evaluateAll(list => list.map(each => each.getAttribute('href')));
+  assert.deepEqual(listed.filter(href => rows.includes(href)), rows);
+}));
+
+test('a design opens and closes all its answers, but not the hints of its lab', () => visit(link(designs[0]), {}, async page => {
+  await started(page);
+  const summaries = state => page.locator(`.vp-doc details${state} > summary`).allTextContents();
+  for (const design of designs.slice(0, 2)) {
+    await follow(page, {link: link(design), title: design.title});
+    await page.getByRole('button', {name: 'Open all answers'}).click();
+    assert.ok((await summaries('[open]')).includes('Model answer'));
+    const closed = await summaries(':not([open])');
+    assert.deepEqual(closed, design.text.match(/(?<=<summary>)Hint [^<]*/g));
+  }
+  await page.getByRole('button', {name: 'Close all answers'}).click();
+  assert.deepEqual(await summaries('[open]'), []);
+}));
