@@ -12,8 +12,9 @@ import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Map;
 
-/// Subclasses of your protocol classes with the reference's handlers of exercise 4.9. Their bytecode
-/// comes from the bug hunts' archive, so that the tests do not contain that exercise's solution.
+/// Subclasses of your protocol classes with the reference's handlers of exercise 4.9. Their
+/// bytecode comes from the bug hunts' archive, so that the tests do not contain that exercise's
+/// solution.
 final class ReferenceTimers {
   private static final Map<String, byte[]> REFERENCE = HuntPack.with("4.31").right();
   private static final Constructor<?> PRIMARY =

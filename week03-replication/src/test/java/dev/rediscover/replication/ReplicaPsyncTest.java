@@ -85,7 +85,7 @@ class ReplicaPsyncTest {
     for (String reply : List.of("+CONTINUE " + id('b'), "+CONTINUE")) {
       replica = newReplica(true);
       replica.handshake();
-      rule("+CONTINUE without a new ID brings the link online, and keeps the sub-replicas connected")
+      rule("+CONTINUE without a new ID brings the link online, and keeps its sub-replicas")
           .did(AT_700, shorten(reply))
           .expect(List.of(PARTIAL), "apart from an ACK of offset 700")
           .got(receive(reply + "\r\n"));

@@ -379,7 +379,8 @@ class ReplicaElectionTest {
         () -> r.protocol.votesReceived.add(SmallCluster.id('c')));
   }
 
-  /// Gives r siblings at offsets 10, 20 and so on, ticks once, and returns when its election is due.
+  /// Gives r siblings at offsets 10, 20 and so on, ticks once, and returns when its election is
+  /// due.
   private long scheduleAtRank(int rank) {
     for (int i = 0; i < rank; i++) {
       r.replica((char) ('s' + i), 'b', 10L * (i + 1));

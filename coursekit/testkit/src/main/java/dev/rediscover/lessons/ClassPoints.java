@@ -53,7 +53,8 @@ public record ClassPoints(Map<String, Entry> entries) {
       } else if (!line.matches("#.*||" + CURRENT + "|" + REQUEST)) {
         throw new IllegalArgumentException(
             FILE
-                + ": expected `current`, `checks VERSION` or a line such as `1.1 2 core`, but found "
+                + ": expected `current`, `checks VERSION` or a line such as `1.1 2 core`,"
+                + " but found "
                 + line);
       }
     }

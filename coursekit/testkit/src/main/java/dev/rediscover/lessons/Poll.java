@@ -44,8 +44,8 @@ public final class Poll {
     return within(WaitLimit.unlessDebugging(limit), condition);
   }
 
-  /// Returns whether the condition became true before the [WaitLimit] or an interrupt. Each pause is
-  /// a tenth of the time waited so far, from 1 to 20 ms.
+  /// Returns whether the condition became true before the [WaitLimit] or an interrupt. Each pause
+  /// is a tenth of the time waited so far, from 1 to 20 ms.
   public static boolean within(Duration limit, BooleanSupplier condition) {
     return within(WaitLimit.of(limit), condition);
   }

@@ -222,7 +222,8 @@ class TransactionalStoreTest {
   void randomClients_matchAModel() {
     StoreModel.check(
         4,
-        "a client sees committed data and its own changes, and conflicts exactly if another has committed a set or delete of a key that it uses");
+        "a client sees committed data and its own changes, and conflicts exactly if another"
+            + " has committed a set or delete of a key that it uses");
   }
 
   @Test

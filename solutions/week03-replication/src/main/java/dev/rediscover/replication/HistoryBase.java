@@ -4,8 +4,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// The given half of `History`: a node's replication IDs.
 ///
-/// A replication ID is 40 random hex digits, and names one stream of writes. Two nodes with the same
-/// ID and offset hold the same data.
+/// A replication ID is 40 random hex digits, and names one stream of writes. Two nodes with the
+/// same ID and offset hold the same data.
 ///
 /// A promoted replica starts a stream with a new ID, because the old primary may still be writing
 /// to the old one. The two streams are equal up to the promotion, so the node remembers the old ID

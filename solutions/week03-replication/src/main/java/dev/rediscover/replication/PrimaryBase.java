@@ -13,11 +13,11 @@ import org.jspecify.annotations.NullMarked;
 /// The given half of [Primary]: its fields, the table of replicas and the dispatch of events.
 ///
 /// ```
-///   PSYNC id n+1 ----> can it resume? --yes--> +CONTINUE id ------------------------> ONLINE
-///                            |                                                          ^
-///                            no                                                         | its first ACK
-///                            v                                                          |
-///                          WAITS --> +FULLRESYNC id offset, the snapshot: SNAPSHOT --> LOADS
+///   PSYNC id n+1 --> can it resume? --yes--> +CONTINUE id -------------------> ONLINE
+///                          |                                                     ^
+///                          no                                      its first ACK |
+///                          v                                                     |
+///                        WAITS --> +FULLRESYNC id offset, then SNAPSHOT ------> LOADS
 /// ```
 ///
 /// A primary is a pure state machine: it receives events with their time, and acts through

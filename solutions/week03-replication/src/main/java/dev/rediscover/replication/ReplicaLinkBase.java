@@ -11,13 +11,12 @@ import org.jspecify.annotations.NullMarked;
 /// The given half of [ReplicaLink]: its fields, and the dispatch of events and received bytes.
 ///
 /// ```
-///   DOWN -> CONNECTING -> PING -> (AUTH) -> PORT -> CAPABILITIES -> PSYNC --+-- +CONTINUE ----> ONLINE
-///    ^                                                                      |                     ^
-///    |                                                                      +-- +FULLRESYNC       |
-///    +---- the connection ends, or the primary is silent for too long            |                |
-///                                                         SNAPSHOT <-------------+                |
-///                                                            | complete                           |
-///                                                         LOADING --------------------------------+
+///   DOWN -> CONNECTING -> PING -> (AUTH) -> PORT -> CAPABILITIES -> PSYNC
+///
+///   PSYNC -- +FULLRESYNC --> FRAME -> SNAPSHOT -> LOADING -> ONLINE
+///   PSYNC -- +CONTINUE ------------------------------------> ONLINE
+///
+///   Every state leads to DOWN if the connection ends, or the primary is silent for too long.
 /// ```
 ///
 /// Like a primary, a link is a pure state machine: it receives events with their time, and acts
@@ -27,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 /// methods lead to its private ones.
 ///
 /// Thread: engine.
-/// Invariant: `stream.offset()` counts the bytes of the primary's stream that this node has applied.
+/// Invariant: `stream.offset()` counts the primary's bytes that this node has applied.
 @NullMarked
 @SuppressWarnings("NullAway.Init")
 public abstract class ReplicaLinkBase {

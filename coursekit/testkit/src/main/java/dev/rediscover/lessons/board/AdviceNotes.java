@@ -35,6 +35,6 @@ final class AdviceNotes {
             lines.addAll(story.lines(first, check));
           });
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

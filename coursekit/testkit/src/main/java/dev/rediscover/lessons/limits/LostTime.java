@@ -5,7 +5,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// A stopwatch that omits the time lost to an overloaded or suspended machine. It advances as fast
-/// as the CPU time of a thread that always wants to run, whether the watched code computes or waits.
+/// as the CPU time of a thread that always wants to run, whether the watched code computes or
+/// waits.
 ///
 /// Thread: any. Read it about once a second, because it measures the load only then.
 @NullMarked
@@ -47,7 +48,8 @@ public final class LostTime {
     return (wallNanos.getAsLong() - start - elapsed) / 1e9;
   }
 
-  /// Whether this much time has elapsed. A positive answer always rests on a measurement of the load.
+  /// Whether this much time has elapsed. A positive answer always rests on a measurement of the
+  /// load.
   public synchronized boolean hasReached(long nanos) {
     if (elapsedNanos() < nanos) {
       return false;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// The unit of code that is compared: a method or field without comments and layout, or a whole file
-/// in another language.
+/// The unit of code that is compared: a method or field without comments and layout, or a whole
+/// file in another language.
 @NullMarked
 public record Fragment(String file, MemberKey key, String code) {
   private static final Pattern PLACEHOLDER =

@@ -15,7 +15,8 @@ public record SubmissionTime(Instant earliest, Instant latest, String source, St
     return new SubmissionTime(time, time, source, "");
   }
 
-  /// A rebase or an amend renews the commit date but not the author date, so the earlier one counts.
+  /// A rebase or an amend renews the commit date but not the author date, so the earlier one
+  /// counts.
   public static SubmissionTime of(Commit commit) {
     String source = "commit " + commit.id().substring(0, 9);
     Instant committed = commit.committed();

@@ -63,9 +63,9 @@ record GradescopeMetadata(
 
   /// The earlier upload with the highest score.
   Optional<Attempt> bestAttempt() {
-    return Stream.ofNullable(previousSubmissions)
-        .flatMap(List::stream)
-        .max(Comparator.comparingDouble(Attempt::points));
+    return previousSubmissions == null
+        ? Optional.empty()
+        : previousSubmissions.stream().max(Comparator.comparingDouble(Attempt::points));
   }
 
   /// The first member's email address, or an empty string.

@@ -65,8 +65,8 @@ record HandoutRepository(Path folder) {
         : Optional.of(git(folder, "show", release + ":" + path));
   }
 
-  /// For each released week, the version of the course whose checks the class must pass. Versions up
-  /// to 1.4.0 do not record it, so it is then the version that first released the week.
+  /// For each released week, the version of the course whose checks the class must pass. Versions
+  /// up to 1.4.0 do not record it, so it is then the version that first released the week.
   ///
   /// @param older the list that marks a class which was running before its first handout
   /// @throws IllegalArgumentException if the answer is in commits that the handout's clone lacks
@@ -78,7 +78,8 @@ record HandoutRepository(Path folder) {
     if (git(folder, "rev-parse", "--is-shallow-repository").equals("true")) {
       throw new IllegalArgumentException(
           folder
-              + " lacks the history that shows which checks the class began with: run git fetch --unshallow there");
+              + " lacks the history that shows which checks the class began with:"
+              + " run git fetch --unshallow there");
     }
     var byLastWeek = new TreeMap<Integer, String>();
     for (String release : releaseCommits().reversed()) {

@@ -44,7 +44,8 @@ final class ChecksAreMarked {
     CheckHistory.Release last = history.releases().get(history.releases().size() - 2);
     if (last.commit().isEmpty() || isPastRelease(root, history.current())) {
       String repair =
-          "end the last release's line with its commit, and add a line `release VERSION` for the next one";
+          "end the last release's line with its commit,"
+              + " and add a line `release VERSION` for the next one";
       return Finding.of("could not be judged", List.of(Problem.at(CheckHistory.FILE, repair)));
     }
     var proof =

@@ -31,7 +31,8 @@ final class TestInventory {
   static final Pattern SOURCES =
       Pattern.compile(
           "(?!.*(?:Lab|Show|Bench)\\.java)((?:coursekit/retired/)?week[^/]+|exercises(?:/project)?"
-              + "|coursekit/simulator(?=/src/main/.*/raft/))/src/(?:test|main(?=.*/simulator/))/.*\\.java");
+              + "|coursekit/simulator(?=/src/main/.*/raft/))"
+              + "/src/(?:test|main(?=.*/simulator/))/.*\\.java");
 
   private static final Set<String> TESTS =
       Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "Property", "Example");

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Grades generated histories with the real grader after every commit and across an upgrade. `-Dseed` and `-Dstudents`
-/// select other histories and more of them.
+/// Grades generated histories with the real grader after every commit and across an upgrade.
+/// `-Dseed` and `-Dstudents` select other histories and more of them.
 @Timeout(1800)
 class EarnedPointsTest {
   private static final long SEED = Long.getLong("seed", 1);

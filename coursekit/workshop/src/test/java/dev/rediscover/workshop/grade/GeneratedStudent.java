@@ -47,7 +47,8 @@ final class GeneratedStudent {
     clone.git(day, "branch", "course");
   }
 
-  /// Solves, breaks, resets or tidies something, and sometimes rebases on a new commit of the course.
+  /// Solves, breaks, resets or tidies something, and sometimes rebases on a new commit of the
+  /// course.
   void commit() throws IOException {
     day += (1 + random.nextInt(5)) / 4.0;
     int exercise = random.nextInt(work.length);

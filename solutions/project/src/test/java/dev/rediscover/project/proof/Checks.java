@@ -72,16 +72,16 @@ final class Checks {
       } catch (StageFailure failure) {
         return Optional.of(failure);
       } catch (InvocationTargetException e) {
-        if (e.getCause() instanceof StageFailure failure) {
-          return Optional.of(failure);
-        } else if (e.getCause() instanceof NotJudged busy) {
-          throw busy;
-        } else if (e.getCause() instanceof TestAbortedException skip) {
-          String message = this + " was skipped: " + skip.getMessage();
-          assumeTrue("true".equals(System.getenv("CI")), message);
-          throw new AssertionError(message, e);
-        }
-        throw e;
+        return switch (e.getCause()) {
+          case StageFailure failure -> Optional.of(failure);
+          case NotJudged busy -> throw busy;
+          case TestAbortedException skip -> {
+            String message = this + " was skipped: " + skip.getMessage();
+            assumeTrue("true".equals(System.getenv("CI")), message);
+            throw new AssertionError(message, e);
+          }
+          default -> throw e;
+        };
       }
       return Optional.empty();
     }
