@@ -121,8 +121,9 @@ class PrimaryTimersTest {
         rule("a replica in WAITS gets a bare \\n every pingMillis, even if none is online")
             .did("ping period 4000 ms, the last at t", "7 is in WAITS", "ticks up to t + 20000");
     ticks.expectEvery(4000, keepalive, effects, check);
+    // Redis sends these keepalives once a second, whatever the ping period.
     ticks.expectNoFlood(
-        4000, effects.stream().filter(effect -> effect.text().equals(keepalive)).count(), check);
+        1000, effects.stream().filter(effect -> effect.text().equals(keepalive)).count(), check);
   }
 
   @Test
