@@ -121,6 +121,7 @@ class ReplicaPositionTest {
     for (String reply :
         List.of(
             "-CONTINUE",
+            "+CONTINUED",
             "-ERR cannot +CONTINUE",
             "+PONG",
             "+OK " + id('a'),
