@@ -84,6 +84,7 @@ public final class Kit implements AutoCloseable {
           || Files.isDirectory(path.resolve("dev/rediscover/simulator"));
     }
     return Files.exists(path)
+        && !String.valueOf(path.getFileName()).startsWith("solution-")
         && (!path.startsWith(root) || path.startsWith(root.resolve("coursekit")));
   }
 

@@ -128,10 +128,12 @@ class ProjectGradingTest {
             "index.html",
             "junit.xml",
             "gradescope/results.json",
-            "classroom50/result.json",
-            "exercism/results.json")) {
+            "classroom50/result.json")) {
       assertThat(report.resolve("learners/early/" + file)).content().contains("p2.1");
     }
+    assertThat(report.resolve("learners/early/exercism/results.json"))
+        .content()
+        .contains("RespRequestsStageTest#", "\"status\": \"fail\"");
   }
 
   private void submitNode(String learner, String config, String code) {

@@ -54,7 +54,12 @@ class AdviceBoardTest {
   }
 
   private String board(Path week, boolean isGreen) {
-    List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
+    // The reference's jars would precede the learner's classes.
+    List<Path> libraries =
+        MemoryCompiler.ownClasspath().stream()
+            .filter(entry -> !entry.getName().startsWith("solution-"))
+            .map(File::toPath)
+            .toList();
     var workspace =
         new Workspace(root, week, libraries, Map.of("rediscover.module", "mine-week01-cache"));
     assertThat(new ModuleCompiler(workspace).compile()).isEmpty();
