@@ -80,7 +80,9 @@ class FailureDetectionRulesTest {
       node.gossip('u', view.subject(), false);
       node.gossip('d', view.subject(), false);
       node.check("only its sender withdraws a report").expect(1).got(view.reports());
+      node.ping(view.subject());
       node.gossip('c', view.subject(), false);
+      node.check("only a PONG resets pingSentAt").expect(START).got(view.other().pingSentAt);
       node.check("healthy gossip withdraws its sender's report").expect(0).got(view.reports());
       view.checkHealth(view.health(), "healthy gossip clears neither PFAIL nor FAIL");
     });

@@ -39,6 +39,7 @@ class SlotClaimRulesTest {
           FailoverCases.addPrimary(node, 'q');
           node.failed('b', 0);
           node.run("e no longer claims slot 49", () -> node.map.unclaimed.add(49));
+          node.run("q's configEpoch is already 9", () -> node.node('q').configEpoch = 9);
           String expected = slotsAfter(node, 'q', epoch, range);
           node.claim('q', epoch, range.first(), range.last());
           node.check("a claim takes exactly the slots for which claims.wins is true")
