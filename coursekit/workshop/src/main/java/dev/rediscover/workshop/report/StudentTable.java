@@ -27,7 +27,7 @@ final class StudentTable {
       html.append(chip(state, state.word()));
     }
     html.append("</p>\n<table class=\"students\">\n<tr><th>student</th><th>points</th>");
-    html.append("<th>late</th><th>exercises</th></tr>\n");
+    html.append("<th>submitted</th><th>exercises</th></tr>\n");
     String max = Grades.number(GradebookRow.pointsMax(rows));
     for (GradebookRow row : rows) {
       String points = row.isKept() ? Html.text(row.total()) : row.total() + " of " + max;
