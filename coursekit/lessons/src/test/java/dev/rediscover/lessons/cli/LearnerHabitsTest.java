@@ -145,8 +145,7 @@ class LearnerHabitsTest {
     test(WEEK_1, "1.0,1.1,1.2");
 
     solve(WEEK_1, "1.0");
-    assertThat(run("board"))
-        .contains(", 2 stale", "[x] 1.0 ", "[ ] 1.1 ", "(stale)", "next: 1.1 ");
+    assertThat(run("board")).contains(", 2 stale", "[x] 1.0 ", "[ ] 1.1 ", "(stale)", "next: 1.1 ");
     assertThat(run("hint")).startsWith("1.1 ").contains("stale: 1.1, 1.2 ");
     assertThat(run("compare 1.1")).contains("is stale");
     assertThat(test(WEEK_1, "1.0")).contains("stale: 1.1, 1.2 ");

@@ -124,11 +124,7 @@ class ProjectGradingTest {
         .containsExactly("p1.1 does not compile", "p2.1 does not compile", "p7.1 done");
     assertThat(broken.exercises().getFirst().message()).startsWith("it does not compile");
     for (String file :
-        List.of(
-            "index.html",
-            "junit.xml",
-            "gradescope/results.json",
-            "classroom50/result.json")) {
+        List.of("index.html", "junit.xml", "gradescope/results.json", "classroom50/result.json")) {
       assertThat(report.resolve("learners/early/" + file)).content().contains("p2.1");
     }
     assertThat(report.resolve("learners/early/exercism/results.json"))
