@@ -18,14 +18,16 @@ class RetiredIsolationTest {
         .containsExactlyInAnyOrder("ModuleSources", "RetiredSources", "RetiredCode");
   }
 
-  /// The updater must compile with the JDK alone, so it cannot use the package.
+  /// The updater must compile with the JDK alone, so it cannot use the package. `TestInventory`
+  /// classifies the paths of a released commit.
   @Test
   void folder_isNamedOnlyByItsReleasedClassAndTheUpdater() {
     assertThat(filesWith("\"[^\"\\n]*\\bretired/"))
-        .containsExactlyInAnyOrder("RetiredSources", "RetiredWork");
+        .containsExactlyInAnyOrder("RetiredSources", "RetiredWork", "TestInventory");
   }
 
-  /// The others are released names, or store or show the results of retired tests.
+  /// The others are released names, store or show the results of retired tests, or compare those
+  /// tests with the last release.
   @Test
   void rules_areNotAddedToOtherClasses() {
     assertThat(filesWith("\\b(isRetired|hasRetiredPass)\\b"))
@@ -39,7 +41,9 @@ class RetiredIsolationTest {
             "Surroundings",
             "WholeModule",
             "RetiredWork",
-            "Update");
+            "Update",
+            "ChecksAreMarked",
+            "TestInventory");
   }
 
   /// The names of the tools' classes outside the package whose source has a match.
