@@ -11,6 +11,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.retired.RetiredExercises;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,8 @@ final class TestInventory {
   /// The sources that judge exercises, drills and stages. The group names the module.
   static final Pattern SOURCES =
       Pattern.compile(
-          "(?!.*(?:Lab|Show|Bench)\\.java)((?:coursekit/retired/)?week[^/]+|exercises(?:/project)?"
+          "(?!.*(?:Lab|Show|Bench)\\.java)"
+              + ("((?:" + RetiredExercises.FOLDER + "/)?week[^/]+|exercises(?:/project)?")
               + "|coursekit/simulator(?=/src/main/.*/raft/))"
               + "/src/(?:test|main(?=.*/simulator/))/.*\\.java");
 
@@ -80,7 +82,7 @@ final class TestInventory {
               type,
               type.getSimpleName().toString(),
               Optional.empty(),
-              path.startsWith("coursekit/retired/"),
+              path.matches(RetiredExercises.FOLDER + "/.*"),
               members);
         }
       }

@@ -18,12 +18,11 @@ class RetiredIsolationTest {
         .containsExactlyInAnyOrder("ModuleSources", "RetiredSources", "RetiredCode");
   }
 
-  /// The updater must compile with the JDK alone, so it cannot use the package. `TestInventory`
-  /// classifies the paths of a released commit.
+  /// The updater must compile with the JDK alone, so it cannot use the package.
   @Test
   void folder_isNamedOnlyByItsReleasedClassAndTheUpdater() {
     assertThat(filesWith("\"[^\"\\n]*\\bretired/"))
-        .containsExactlyInAnyOrder("RetiredSources", "RetiredWork", "TestInventory");
+        .containsExactlyInAnyOrder("RetiredSources", "RetiredWork");
   }
 
   /// The others are released names, store or show the results of retired tests, or compare those
