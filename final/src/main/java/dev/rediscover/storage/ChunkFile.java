@@ -110,7 +110,7 @@ final class ChunkFile implements ChunkSink {
   /// A key that changes before the walk reaches it is written at once, whether the disk keeps up or
   /// not. Near the memory ceiling the engine has to wait instead.
   private boolean isOutOfBuffer() {
-    return heapBytes() > MemoryCeiling.ofThisJvm().diskQueueBytesMax();
+    return heapBytes() > MemoryCeiling.diskQueueBytesMaxOfJvm();
   }
 
   private void write(byte[] chunk, int length) throws IOException {

@@ -44,7 +44,7 @@ final class LogHealth {
 
   private static boolean isOutOfBuffer(AppendLog log) {
     return log.failure() == null
-        && log.appended() - log.written() > MemoryCeiling.ofThisJvm().diskQueueBytesMax();
+        && log.appended() - log.written() > MemoryCeiling.diskQueueBytesMaxOfJvm();
   }
 
   /// Why the disk has failed, as the system says it.
