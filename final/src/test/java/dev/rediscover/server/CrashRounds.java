@@ -69,23 +69,20 @@ abstract class CrashRounds implements AutoCloseable {
     rounds++;
   }
 
-  long acknowledged() {
-    return acknowledged;
+  /// Fails if a transaction was halved, or if a write was lost that had to survive.
+  void verify(boolean mayLoseWrites) {
+    if (halfTransactions > 0 || (lost > 0 && !mayLoseWrites)) {
+      throw new AssertionError(this);
+    }
   }
 
-  /// Acknowledged writes that were gone.
-  long lost() {
-    return lost;
+  long acknowledged() {
+    return acknowledged;
   }
 
   /// The longest time of which acknowledged writes were gone.
   long lostMillisMax() {
     return lostMillisMax;
-  }
-
-  /// Transactions of which only a part was there.
-  int halfTransactions() {
-    return halfTransactions;
   }
 
   @Override

@@ -79,6 +79,7 @@ final class KillRounds extends CrashRounds {
         }
       }
       System.out.println(rounds);
+      rounds.verify(false);
     }
     FileTrees.delete(folder);
   }

@@ -27,7 +27,6 @@ final class KillTest {
       }
       System.out.println(rounds);
       assertThat(rounds.acknowledged()).as("writes that were acknowledged").isPositive();
-      assertThat(rounds.halfTransactions()).as(rounds.toString()).isZero();
       return rounds;
     }
   }
@@ -35,8 +34,7 @@ final class KillTest {
   @ParameterizedTest
   @CsvSource({"always", "everysec", "no"})
   void kill_losesNoAcknowledgedWrite(String policy) throws InterruptedException {
-    CrashRounds rounds = run(new KillRounds(folder, policy, SEED), ROUNDS);
-    assertThat(rounds.lost()).as(rounds.toString()).isZero();
+    run(new KillRounds(folder, policy, SEED), ROUNDS).verify(false);
   }
 
   @ParameterizedTest
@@ -45,8 +43,6 @@ final class KillTest {
       throws InterruptedException {
     CrashRounds rounds = run(new PowerRounds(folder, policy, SEED), POWER_CUTS);
     assertThat(rounds.lostMillisMax()).as(rounds.toString()).isLessThanOrEqualTo(promisedMillis);
-    if (promisedMillis == 0) {
-      assertThat(rounds.lost()).as(rounds.toString()).isZero();
-    }
+    rounds.verify(promisedMillis > 0);
   }
 }

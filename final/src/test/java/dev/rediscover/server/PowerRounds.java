@@ -78,6 +78,7 @@ final class PowerRounds extends CrashRounds {
         rounds.round();
       }
       System.out.println(rounds);
+      rounds.verify(!arguments[0].equals("always"));
     }
     Files.delete(folder);
   }
