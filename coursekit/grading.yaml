@@ -1,5 +1,5 @@
 # What solutions are worth: copy this file, change it, and name it with -Dgrading=FILE.
-# Everything may be left out. Points may change after a run: no test runs again for it.
+# Everything may be left out. Points may change after a run: the stored test results are reused.
 
 # What an exercise is worth, where it isn't what the course says.
 points:

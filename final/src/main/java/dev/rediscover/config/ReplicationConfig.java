@@ -144,7 +144,7 @@ public final class ReplicationConfig {
               SettingKind.oneOf(List.of("disabled", "on-empty-db", "swapdb"))
                   .withSynonyms(Map.of("flushdb", "disabled", "flush-before-load", "disabled")),
               "disabled",
-              "how a replica loads a full sync; swapdb serves the old data until the load completes")
+              "how a replica loads a full sync; swapdb serves the old data meanwhile if both fit")
           .staysWhileLoading();
 
   public final Setting<Long> replDisklessSyncMaxReplicas =
