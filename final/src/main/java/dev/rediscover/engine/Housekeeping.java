@@ -76,7 +76,8 @@ public final class Housekeeping {
     FieldExpiry fields = new FieldExpiry(keyspace, deadlines, expiryTime);
     fieldExpiries.add(fields);
     keyspace.plugIn(fields);
-    Candidates withDeadline = Candidates.of(deadlines::size, deadlines::random, deadlines::has);
+    Candidates withDeadline =
+        Candidates.of(() -> deadlines.size(), deadlines::random, handle -> deadlines.has(handle));
     memory.add(keyspace, withDeadline);
     evictions.add(new PausableEviction(keyspace, accesses));
     evictions.getLast().install();
@@ -156,10 +157,10 @@ public final class Housekeeping {
         Deadlines deadlines = allDeadlines.get(i);
         List<Integer> due =
             IntStream.range(0, deadlines.size())
-                .map(deadlines::at)
+                .map(index -> deadlines.at(index))
                 .filter(fieldExpiries.get(i)::isDead)
                 .boxed()
-                .sorted(Comparator.comparingLong(deadlines::deadlineMillis))
+                .sorted(Comparator.comparingLong(handle -> deadlines.deadlineMillis(handle)))
                 .toList();
         for (int handle : due) {
           keyspaces.get(i).remove(handle, Removal.EXPIRED);

@@ -93,7 +93,7 @@ final class RetiredKeyspaces {
   }
 
   long pendingKeys() {
-    return guarded.stream().mapToLong(Keyspace::size).sum()
+    return guarded.stream().mapToLong(keyspace -> keyspace.size()).sum()
         + full.stream().mapToLong(each -> each.keyspace().size()).sum();
   }
 

@@ -67,7 +67,7 @@ final class CheckedSteps {
     Check check = invariantsAfter(method);
     T result = write.apply(dict);
     try {
-      check.holds(dict::checkInvariants);
+      check.holds(() -> dict.checkInvariants());
     } catch (CheckFailed broken) {
       explainTableOf(dict);
       checkRehashStep(dict);
@@ -97,7 +97,7 @@ final class CheckedSteps {
       String duty = twin.isRehashing() ? MIGRATE : START;
       twin.rehash(1);
       try {
-        invariantsAfter("rehash").holds(twin::checkInvariants);
+        invariantsAfter("rehash").holds(() -> twin.checkInvariants());
       } catch (CheckFailed broken) {
         lookAt(duty);
         throw broken;

@@ -37,7 +37,7 @@ class DictRehashTest {
         .did("insert 10000 keys", "the longest chain")
         .expectThat("at most 12 entries", Integer.class, longest -> longest <= 12)
         .got(dict.longestChain());
-    rule(Tables.AGREE).did("insert 10000 keys").holds(dict::checkInvariants);
+    rule(Tables.AGREE).did("insert 10000 keys").holds(() -> dict.checkInvariants());
   }
 
   @Test
@@ -89,7 +89,7 @@ class DictRehashTest {
       for (int k = 0; k <= i; k++) {
         check.expect(String.valueOf(k)).got(get(dict, "key:" + k), "the value of key:" + k);
       }
-      check.holds(dict::checkInvariants);
+      check.holds(() -> dict.checkInvariants());
     }
   }
 
@@ -102,7 +102,7 @@ class DictRehashTest {
         remove(dict, "key:" + i);
         rule("remove unlinks an entry from the array that currently holds it")
             .did("insert key:0 to key:" + (inserted - 1), "remove key:0, key:2 … key:" + i)
-            .holds(dict::checkInvariants);
+            .holds(() -> dict.checkInvariants());
       }
       for (int i = 0; i < inserted; i++) {
         rule("a removed key is not found, and all other keys are")
@@ -236,7 +236,7 @@ class DictRehashTest {
     check.expect(false, "it is done").got(dict.isRehashing());
     check.did("rehash(1)").expect(false, "nothing is left").got(dict.rehash(1));
     check.expect(2048, "buckets").got(dict.bucketCount());
-    check.holds(dict::checkInvariants);
+    check.holds(() -> dict.checkInvariants());
   }
 
   @Test
@@ -270,7 +270,7 @@ class DictRehashTest {
     fill(dict, 0, 100);
     rule("a cleared table behaves like a new one")
         .did("clear", "insert key:0 to key:99")
-        .holds(dict::checkInvariants);
+        .holds(() -> dict.checkInvariants());
   }
 
   private static void finish(Dict dict) {

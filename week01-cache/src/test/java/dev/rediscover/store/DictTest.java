@@ -120,7 +120,7 @@ class DictTest {
         rule("remove unlinks the entry with this handle, not another with the same hash")
             .did("insert two keys with the same hash", "remove the first", "find the second");
     removal.expect("second").got(get(dict, keys[1]));
-    removal.holds(dict::checkInvariants);
+    removal.holds(() -> dict.checkInvariants());
   }
 
   @Test
@@ -135,7 +135,7 @@ class DictTest {
     }
     rule(Tables.AGREE)
         .did("insert key:0 to key:99, into a table of one bucket")
-        .holds(dict::checkInvariants);
+        .holds(() -> dict.checkInvariants());
 
     Dict pair = fixed(1);
     int apple = insert(pair, "apple", "red");
@@ -154,7 +154,7 @@ class DictTest {
     Tables.fill(dict, 0, 100);
     rule("the low bits of the hash select the bucket, even for a negative hash")
         .did("insert key:0 to key:99, into a table of 8 buckets")
-        .holds(dict::checkInvariants);
+        .holds(() -> dict.checkInvariants());
 
     for (String method : new String[] {"find", "insert", "remove"}) {
       for (int moved = 0; moved <= 1; moved++) {
@@ -177,12 +177,12 @@ class DictTest {
         rule(rule + ", because the array can be replaced")
             .did("a bulk load replaces 4 empty buckets with 64", "insert key:0 to key:19");
     Tables.fill(dict, 0, 20);
-    replaced.holds(dict::checkInvariants);
+    replaced.holds(() -> dict.checkInvariants());
     for (int i = 0; i < 20; i++) {
       replaced.expect(String.valueOf(i), "the value of key:" + i).got(get(dict, "key:" + i));
     }
     Tables.drain(dict, 0, 20);
-    replaced.did("remove them").holds(dict::checkInvariants);
+    replaced.did("remove them").holds(() -> dict.checkInvariants());
 
     for (String method : new String[] {"find", "insert", "remove"}) {
       boolean isWrong = BucketReads.in(method) && catchThrowable(DictTest::growAndShrink) != null;
@@ -223,7 +223,7 @@ class DictTest {
       }
       rule(Tables.AGREE)
           .did("insert a, b, c, d, into a table of one bucket", "remove " + gone)
-          .holds(dict::checkInvariants);
+          .holds(() -> dict.checkInvariants());
     }
   }
 

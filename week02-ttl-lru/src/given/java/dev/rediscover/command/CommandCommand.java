@@ -120,7 +120,7 @@ public final class CommandCommand {
     reply.set(categories.size());
     categories.forEach(category -> reply.simple("@" + category));
     reply.set(command.tips().size());
-    command.tips().forEach(reply::bulk);
+    command.tips().forEach(text -> reply.bulk(text));
     reply.set(command.keys().parts().size());
     command.keys().parts().forEach(part -> keys(part, reply));
     if (row.subcommands() == null) {
@@ -215,7 +215,7 @@ public final class CommandCommand {
     List<String> names = new ArrayList<>();
     collect(table, wanted, names);
     reply.array(names.size());
-    names.forEach(reply::bulk);
+    names.forEach(text -> reply.bulk(text));
   }
 
   private static Predicate<CommandTable.Row> filter(Call call) {

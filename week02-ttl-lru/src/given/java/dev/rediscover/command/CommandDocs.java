@@ -118,7 +118,7 @@ final class CommandDocs {
           name,
           () -> {
             reply.set(flags.size());
-            flags.forEach(reply::simple);
+            flags.forEach(text -> reply.simple(text));
           });
     }
   }

@@ -24,7 +24,10 @@ public interface Candidates {
 
   /// Every record of a keyspace.
   static Candidates all(Keyspace keyspace) {
-    return of(keyspace::size, keyspace::randomRecord, keyspace::isRecord);
+    return of(
+        () -> keyspace.size(),
+        random -> keyspace.randomRecord(random),
+        handle -> keyspace.isRecord(handle));
   }
 
   /// Candidates out of three functions: `Candidates.of(d::size, d::random, d::has)`.

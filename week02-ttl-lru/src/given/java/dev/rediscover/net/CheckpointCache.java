@@ -56,8 +56,10 @@ final class CheckpointCache {
     keyspace.plugIn(deadlines);
     expiry.add(new ActiveExpiry(keyspace, deadlines, random, ExpiryTuning.DEFAULT));
 
-    limit = new MemoryLimit(keyspace::usedBytes, () -> nowMillis, random);
-    limit.add(keyspace, Candidates.of(deadlines::size, deadlines::random, deadlines::has));
+    limit = new MemoryLimit(() -> keyspace.usedBytes(), () -> nowMillis, random);
+    limit.add(
+        keyspace,
+        Candidates.of(() -> deadlines.size(), deadlines::random, handle -> deadlines.has(handle)));
     limit.use(EvictionPolicy.ALLKEYS_LRU, EvictionSettings.DEFAULT.withExactLru(true));
     limit.setMaxBytes(maxBytes);
   }

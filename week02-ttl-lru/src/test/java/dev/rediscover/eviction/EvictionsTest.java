@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EvictionsTest {
   private final Cache cache = new Cache();
   private final MemoryLimit limit =
-      new MemoryLimit(cache.keyspace::usedBytes, cache.clock, new Random(12));
+      new MemoryLimit(() -> cache.keyspace.usedBytes(), cache.clock, new Random(12));
 
   EvictionsTest() {
     limit.add(cache.keyspace, cache.withDeadline);

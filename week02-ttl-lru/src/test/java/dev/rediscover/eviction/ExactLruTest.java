@@ -131,12 +131,12 @@ class ExactLruTest {
 
     var check = rule("unlink removes one record and keeps the order of the others");
     check.did("SET a", "SET b", "SET c", "DEL " + key).expect(left).got(order());
-    check.holds(lru::checkInvariants);
+    check.holds(() -> lru.checkInvariants());
     check.expect(left.getLast(), "the oldest that is left").got(victim());
     set("d");
     left.addFirst("d");
     check.did("SET d").expect(left).got(order());
-    check.holds(lru::checkInvariants);
+    check.holds(() -> lru.checkInvariants());
   }
 
   @Test
@@ -146,10 +146,10 @@ class ExactLruTest {
     delete("a");
     var check = rule("removing the only record resets both newest and oldest");
     check.did("SET a", "GET a", "DEL a").expect(null, "no key is left").got(victim());
-    check.holds(lru::checkInvariants);
+    check.holds(() -> lru.checkInvariants());
     set("b");
     check.did("SET b").expect("b").got(victim());
-    check.holds(lru::checkInvariants);
+    check.holds(() -> lru.checkInvariants());
   }
 
   @Test
@@ -159,7 +159,7 @@ class ExactLruTest {
     cache.keyspace.clear();
 
     rule("an empty keyspace has no victim").did("SET a", "FLUSHDB").expect(null).got(victim());
-    rule(LINKED).did("check the links").holds(lru::checkInvariants);
+    rule(LINKED).did("check the links").holds(() -> lru.checkInvariants());
   }
 
   @Test
@@ -215,7 +215,7 @@ class ExactLruTest {
         .did("SET a", "SET b", "SET c", "RENAME a b")
         .expect(List.of("b", "c"))
         .got(order());
-    rule(LINKED).did("check the links").holds(lru::checkInvariants);
+    rule(LINKED).did("check the links").holds(() -> lru.checkInvariants());
   }
 
   @Test
@@ -229,7 +229,7 @@ class ExactLruTest {
 
     rule("a list installed later contains all existing keys")
         .did("SET a", "SET b", "plug in", "GET a")
-        .holds(late::checkInvariants);
+        .holds(() -> late.checkInvariants());
     rule("a list installed later tracks every subsequent access")
         .expect("b")
         .got(other.key(late.victim()));
@@ -247,13 +247,13 @@ class ExactLruTest {
 
     rule("pushFirst sets both links, because a record may still have those of an earlier list")
         .did("SET a", "SET b", "SET c", "GET b", "GET a", "CONFIG SET installs a new list")
-        .holds(second::checkInvariants);
+        .holds(() -> second.checkInvariants());
   }
 
   @Test
   void use_afterAnotherPolicy_knowsTheUsesBefore() {
     var cache = new Cache();
-    var limit = new MemoryLimit(cache.keyspace::usedBytes, cache.clock, new Random(1));
+    var limit = new MemoryLimit(() -> cache.keyspace.usedBytes(), cache.clock, new Random(1));
     limit.add(cache.keyspace, cache.withDeadline);
     for (int i = 0; i < 100; i++) {
       cache.set("k" + i);
@@ -263,7 +263,7 @@ class ExactLruTest {
     }
     limit.use(EvictionPolicy.ALLKEYS_LRU, EvictionSettings.DEFAULT.withExactLru(true));
     ExactLru lru = (ExactLru) limit.evictionOf(cache.keyspace);
-    rule(LINKED).did("check the links").holds(lru::checkInvariants);
+    rule(LINKED).did("check the links").holds(() -> lru.checkInvariants());
     var order = new ArrayList<String>();
     for (int i = 0; i < 100; i++) {
       order.add(cache.key(lru.victim()));

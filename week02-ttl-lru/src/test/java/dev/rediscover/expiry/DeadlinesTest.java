@@ -85,7 +85,7 @@ class DeadlinesTest {
         check.did("clear(" + handle + ") again");
         check.expect(false, "it has none now").got(one.deadlines.clear(handle));
         check.holds(() -> assertThat(listed(one.deadlines)).hasSameElementsAs(handles));
-        check.holds(one.deadlines::checkInvariants);
+        check.holds(() -> one.deadlines.checkInvariants());
       }
     }
   }

@@ -127,7 +127,7 @@ class RespWriterTest {
         "null is $-1 or *-1 in RESP2, and _ in RESP3",
         List.of(
             new Row("nil()", RespWriter::nil, "$-1\r\n", "_\r\n"),
-            new Row("nilArray()", RespWriter::nilArray, "*-1\r\n", "_\r\n")));
+            new Row("nilArray()", each -> each.nilArray(), "*-1\r\n", "_\r\n")));
   }
 
   @Test

@@ -85,7 +85,11 @@ final class SlotNode implements AutoCloseable {
     String refusal =
         redirects.refusal(
             new Redirects.Request(
-                keys, call.keyspace()::exists, call.command().isWrite(), isAsking, false));
+                keys,
+                key -> call.keyspace().exists(key),
+                call.command().isWrite(),
+                isAsking,
+                false));
     if (refusal != null) {
       throw new RespError(refusal);
     }

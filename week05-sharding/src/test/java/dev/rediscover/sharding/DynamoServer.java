@@ -115,7 +115,7 @@ final class DynamoServer implements DynamoHost {
 
   @Override
   public void replyOk(long id) {
-    clients.remove(id).complete(RespWriter::ok);
+    clients.remove(id).complete(writer -> writer.ok());
   }
 
   @Override

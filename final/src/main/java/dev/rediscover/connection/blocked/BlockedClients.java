@@ -206,7 +206,7 @@ public final class BlockedClients {
   }
 
   private void answerNothing(Waiter waiter) {
-    answer(Client.of(waiter.client()), waiter.command(), RespWriter::nilArray);
+    answer(Client.of(waiter.client()), waiter.command(), writer -> writer.nilArray());
   }
 
   /// Ends a blocked command with a reply.

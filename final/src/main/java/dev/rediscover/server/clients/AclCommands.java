@@ -86,7 +86,7 @@ record AclCommands(CommandTable table, AccessControl access) {
       throw new RespError("ERR Unknown category '" + call.word(2) + "'");
     }
     reply.array(names.size());
-    names.forEach(reply::bulk);
+    names.forEach(text -> reply.bulk(text));
   }
 
   /// `ACL GENPASS [bits]`: a digit for each four of them.

@@ -89,7 +89,7 @@ record TrackingCommands(Tracking tracking, Clients clients) {
     reply.map(3);
     reply.bulk("flags");
     reply.set(flags.size());
-    flags.forEach(reply::bulk);
+    flags.forEach(text -> reply.bulk(text));
     reply.bulk("redirect");
     reply.integer(redirect(tracker));
     reply.bulk("prefixes");

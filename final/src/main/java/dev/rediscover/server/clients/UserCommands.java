@@ -96,10 +96,10 @@ record UserCommands(Users users, Logins logins, AclFile file) {
     reply.map(6);
     reply.bulk("flags");
     reply.set(user.flags().size());
-    user.flags().forEach(reply::bulk);
+    user.flags().forEach(text -> reply.bulk(text));
     reply.bulk("passwords");
     reply.array(user.passwords().size());
-    user.passwords().forEach(reply::bulk);
+    user.passwords().forEach(text -> reply.bulk(text));
     show(user.selectors().getFirst(), reply);
     reply.bulk("selectors");
     List<Selector> more = user.selectors().subList(1, user.selectors().size());

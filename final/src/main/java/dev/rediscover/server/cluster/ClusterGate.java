@@ -201,7 +201,7 @@ public final class ClusterGate implements FeatureGate.Checks {
       return commands.refusal(new Request(keys, EACH, true, true, false));
     }
     boolean isWrite = isWrite(command, client);
-    Predicate<Slice> isHere = call.keyspace()::exists;
+    Predicate<Slice> isHere = key -> call.keyspace().exists(key);
     return commands.refusal(
         new Request(keys, isHere, isWrite, isAsking, ClusterClientState.isReadOnly(client)));
   }

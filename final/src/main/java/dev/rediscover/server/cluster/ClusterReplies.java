@@ -117,7 +117,7 @@ final class ClusterReplies {
       reply.map(2);
       reply.bulk("slots");
       reply.array(bounds.size());
-      bounds.forEach(reply::integer);
+      bounds.forEach(number -> reply.integer(number));
       reply.bulk("nodes");
       reply.array(1 + primary.replicas().size());
       describe(primary, reply);

@@ -63,7 +63,7 @@ record SlowLogCommands(SlowLog slowLog) {
       reply.integer(entry.unixSeconds());
       reply.integer(entry.micros());
       reply.array(entry.words().size());
-      entry.words().forEach(reply::bulk);
+      entry.words().forEach(text -> reply.bulk(text));
       reply.bulk(entry.address());
       reply.bulk(entry.clientName());
     }

@@ -65,7 +65,7 @@ record ModuleCommands(PluginRegistry modules, Supplier<AccessLevel> access) {
       reply.bulk(plugin.source().path());
       reply.bulk("args");
       reply.array(plugin.source().arguments().size());
-      plugin.source().arguments().forEach(reply::bulk);
+      plugin.source().arguments().forEach(text -> reply.bulk(text));
     }
   }
 

@@ -99,7 +99,7 @@ record RaftClusterCommands(RaftMode group) {
       reply.map(2);
       reply.bulk("slots");
       reply.array(bounds.size());
-      bounds.forEach(reply::integer);
+      bounds.forEach(number -> reply.integer(number));
       reply.bulk("nodes");
       reply.array(shard.members().size());
       shard.inOrder().forEach(member -> describe(shard, member, reply));

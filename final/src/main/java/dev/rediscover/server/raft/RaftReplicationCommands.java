@@ -57,7 +57,12 @@ final class RaftReplicationCommands {
   }
 
   private void await(Call call, RespWriter reply) {
-    await(call, reply, call.integer(1), Timeout.ofMillis(call, 2), RespWriter::integer);
+    await(
+        call,
+        reply,
+        call.integer(1),
+        Timeout.ofMillis(call, 2),
+        (writer, number) -> writer.integer(number));
   }
 
   private void await(

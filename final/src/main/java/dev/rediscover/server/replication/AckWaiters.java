@@ -43,7 +43,7 @@ public final class AckWaiters {
   /// @param replicas how many it wants to have the stream up to the offset
   /// @return answers it in any case: its time is up
   public Runnable await(Client client, Words command, int replicas, long offset) {
-    return await(client, command, replicas, offset, RespWriter::integer);
+    return await(client, command, replicas, offset, (writer, number) -> writer.integer(number));
   }
 
   /// As [#await(Client, Words, int, long)], with another format for the number of replicas.

@@ -478,7 +478,7 @@ public abstract class AbstractKeyspace {
   public String toString() {
     var keys = new StringJoiner(", ", "Keyspace[size=" + dict.size() + ", keys={", "}]");
     IntStream.rangeClosed(1, highestRecord())
-        .filter(dict::isLive)
+        .filter(handle -> dict.isLive(handle))
         .limit(20)
         .forEach(handle -> keys.add(handle + "=" + key(handle, new Slice())));
     return keys.toString();

@@ -82,11 +82,11 @@ public final class KeyCommands {
   }
 
   private static void exists(Call call, RespWriter reply) {
-    reply.integer(count(call, Keyspace::peek));
+    reply.integer(count(call, (keyspace, key) -> keyspace.peek(key)));
   }
 
   private static void touch(Call call, RespWriter reply) {
-    reply.integer(count(call, Keyspace::find));
+    reply.integer(count(call, (keyspace, key) -> keyspace.find(key)));
   }
 
   private static int count(Call call, ToIntBiFunction<Keyspace, Slice> look) {

@@ -132,7 +132,9 @@ public final class SingleNode {
     for (int i = 0; i < databases.count(); i++) {
       Keyspace keyspace = databases.get(i);
       Deadlines mortal = (Deadlines) keyspace.expiry();
-      limit.add(keyspace, Candidates.of(mortal::size, mortal::random, mortal::has));
+      limit.add(
+          keyspace,
+          Candidates.of(() -> mortal.size(), mortal::random, handle -> mortal.has(handle)));
     }
     return (call, _) -> {
       boolean full = limit.makeRoom() == MemoryLimit.Room.NONE;
