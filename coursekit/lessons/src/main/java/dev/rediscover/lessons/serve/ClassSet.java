@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.inspection.SignatureBridges;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -59,6 +60,11 @@ public final class ClassSet {
   public void addAll(ClassSet other) {
     files.putAll(other.files);
     models.putAll(other.models);
+  }
+
+  /// Lets the reference's callers link to the methods whose signatures differ in this set.
+  void addBridgesTo(ClassSet reference) {
+    SignatureBridges.addTo(files, reference::type).values().forEach(this::add);
   }
 
   void remove(String name) {

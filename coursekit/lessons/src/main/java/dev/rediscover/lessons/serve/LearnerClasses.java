@@ -112,6 +112,7 @@ public final class LearnerClasses {
     // The check of the source misses a placeholder in a method that the learner has renamed.
     mine.constants(StringEntry.class)
         .forEach(text -> PlaceholderText.exercise(text.stringValue()).ifPresent(states::remove));
+    mine.addBridgesTo(reference);
     var graft = new ReferenceGraft(mine, reference, starter);
     for (Map.Entry<MemberId, String> entry : starter.exercises().entrySet()) {
       MemberId method = entry.getKey();

@@ -7,6 +7,7 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodBuilder;
 import java.lang.classfile.MethodElement;
 import java.lang.classfile.Opcode;
@@ -56,19 +57,25 @@ public final class CallSubstitution {
       if (entry instanceof MethodRefEntry method
           && (OWNERS.containsKey(method.name().stringValue())
               || method.name().equalsString("printStackTrace"))) {
-        // Computing stack maps needs the class hierarchy, and the compiler's maps remain valid.
-        ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
-        var transform = ClassTransform.transformingMethods(CallSubstitution::copy);
-        return ClassFile.of().parse(files.transformClass(model, transform));
+        return ClassFile.of().parse(rewrite(model, CallSubstitution::redirect));
       }
     }
     return model;
   }
 
-  private static void copy(MethodBuilder method, MethodElement element) {
+  /// Applies a change to all code. It must not alter the types on the stack.
+  static byte[] rewrite(ClassModel model, CodeTransform change) {
+    // Computing stack maps needs the class hierarchy, and the compiler's maps remain valid.
+    return ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS)
+        .transformClass(
+            model,
+            ClassTransform.transformingMethods((method, element) -> copy(method, element, change)));
+  }
+
+  private static void copy(MethodBuilder method, MethodElement element, CodeTransform change) {
     if (element instanceof CodeModel body) {
       method.withCode(code -> {
-        body.forEach(each -> redirect(code, each));
+        body.forEach(each -> change.accept(code, each));
         body.findAttribute(Attributes.stackMapTable()).ifPresent(code::with);
       });
     } else {

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.inspection.SignatureBridges;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -71,7 +72,7 @@ public final class Intake {
     }
     var scan = new Scan(reference, name -> own.contains(name) || isEarlier.test(name), isCohort);
     Map<String, byte[]> classes = new TreeMap<>();
-    for (Map.Entry<String, byte[]> one : compiled.classes().entrySet()) {
+    for (var one : SignatureBridges.addTo(compiled.classes(), reference::type).entrySet()) {
       Scanned scanned = scan.scan(ours(one.getKey().replace('.', '/'), one.getValue()));
       if (!scanned.fatal().isEmpty()) {
         return failed(scanned.fatal(), notes);

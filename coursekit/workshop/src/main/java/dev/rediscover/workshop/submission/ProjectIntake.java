@@ -3,6 +3,7 @@ package dev.rediscover.workshop.submission;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.inspection.Inspector;
+import dev.rediscover.lessons.inspection.SignatureBridges;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public final class ProjectIntake {
         name -> name.equals(Inspector.STATE_MACHINE) || server.containsKey(name.replace('/', '.'));
     var scan = new Scan(reference, isCourse, false);
     var scanned = new TreeMap<String, byte[]>();
-    for (Map.Entry<String, byte[]> type : server.entrySet()) {
+    for (var type : SignatureBridges.addTo(server, reference::type).entrySet()) {
       String name = type.getKey().replace('.', '/');
       if (name.length() > NAME_MAX) {
         return new Workpiece(Map.of(), "the name of one of its classes is too long", notes);

@@ -43,24 +43,23 @@ final class Reference {
     return files.get(type);
   }
 
+  Optional<ClassModel> type(String name) {
+    return Optional.ofNullable(files.get(name)).map(ClassFile.of()::parse);
+  }
+
   /// Our method of the same name and type as this one.
   Optional<MethodModel> method(String type, MethodModel theirs) {
-    return has(type)
-        ? ClassFile.of().parse(files.get(type)).methods().stream()
-            .filter(ours -> RecordMembers.key(ours).equals(RecordMembers.key(theirs)))
-            .findFirst()
-        : Optional.empty();
+    return type(type).stream()
+        .flatMap(ours -> ours.methods().stream())
+        .filter(ours -> RecordMembers.key(ours).equals(RecordMembers.key(theirs)))
+        .findFirst();
   }
 
   /// What the compiler makes of our record of the same name and components as this class, by name and type.
   Map<String, MethodModel> made(ClassModel theirs) {
-    String name = theirs.thisClass().asInternalName();
-    if (!has(name)) {
-      return Map.of();
-    }
-    ClassModel ours = ClassFile.of().parse(files.get(name));
-    return RecordMembers.components(ours).equals(RecordMembers.components(theirs))
-        ? RecordMembers.made(ours)
-        : Map.of();
+    return type(theirs.thisClass().asInternalName())
+        .filter(ours -> RecordMembers.components(ours).equals(RecordMembers.components(theirs)))
+        .map(RecordMembers::made)
+        .orElse(Map.of());
   }
 }

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.progress.RetiredCode;
 import dev.rediscover.lessons.project.ServerError;
 import dev.rediscover.lessons.serve.LearnerClasses;
+import dev.rediscover.lessons.serve.MemberId;
 import dev.rediscover.net.LocalClient;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -160,6 +161,23 @@ class LearnerClassesTest {
     var copy = new LearnerCopy(root, 1, "1.1"::equals);
     copy.edit("store/Dict", regex, replacement);
     assertThatThrownBy(copy::build).isInstanceOf(ServerError.class).hasMessageContaining(message);
+  }
+
+  @Test
+  void methodWithAWiderParameter_runs() throws Exception {
+    var copy = new LearnerCopy(root, 2, _ -> true);
+    copy.edit(
+        "expiry/Lifetime",
+        "persist\\(Keyspace keyspace, Slice key\\) \\{",
+        "persist(Keyspace keyspace, Object name) { var key = (Slice) name;");
+
+    String type = "(Ldev/rediscover/store/Keyspace;Ldev/rediscover/bytes/Slice;)Z";
+    assertThat(
+            copy.build()
+                .classes()
+                .method(new MemberId("dev/rediscover/expiry/Lifetime", "persist", type)))
+        .isPresent();
+    assertThat(ask(copy, "SET k 1 EX 100", "PERSIST k")).endsWith(":1");
   }
 
   @Test
