@@ -10,7 +10,11 @@ export function testsOf(module) {
 }
 
 const CLASS = 'coursekit/class-points.txt';
-const classPoints = new Map([...(exists(CLASS) ? read(CLASS) : '').matchAll(/^([\w.-]+) (\d+) /gm)]
+const readIfPresent = path => exists(path) ? read(path) : '';
+const choice = readIfPresent(CLASS);
+const release = choice.match(/^\s*release\s+([\d.]+)/m)?.[1];
+const list = release ? readIfPresent(`coursekit/${/^1(\.[123]\.0)?$/.test(release) ? 'released-points' : `points/${release}`}.txt`) : choice;
+const classPoints = new Map([...list.matchAll(/^([\w.-]+) (\d+) /gm)]
   .map(([, id, points]) => [id, Number(points)]));
 
 /** What an exercise is worth. A class's list overrides the tests, and an exercise that it lacks has no points. */

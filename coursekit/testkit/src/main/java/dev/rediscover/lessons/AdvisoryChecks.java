@@ -2,8 +2,6 @@ package dev.rediscover.lessons;
 
 import dev.rediscover.lessons.CheckHistory.Change;
 import dev.rediscover.lessons.CheckHistory.Mark;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -31,13 +29,8 @@ public final class AdvisoryChecks {
 
   /// Those of the repository that a learner's module is in.
   public static AdvisoryChecks beside(Path module) {
-    Path file =
-        module.resolveSibling((ProjectTrack.isModule(module) ? "../" : "") + ClassPoints.FILE);
-    String list =
-        Files.exists(file) ? new String(FileBytes.read(file), StandardCharsets.UTF_8) : "";
-    return ClassPoints.parse(list).entries().isEmpty()
-        ? NONE
-        : new AdvisoryChecks(CheckHistory.COURSE, ClassReleases.parse(list));
+    Path top = ProjectTrack.isModule(module) ? module.resolveSibling("") : module;
+    return new AdvisoryChecks(CheckHistory.COURSE, ClassChoice.beside(top).releases());
   }
 
   public ClassReleases releases() {

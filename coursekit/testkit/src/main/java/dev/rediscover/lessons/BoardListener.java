@@ -79,7 +79,7 @@ public final class BoardListener implements TestExecutionListener {
   /// Listens to the tests of the module in `folder`.
   public BoardListener(Path folder) {
     this.folder = folder;
-    classPoints = ClassPoints.beside(folder);
+    classPoints = ClassChoice.beside(folder).points();
     advisory = AdvisoryChecks.beside(folder);
     JQWIK.setLevel(Level.WARNING);
     SHRINKER.setLevel(Level.SEVERE);

@@ -1,7 +1,5 @@
 package dev.rediscover.lessons;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -20,25 +18,16 @@ public record ClassPoints(Map<String, Entry> entries) {
   /// The content with which an instructor asks for the course's current list.
   public static final String CURRENT = "current";
 
-  /// The line with which an instructor requires the checks of a release, as a regular expression.
-  static final String REQUEST = "checks (" + CheckHistory.VERSION + ")";
+  /// What follows `checks` or `release` in a line that names a release, as a regular expression.
+  static final String NAMED = "\\h+(" + CheckHistory.VERSION + ")";
 
   private static final Entry UNLISTED = new Entry(0, true);
 
   public record Entry(int points, boolean isOptional) {}
 
-  /// The list of the repository that a learner's module is in.
-  public static ClassPoints beside(Path module) {
-    return read(module.resolveSibling(FILE));
-  }
-
   /// Reads a list. A missing file and [#CURRENT] give [#NONE].
   public static ClassPoints read(Path file) {
-    try {
-      return Files.exists(file) ? parse(Files.readString(file)) : NONE;
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + " as UTF-8", e);
-    }
+    return Files.exists(file) ? parse(TextDecoder.read(file)) : NONE;
   }
 
   /// Parses the content of a [#FILE].
@@ -50,11 +39,11 @@ public record ClassPoints(Map<String, Entry> entries) {
       if (line.matches("\\S+ \\d{1,4} (core|optional)")) {
         String[] words = line.split(" ", -1);
         entries.put(words[0], new Entry(Integer.parseInt(words[1]), words[2].equals("optional")));
-      } else if (!line.matches("#.*||" + CURRENT + "|" + REQUEST)) {
+      } else if (!line.matches("#.*||" + CURRENT + "|(checks|release)" + NAMED)) {
         throw new IllegalArgumentException(
             FILE
-                + ": expected `current`, `checks VERSION` or a line such as `1.1 2 core`,"
-                + " but found "
+                + ": expected `release VERSION`, `current`, `checks VERSION` or a line such as"
+                + " `1.1 2 core`, but found "
                 + line);
       }
     }

@@ -16,8 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param byWeek the releases' numbers; the drills are week 0
 @NullMarked
 public record ClassReleases(List<String> byWeek) {
-  private static final Pattern REQUEST =
-      Pattern.compile("(?m)^\\h*" + ClassPoints.REQUEST + "\\h*$");
+
   private static final Pattern RECORD =
       Pattern.compile("(?m)^# Checks of (?:the drills|week (\\d)): (" + CheckHistory.VERSION + ")");
   private static final int LAST_WEEK = 8;
@@ -54,22 +53,33 @@ public record ClassReleases(List<String> byWeek) {
   ///
   /// @throws IllegalArgumentException if that release is unknown
   public ClassReleases withRequestIn(String list) {
+    List<String> wanted = named("checks", list);
+    return of(week -> wanted.stream().reduce(byWeek.get(week), ClassReleases::later));
+  }
+
+  /// The releases that the lines with a keyword name.
+  static List<String> named(String keyword, String list) {
     List<String> known =
         CheckHistory.COURSE.releases().stream().map(CheckHistory.Release::version).toList();
-    String wanted = known.getFirst();
-    for (MatchResult request : REQUEST.matcher(list.replace("\uFEFF", "")).results().toList()) {
-      if (!known.contains(request.group(1))) {
+    List<String> named =
+        Pattern.compile("(?m)^[\\h\uFEFF]*" + keyword + ClassPoints.NAMED + "\\h*$")
+            .matcher(list)
+            .results()
+            .map(line -> line.group(1))
+            .toList();
+    for (String release : named) {
+      if (!known.contains(release)) {
         throw new IllegalArgumentException(
             ClassPoints.FILE
                 + ": expected one of the releases "
                 + String.join(", ", known)
                 + ", but found "
-                + request.group().strip());
+                + keyword
+                + " "
+                + release);
       }
-      wanted = later(wanted, request.group(1));
     }
-    String least = wanted;
-    return of(week -> later(byWeek.get(week), least));
+    return named;
   }
 
   private static String later(String one, String other) {

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.Labs;
 import dev.rediscover.lessons.Progress;
@@ -88,7 +89,7 @@ class RetiredBoardTest {
     // As if the course had added 1.1 since the class began.
     ToyRepository.write(toy.root.resolve(ClassPoints.FILE), "1.0 1 core\n");
     assertThat(run(true)).contains("0 of 0 points");
-    assertThat(Progress.read(toy.module).points(ClassPoints.beside(toy.module))).isZero();
+    assertThat(Progress.read(toy.module).points(ClassChoice.beside(toy.module).points())).isZero();
   }
 
   @Test

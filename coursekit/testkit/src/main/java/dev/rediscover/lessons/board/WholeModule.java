@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.TestMarks;
@@ -66,7 +67,7 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
         System.getProperty("java.class.path").matches("(?s).*target.ide.test-classes.*");
     Path classes = module.resolve(isEclipse ? "target/ide/test-classes" : "target/test-classes");
     var all = ExtentCache.get(classes, () -> discover(classes, new RetiredExercises(module)));
-    ClassPoints list = ClassPoints.beside(module);
+    ClassPoints list = ClassChoice.beside(module).points();
     all.replaceAll((id, extent) -> new Extent(extent.checks(), list.points(id, extent.points())));
     return new WholeModule(all);
   }

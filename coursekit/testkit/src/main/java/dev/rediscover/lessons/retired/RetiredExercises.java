@@ -111,6 +111,12 @@ public final class RetiredExercises {
     return RetiredPolicy.withholds(module);
   }
 
+  /// Whether the [#POLICY] file denies them by itself, whatever release the class names.
+  public boolean isUnlisted() {
+    return !RetiredPolicy.read(module.resolveSibling(""))
+        .allows(String.valueOf(module.getFileName()));
+  }
+
   /// A submission, whose texts are keyed by their path under the source root.
   public RetiredSubmission in(Map<String, String> files) {
     return new RetiredSubmission(

@@ -35,7 +35,7 @@ public final class RetiredHandout {
     this.modules = modules;
     this.release = release;
     this.git = git;
-    var allowed = new HashSet<>(RetiredPolicy.read(root).listed());
+    var allowed = new HashSet<>(RetiredPolicy.of(root).listed());
     modules.stream().filter(this::beganOn).forEach(allowed::add);
     policy = new RetiredPolicy(allowed);
   }

@@ -1,11 +1,14 @@
 package dev.rediscover.lessons.retired;
 
+import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.RetiredSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -20,6 +23,10 @@ public record RetiredPolicy(Set<String> entries) {
   public static final String FILE = "coursekit/retired-exercises.txt";
 
   private static final String ALL = "all";
+
+  /// The last release in which these exercises were the current ones.
+  private static final String LAST_RELEASE = "1.2.0";
+
   private static final String HEADER =
       """
       # The modules whose retired exercises earn points. See "Retired exercises" in docs/handout.md.
@@ -44,9 +51,22 @@ public record RetiredPolicy(Set<String> entries) {
     }
   }
 
+  /// The policy that applies in a course, where a class's `release` line takes the place of `all`.
+  static RetiredPolicy of(Path root) {
+    RetiredPolicy written = read(root);
+    Optional<String> release = ClassChoice.of(root).release();
+    if (release.isEmpty()) {
+      return written;
+    }
+    return new RetiredPolicy(
+        CheckHistory.OLDEST_FIRST.compare(release.get(), LAST_RELEASE) <= 0
+            ? Set.of("week03-replication", "week07-raft")
+            : written.listed());
+  }
+
   static boolean withholds(Path module) {
     return Files.isDirectory(new RetiredSources(module).home())
-        && !read(module.resolveSibling("")).allows(String.valueOf(module.getFileName()));
+        && !of(module.resolveSibling("")).allows(String.valueOf(module.getFileName()));
   }
 
   static RetiredPolicy parse(String text) {

@@ -64,10 +64,11 @@ public final class RetiredSubmission {
   ///
   /// @param graded all graded exercises
   /// @param counted those of them whose retired version [#counts]
-  public List<String> notes(List<String> graded, List<String> counted, boolean isClone) {
+  public List<String> notes(
+      List<String> graded, List<String> counted, boolean isClone, boolean isWithheld) {
     var notes = new ArrayList<String>();
     List<String> candidates = graded.stream().filter(replaced::contains).toList();
-    if (RetiredPolicy.withholds(retired.module())) {
+    if (isWithheld) {
       note(
           notes,
           graded.stream().filter(started::contains).toList(),

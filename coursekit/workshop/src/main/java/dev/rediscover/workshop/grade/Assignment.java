@@ -1,12 +1,10 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.score.Settings;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param week the week's number, or 0 for whole modules
 /// @param isGraded selects the exercises and stages
 @NullMarked
-record Assignment(List<CourseModule> modules, int week, Predicate<String> isGraded) {
+record Assignment(
+    List<CourseModule> modules, int week, Predicate<String> isGraded, ClassRules rules) {
   /// The options that [#of] reads.
   static final List<String> OPTIONS = List.of("week", "track", "from", "stage");
 
@@ -34,7 +33,8 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
   ///
   /// @param options gives each option's value, or the empty string
   /// @throws IllegalArgumentException if the course has no such week, module, track or stage
-  static Assignment of(Course course, Settings settings, UnaryOperator<String> options) {
+  static Assignment of(
+      Course course, Settings settings, ClassRules rules, UnaryOperator<String> options) {
     String name = options.apply("week");
     String track = options.apply("track");
     Matcher number = NUMBER.matcher(name);
@@ -42,19 +42,19 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
     List<String> all = Grade.stages(course);
     Set<String> listed = isWeek ? Set.copyOf(all) : settings.points().keySet();
     var stages = StageGrading.range(all, options.apply("from"), options.apply("stage"), listed);
-    ClassPoints list = PointLists.forGrading(course.root());
+
     Predicate<String> isInClass =
         id ->
-            (list.includes(id) || hasPoints(settings, id))
+            (rules.points().includes(id) || hasPoints(settings, id))
                 && (!ProjectTrack.isStage(id) || stages.test(id));
     if (isWeek) {
-      return ofWeek(course, settings, Integer.parseInt(number.group(1)), track, isInClass);
+      return ofWeek(course, settings, rules, Integer.parseInt(number.group(1)), track, isInClass);
     }
     if (!track.isEmpty()) {
       throw new IllegalArgumentException("a track needs a week's number, " + weeks(course));
     }
     try {
-      return new Assignment(Grade.modules(course, name, settings), 0, isInClass);
+      return new Assignment(Grade.modules(course, name, settings), 0, isInClass, rules);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           e.getMessage() + ". To grade one week, give its number, " + weeks(course), e);
@@ -66,7 +66,12 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
   }
 
   private static Assignment ofWeek(
-      Course course, Settings settings, int week, String track, Predicate<String> isInClass) {
+      Course course,
+      Settings settings,
+      ClassRules rules,
+      int week,
+      String track,
+      Predicate<String> isInClass) {
     CourseModule guided =
         course.taught().stream()
             .filter(module -> module.firstWeek() <= week && week <= module.lastWeek())
@@ -84,7 +89,7 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
               throw new IllegalArgumentException(
                   "the track must be guided, project or either; it is " + track);
         };
-    var syllabus = new Syllabus(guided.home(), PointLists.forGrading(course.root()));
+    var syllabus = new Syllabus(guided.home(), rules.points());
     Predicate<String> isAssigned = id -> !syllabus.isOptional(id) || hasPoints(settings, id);
     return new Assignment(
         modules,
@@ -92,7 +97,8 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
         id ->
             ProjectTrack.isStage(id)
                 ? ProjectTrack.week(id) == week && isInClass.test(id)
-                : ExerciseId.week(id) == week && isAssigned.test(id));
+                : ExerciseId.week(id) == week && isAssigned.test(id),
+        rules);
   }
 
   private static String weeks(Course course) {
@@ -101,7 +107,12 @@ record Assignment(List<CourseModule> modules, int week, Predicate<String> isGrad
 
   /// A run of the grader for this assignment.
   Grade.Run run(Course course, Settings settings, String cohort, Path report) {
-    return new Grade.Run(course, settings, cohort, report, isGraded, week);
+    return new Grade.Run(course, settings, cohort, report, this);
+  }
+
+  /// Whether the module's retired exercises earn no points.
+  boolean withholds(CourseModule module) {
+    return rules.withheld().contains(module.name());
   }
 
   /// Whether each student is graded on only one of two tracks.

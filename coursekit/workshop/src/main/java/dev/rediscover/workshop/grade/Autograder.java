@@ -95,7 +95,10 @@ public final class Autograder {
     Settings written = Settings.read(source.resolve(AutograderPackage.SETTINGS));
     Settings settings = metadata.due().map(written::withDue).orElse(written);
     Course course = Course.at(source.resolve(AutograderPackage.COURSE));
-    Assignment assignment = Assignment.of(course, settings, name -> options.getProperty(name, ""));
+    Path report = source.resolve(AutograderPackage.REPORT);
+    ClassRules rules = ClassRules.of(course, settings, report);
+    Assignment assignment =
+        Assignment.of(course, settings, rules, name -> options.getProperty(name, ""));
     List<CourseModule> modules = assignment.modules();
 
     var sender = new Sender(Platform.GRADESCOPE, "", metadata.email(), false);
@@ -104,9 +107,9 @@ public final class Autograder {
     var review =
         new ClassReview(modules, settings, Roster.of(submissions), Extensions.NONE, List.of());
     String cohort = options.getProperty("cohort", "");
-    var run = assignment.run(course, settings, cohort, source.resolve("report"));
-    List<Grades> grades = run.grade(modules, submissions, review, 1, System.out, false);
-    run.write(grades, modules);
+    var run = assignment.run(course, settings, cohort, report);
+    List<Grades> grades = run.grade(submissions, review, 1, System.out, false);
+    run.write(grades);
 
     // Gradescope shows the standard output to the instructor only.
     for (var match : review.findings().copies().getOrDefault(SUBMISSION, List.of())) {

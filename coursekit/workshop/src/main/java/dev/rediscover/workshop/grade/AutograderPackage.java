@@ -1,18 +1,15 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.SourcePaths;
-import dev.rediscover.lessons.retired.RetiredExercises;
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.lessons.worker.WorkerPool;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Refusal;
-import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.judge.Kit;
 import dev.rediscover.workshop.proof.Workbench;
@@ -40,6 +37,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class AutograderPackage {
   static final String COURSE = "course";
+  static final String REPORT = "report";
   static final String OPTIONS = "autograder.properties";
   static final String SETTINGS = "grading.yaml";
 
@@ -68,7 +66,6 @@ public final class AutograderPackage {
       Options.warnIfGiven("Gradescope has its own", "roster", "extensions");
       Path file = Options.path(course.root(), Options.needed("autograder"));
       build(course, options, Grade.optionalFile(course, "grading"), file);
-      PointLists.printDefault(course.root());
       System.out.println("Upload " + file + " to Gradescope. It contains the reference solution.");
     } catch (IllegalArgumentException e) {
       Refusal.end(root, e.getMessage());
@@ -85,8 +82,9 @@ public final class AutograderPackage {
       throw new IllegalArgumentException("-Dautograder must name a .zip file; it is " + file);
     }
     Settings settings = Grade.settings(course, grading);
+    ClassRules rules = ClassRules.of(course);
     List<CourseModule> modules =
-        Assignment.of(course, settings, name -> options.getProperty(name, "")).modules();
+        Assignment.of(course, settings, rules, name -> options.getProperty(name, "")).modules();
     Files.createDirectories(file.toAbsolutePath().getParent());
     Path partial = file.resolveSibling(file.getFileName() + ".part");
     Files.deleteIfExists(partial);
@@ -98,6 +96,7 @@ public final class AutograderPackage {
         builder.addScripts();
         builder.addGrader();
         builder.addModules(modules);
+        rules.keepIn(zip.getPath("/", REPORT));
         Files.writeString(zip.getPath(SETTINGS), grading.map(TextDecoder::read).orElse(""));
         try (Writer out = Files.newBufferedWriter(zip.getPath(OPTIONS))) {
           options.store(out, null);
@@ -160,10 +159,6 @@ public final class AutograderPackage {
         add(page);
       }
     }
-    add(course.root().resolve(RetiredExercises.POLICY));
-    String points =
-        PointLists.text(PointLists.forGrading(course.root()), PointLists.releases(course.root()));
-    Files.writeString(target(course.root().resolve(ClassPoints.FILE)), points);
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));
     try (var bench = new Workbench(course, 1, Grade.LIST_SECONDS)) {
       for (CourseModule module : graded) {

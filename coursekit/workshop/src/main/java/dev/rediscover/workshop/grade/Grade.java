@@ -7,7 +7,6 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.Workbench;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,23 +52,28 @@ public final class Grade {
       Path submissions = Options.path(course.root(), Options.needed("submissions"));
       Path report = Options.path(course.root(), Options.needed("report"));
       Settings settings = settings(course, optionalFile(course, "grading"));
-      Assignment assignment = Assignment.of(course, settings, name -> Options.text(name, ""));
+      ClassRules rules = ClassRules.of(course, settings, report);
+      Assignment assignment =
+          Assignment.of(course, settings, rules, name -> Options.text(name, ""));
       List<CourseModule> modules = assignment.modules();
       if (modules.stream().noneMatch(CourseModule::isProject)) {
         Options.warnIfGiven("only the project track has stages", "from", "stage");
       }
-      PointLists.printDefault(course.root());
+      if (!rules.equals(ClassRules.of(course))) {
+        System.out.println(
+            "This report folder keeps the points and checks with which it was first graded."
+                + " To apply those of this clone, use a new folder.");
+      }
       boolean isTerminal = System.console() != null && System.console().isTerminal();
       var run = assignment.run(course, settings, Options.text("cohort", ""), report);
       run.setClassLists(optionalFile(course, "roster"), optionalFile(course, "extensions"));
-      List<Grades> grades =
-          run.grade(modules, submissions, Options.workers(), System.out, isTerminal);
-      run.write(grades, modules).forEach(System.out::println);
+      List<Grades> grades = run.grade(submissions, Options.workers(), System.out, isTerminal);
+      run.write(grades).forEach(System.out::println);
       if (!Options.text("alike", "no").matches("(?i)no|false")) {
         // It may fail, without a network for example: the grades are there already.
         System.out.println("checking submissions for similarity");
-        run.compare(modules);
-        run.write(grades, modules);
+        run.compare();
+        run.write(grades);
       }
       long failed = grades.stream().filter(one -> one.failure().isPresent()).count();
       int graded = grades.size() - (int) failed;
@@ -140,8 +143,8 @@ public final class Grade {
     private Settings settings;
     private final String cohort;
     private final Path report;
-    private final Predicate<String> isGraded;
-    private final int week;
+    private final Assignment assignment;
+    private final List<CourseModule> modules;
     private final List<Alike> alike = new ArrayList<>();
     private String held = "";
     private Optional<Path> rosterFile = Optional.empty();
@@ -150,30 +153,9 @@ public final class Grade {
 
     /// @param cohort whose variants of the exercises these are; may be empty
     /// @param report where the reports go, and what has been found out
-    Run(Course course, Settings settings, String cohort, Path report) {
-      this(course, settings, cohort, report, _ -> true);
-    }
-
-    /// A run that grades only some stages of the project track.
-    Run(
-        Course course,
-        Settings settings,
-        String cohort,
-        Path report,
-        Predicate<String> isGradedStage) {
-      this(course, settings, cohort, report, isGradedStage, 0);
-    }
-
-    /// A run with the selection and the week of an [Assignment].
-    Run(
-        Course course,
-        Settings settings,
-        String cohort,
-        Path report,
-        Predicate<String> isGraded,
-        int week) {
-      this.isGraded = isGraded;
-      this.week = week;
+    Run(Course course, Settings settings, String cohort, Path report, Assignment assignment) {
+      this.assignment = assignment;
+      this.modules = assignment.modules();
       this.course = course;
       this.settings = settings;
       this.cohort = cohort;
@@ -190,8 +172,7 @@ public final class Grade {
     ///
     /// @param workers how many of them run at once
     /// @throws IllegalArgumentException if there is no such folder, or no test to grade by
-    List<Grades> grade(
-        List<CourseModule> modules, Path folder, int workers, PrintStream out, boolean isTerminal)
+    List<Grades> grade(Path folder, int workers, PrintStream out, boolean isTerminal)
         throws IOException {
       if (!Files.isDirectory(folder)) {
         throw new IllegalArgumentException(
@@ -210,19 +191,18 @@ public final class Grade {
           rosterFile.map(file -> Roster.read(file, submissions)).orElse(Roster.of(submissions));
       var all = new ArrayList<>(course.taught());
       all.add(CourseModule.project(course.root()));
-      List<CourseModule> graded = new Assignment(modules, week, isGraded).gradedWeeks();
+      List<CourseModule> graded = assignment.gradedWeeks();
       Extensions extensions =
           extensionsFile
               .map(file -> Extensions.read(file, roster, settings, all, graded))
               .orElse(Extensions.NONE);
       var started = new ClassReview(modules, settings, roster, extensions, leftOut);
       started.warnings().forEach(out::println);
-      return grade(modules, submissions, started, workers, out, isTerminal);
+      return grade(submissions, started, workers, out, isTerminal);
     }
 
     /// Grades these submissions, and adds what it finds out about them to `review`.
     List<Grades> grade(
-        List<CourseModule> modules,
         List<Submission> submissions,
         ClassReview review,
         int workers,
@@ -230,7 +210,8 @@ public final class Grade {
         boolean isTerminal)
         throws IOException {
       this.review = review;
-      var assignment = new Assignment(modules, week, isGraded);
+      assignment.rules().keepIn(report);
+      int week = assignment.week();
       review.findOtherTrack(new OtherTrack(course, modules), submissions).forEach(out::println);
       var weeks = new ArrayList<List<WeekGrade>>();
       Map<String, String> draws = draws();
@@ -281,14 +262,14 @@ public final class Grade {
     }
 
     /// Looks for submissions that resemble each other.
-    void compare(List<CourseModule> modules) throws IOException {
+    void compare() throws IOException {
       for (CourseModule module : modules) {
         alike.addAll(Resemblance.find(course.root(), module, review.counted(module)));
       }
     }
 
     /// Writes the reports, and returns what the instructor should know before an import.
-    List<String> write(List<Grades> grades, List<CourseModule> modules) {
+    List<String> write(List<Grades> grades) {
       var code = new TestCode(modules);
       return Reports.write(
           report, grades, settings, review.mistakes(), held, alike, review.findings(), code);

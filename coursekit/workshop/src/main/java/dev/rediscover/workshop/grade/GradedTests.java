@@ -34,7 +34,7 @@ record GradedTests(List<Listed> current, Map<String, List<Listed>> retired, bool
     Set<String> exercises = tests.stream().map(Listed::exercise).collect(Collectors.toSet());
     Map<String, List<Listed>> retired =
         bench.retiredTests(module).stream()
-            .filter(_ -> !module.retired().isWithheld())
+            .filter(_ -> !assignment.withholds(module))
             .filter(test -> exercises.contains(test.exercise()))
             .collect(Collectors.groupingBy(Listed::exercise));
     return new GradedTests(tests, retired, assignment.week() == 0 && tests.size() == all.size());

@@ -1,11 +1,12 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.AdvisoryChecks;
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.Records.Judged;
 import dev.rediscover.workshop.grade.Records.Tried;
@@ -69,7 +70,8 @@ final class Grading {
     this.module = module;
     this.bench = bench;
     this.settings = settings;
-    advisory = new AdvisoryGrading(PointLists.advisory(module.root()), settings.partialPercent());
+    var checks = new AdvisoryChecks(CheckHistory.COURSE, assignment.rules().releases());
+    advisory = new AdvisoryGrading(checks, settings.partialPercent());
     this.draws = advisory.properties(module, draws);
     isCohort = !draws.isEmpty();
     this.report = report;
@@ -137,8 +139,7 @@ final class Grading {
   }
 
   private Scoring scoring(Map<String, String> faults) {
-    return new Scoring(
-        module, settings, advisory, assignment.title(module), tests, faults.keySet());
+    return new Scoring(module, settings, advisory, assignment, tests, faults.keySet());
   }
 
   private Court court(Path submissions) throws IOException {
@@ -257,7 +258,7 @@ final class Grading {
     if (module.isProject() || !tests.isWholeModule()) {
       texts.put("stages", tests.exercises().toString());
     }
-    if (module.retired().isWithheld()) {
+    if (assignment.withholds(module)) {
       texts.put("retired", "withheld");
     }
     return Records.print(texts, settings.limits(), draws);

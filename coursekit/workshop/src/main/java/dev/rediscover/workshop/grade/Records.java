@@ -3,8 +3,11 @@ package dev.rediscover.workshop.grade;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.judge.FaultSymptoms;
 import dev.rediscover.workshop.submission.BrokenFile;
@@ -41,7 +44,7 @@ final class Records {
   /// allowed, a field added to a given class, or an I/O error with a translated message.
   private static final Pattern OLD_PENALTY =
       Pattern.compile(
-          "MB printed|NoSuchFieldError|(?<!System\\.exit), which no solution needs"
+          "MB printed|(?<!System\\.exit), which no solution needs"
               + "|(IO|FileSystem|FileNotFound|NoSuchFile|Socket)Exception");
 
   private final Path folder;
@@ -91,6 +94,27 @@ final class Records {
         || FaultSymptoms.inBuild(message);
   }
 
+  /// The release whose checks a grader up to 1.5.0 required by default, if it has left records in
+  /// the folder. Each release wrote them in its own way.
+  static Optional<String> checksOfEarlierGrader(Path records) {
+    return CourseModule.files(records).entrySet().stream()
+        .filter(file -> file.getKey().endsWith(".json") && !file.getKey().endsWith("/.tests.json"))
+        .map(file -> checksOf(file.getKey(), TextDecoder.read(file.getValue())))
+        .min(CheckHistory.OLDEST_FIRST);
+  }
+
+  private static String checksOf(String path, String json) {
+    // Release 1.5.0 has a folder for each submission, and required only release 1's checks.
+    if (path.matches(".*/.*/.*") || !json.contains("\"broken\":")) {
+      return "1";
+    }
+    if (json.contains(CHECKED)) {
+      return json.contains(TOLERANT) ? "1.4.0" : "1.3.0";
+    }
+    // The record of a whole module is the same in both releases.
+    return path.matches("\\w+-week\\d/.*") ? "1.2.0" : "1.1.0";
+  }
+
   /// A print of all that a result depends on.
   static String print(Object... parts) {
     MessageDigest digest = Fingerprint.sha256();
@@ -105,6 +129,8 @@ final class Records {
     return read(name + "/" + print + ".json", Judged.class, Judged::mayBeGraderFailure)
         .or(() -> read(name + ".json", Judged.class, Judged::mayBeGraderFailure))
         .filter(known -> known.print().equals(print))
+        .filter(known ->
+            known.results().stream().map(TestResult::message).noneMatch(FaultSymptoms::isUnlinked))
         .map(known ->
             known.broken() != null
                 ? known

@@ -58,9 +58,10 @@ final class RetiredGrading {
   }
 
   /// @param counted the exercises that have a [#better] grade
-  List<String> notes(List<ExerciseGrade> grades, List<String> counted, Origin origin) {
+  List<String> notes(
+      List<ExerciseGrade> grades, List<String> counted, Origin origin, boolean isWithheld) {
     List<String> graded = grades.stream().map(ExerciseGrade::exercise).toList();
-    return submission.notes(graded, counted, origin instanceof Origin.Clone);
+    return submission.notes(graded, counted, origin instanceof Origin.Clone, isWithheld);
   }
 
   /// The submitted files to compile.

@@ -1,10 +1,8 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.grade.Records.Judged;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Penalties;
@@ -20,32 +18,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// Turns the test results of one version of a submission into points.
+///
+/// @param excluded the tests that fail on the reference solution
 @NullMarked
-final class Scoring {
-  private final CourseModule module;
-  private final Settings settings;
-  private final AdvisoryGrading advisory;
-  private final String title;
-  private final GradedTests tests;
-  private final Set<String> excluded;
-  private final ClassPoints classPoints;
-
-  /// @param excluded the tests that fail on the reference solution
-  Scoring(
-      CourseModule module,
-      Settings settings,
-      AdvisoryGrading advisory,
-      String title,
-      GradedTests tests,
-      Set<String> excluded) {
-    this.module = module;
-    this.settings = settings;
-    this.advisory = advisory;
-    this.title = title;
-    this.tests = tests;
-    this.excluded = excluded;
-    classPoints = PointLists.forGrading(module.root());
-  }
+record Scoring(
+    CourseModule module,
+    Settings settings,
+    AdvisoryGrading advisory,
+    Assignment assignment,
+    GradedTests tests,
+    Set<String> excluded) {
 
   /// The points that each graded exercise can earn.
   Map<String, Double> pointsMax() {
@@ -61,7 +43,7 @@ final class Scoring {
 
   private double points(String id) {
     int own = tests.of(id).stream().mapToInt(Listed::points).max().orElse(0);
-    return settings.points().getOrDefault(id, (double) classPoints.points(id, own));
+    return settings.points().getOrDefault(id, (double) assignment.rules().points().points(id, own));
   }
 
   /// The grade of these exercises.
@@ -90,7 +72,7 @@ final class Scoring {
       }
     }
     notes.addAll(judged.notes());
-    notes.addAll(retired.notes(exercises, counted, sources.origin()));
+    notes.addAll(retired.notes(exercises, counted, sources.origin(), assignment.withholds(module)));
     judged.broken().forEach(file -> notes.add(file.note()));
     return week(exercises, judged.problem(), notes);
   }
@@ -106,6 +88,7 @@ final class Scoring {
 
   private WeekGrade week(List<ExerciseGrade> exercises, String problem, List<String> notes) {
     double weight = settings.weights().getOrDefault(module.key(), 1.0);
-    return new WeekGrade(title, weight, exercises, problem, List.copyOf(notes), Penalties.NONE);
+    return new WeekGrade(
+        assignment.title(module), weight, exercises, problem, List.copyOf(notes), Penalties.NONE);
   }
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.retired.RetiredHandout;
@@ -14,6 +15,7 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,8 +103,9 @@ public final class HandoutCommand {
                 : isAll(references));
     previous.ifPresent(old -> requireSuccessor(old, settings));
     RetiredHandout retired = repository.retired(course);
-    ClassPoints points = classPoints(repository, previous.isEmpty());
-    ClassReleases releases = classReleases(repository, previous, settings);
+    ClassChoice choice = ClassChoice.of(course.root());
+    ClassPoints points = classPoints(repository, choice, previous.isEmpty());
+    ClassReleases releases = classReleases(repository, choice, previous, settings);
     if (!settings.cohort().equals(ownCohort)) {
       createCohort(settings.cohort());
     }
@@ -129,34 +132,36 @@ public final class HandoutCommand {
   }
 
   /// The list that the class began with, unless the instructor has asked for the current one.
-  private ClassPoints classPoints(HandoutRepository repository, boolean isNew) {
-    Path root = course.root();
-    Optional<ClassPoints> chosen = PointLists.chosen(root);
-    if (isNew || PointLists.asksForCurrent(root)) {
-      return chosen.orElseGet(() -> PointLists.current(root));
+  private ClassPoints classPoints(HandoutRepository repository, ClassChoice choice, boolean isNew) {
+    if (isNew || choice.asksForCurrent()) {
+      return choice.isRunningClass()
+          ? PointLists.forGrading(course.root())
+          : PointLists.current(course.root());
     }
     return repository
         .releasedText(ClassPoints.FILE)
         .map(ClassPoints::parse)
-        .orElseGet(() -> PointLists.released(root));
+        .orElseGet(this::earlyPoints);
+  }
+
+  private ClassPoints earlyPoints() {
+    return ClassChoice.pointsOf(course.root(), ClassChoice.LAST_WITHOUT_LIST);
   }
 
   /// The release with which the class first had each week, unless the instructor has asked for a
   /// later one. A week that the class does not have yet gets this release.
   private ClassReleases classReleases(
-      HandoutRepository repository, Optional<HandoutSettings> previous, HandoutSettings next) {
-    Path root = course.root();
-    String own = PointLists.ownText(root);
-    // Before its first handout, a running class has only the instructor's list.
-    boolean isRunning = previous.isPresent() || !ClassPoints.parse(own).entries().isEmpty();
-    int lastWeek = isRunning ? previous.orElse(next).week() : -1;
+      HandoutRepository repository,
+      ClassChoice choice,
+      Optional<HandoutSettings> previous,
+      HandoutSettings next) {
+    int lastWeek =
+        previous.isPresent() || choice.isRunningClass() ? previous.orElse(next).week() : -1;
     ClassReleases had =
-        previous.isPresent()
-            ? repository.releases(PointLists.released(root))
-            : PointLists.releases(root);
+        previous.isPresent() ? repository.releases(earlyPoints()) : choice.releases();
     return ClassReleases.of(
             week -> week <= lastWeek ? had.byWeek().get(week) : CheckHistory.COURSE.current())
-        .withRequestIn(own);
+        .withRequestIn(choice.text());
   }
 
   /// Records the list in this copy, where the grader reads it.
@@ -167,9 +172,20 @@ public final class HandoutCommand {
           "The class keeps the exercises and points that it began with."
               + " To choose the current ones, read docs/handout.md#exercises-and-points.");
     }
-    PointLists.advisoryNotice(releases).ifPresent(out);
+    String oldest = Collections.min(releases.byWeek(), CheckHistory.OLDEST_FIRST);
+    String current = CheckHistory.COURSE.current();
+    if (!oldest.equals(current)) {
+      out.accept(
+          "Checks that are newer than the class (release "
+              + oldest
+              + ") only give advice. To require them, add the line `checks "
+              + current
+              + "` to "
+              + ClassPoints.FILE
+              + ".");
+    }
     String text = PointLists.text(points, releases);
-    if (!PointLists.ownText(root).replace("\r\n", "\n").equals(text)) {
+    if (!ClassChoice.of(root).text().equals(text)) {
       Texts.write(root.resolve(ClassPoints.FILE), text);
       out.accept(ClassPoints.FILE + " has changed. Commit it, and grade with this copy.");
     }

@@ -35,6 +35,12 @@ public final class FaultSymptoms {
           "with status 127|rustup could not choose|linker `\\S+` not found|requires rustc",
           "cannot find GOROOT|go: download go|requires go >=");
 
+  /// A class whose initializer has thrown is missing too, but that is the submission's fault.
+  private static final Pattern UNLINKED =
+      Pattern.compile(
+          "\\b(NoSuchMethod|NoSuchField|BootstrapMethod|AbstractMethod|IncompatibleClassChange"
+              + "|IllegalAccess|Instantiation|Verify|NoClassDefFound)Error\\b(?!: Could not init)");
+
   /// A compiler quotes source lines, whose strings may have any of these words.
   private static final Pattern STRING_LITERAL = Pattern.compile("\"[^\"\\n]*\"|'[^'\\n]*'");
 
@@ -47,6 +53,11 @@ public final class FaultSymptoms {
   /// Whether a test's failure has a symptom. Wrong code can cause each of them too.
   public static boolean inTest(String message) {
     return IN_TEST.matcher(message).find();
+  }
+
+  /// Whether a test failed because the course's classes do not link against the submission's.
+  public static boolean isUnlinked(String message) {
+    return UNLINKED.matcher(message).find();
   }
 
   /// Whether the output of a failed build has a symptom.

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.roster;
 
-import dev.rediscover.workshop.course.TextDecoder;
+import dev.rediscover.lessons.TextDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.roster;
 
-import dev.rediscover.workshop.course.TextDecoder;
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
 import java.util.ArrayList;

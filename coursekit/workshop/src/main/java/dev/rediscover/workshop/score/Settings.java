@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.score;
 
-import dev.rediscover.workshop.course.TextDecoder;
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.workshop.judge.Limits;
 import java.nio.file.Path;
 import java.time.DateTimeException;

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.submission.Contents.Item;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerConfig;
 import dev.rediscover.lessons.project.ServerError;
 import dev.rediscover.lessons.project.ServerFiles;
-import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.submission.Contents.Item;
 import java.io.IOException;
 import java.nio.file.Path;

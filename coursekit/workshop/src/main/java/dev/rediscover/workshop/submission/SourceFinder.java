@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.submission.Contents.Item;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.workshop.course.GitObjects;
 import dev.rediscover.workshop.course.GitObjects.Unreadable;
-import dev.rediscover.workshop.course.TextDecoder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.submission;
 
-import dev.rediscover.workshop.course.TextDecoder;
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.workshop.submission.Upload.Platform;
 import dev.rediscover.workshop.submission.Upload.Sender;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.Course;
@@ -105,13 +106,16 @@ class AdvisoryGradingTest {
     Texts.write(list, Texts.read(list) + "checks 1.4.0\n");
     GradingFolder.Outcome again = folder.grade("1");
 
-    assertThat(again.lines())
+    assertThat(again.lines()).as("the folder keeps its rules").contains("ann 1.4 DONE 4.0/4.0");
+    assertThat(again.output()).as("the results are cached").doesNotContain("running its tests");
+
+    TemporaryFiles.delete(folder.report());
+
+    assertThat(folder.grade("1").lines())
         .contains("ann 1.4 WRONG 0.0/4.0")
         .noneMatch(line -> line.contains("advice"));
-    assertThat(again.output()).as("the results are cached").doesNotContain("running its tests");
   }
 
-  /// This repository records no class, so it grades with the first checks of each stage.
   @Test
   @Timeout(600)
   void serverThatTrimsItsArguments_passesTheStagesOfAnOlderClass(@TempDir Path root)
@@ -126,20 +130,13 @@ class AdvisoryGradingTest {
                 work.resolve(path),
                 Texts.read(file).replace("return body;", "return body.strip();")));
     Texts.write(root.resolve("grading.yaml"), "limits: {test-seconds: 90}");
+    ClassRules rules = ClassRules.of(ReleasedClass.withChoice("release 1", root));
     var run =
-        new Grade.Run(
-            course,
-            Settings.read(root.resolve("grading.yaml")),
-            "",
-            root.resolve("report"),
-            "p2.2"::equals);
+        new Assignment(List.of(project), 0, "p2.2"::equals, rules)
+            .run(course, Settings.read(root.resolve("grading.yaml")), "", root.resolve("report"));
     var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
 
-    WeekGrade grade =
-        run.grade(List.of(project), root.resolve("in"), 1, quiet, false)
-            .getFirst()
-            .weeks()
-            .getFirst();
+    WeekGrade grade = run.grade(root.resolve("in"), 1, quiet, false).getFirst().weeks().getFirst();
 
     assertThat(grade.exercises())
         .extracting(ExerciseGrade::state)

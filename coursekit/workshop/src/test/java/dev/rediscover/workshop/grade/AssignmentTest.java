@@ -7,13 +7,13 @@ import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,8 @@ class AssignmentTest {
   private static final Course COURSE = Course.at(Repository.root());
 
   private static Assignment of(Settings settings, Map<String, String> options) {
-    return Assignment.of(COURSE, settings, name -> options.getOrDefault(name, ""));
+    return Assignment.of(
+        COURSE, settings, ClassRules.of(COURSE), name -> options.getOrDefault(name, ""));
   }
 
   private static Assignment of(String week, String track) {
@@ -54,16 +55,20 @@ class AssignmentTest {
   /// `solved-clone.txt` has the module, ID and points that the release recorded.
   @ParameterizedTest
   @ValueSource(strings = {"1.2.0", "1.3.0"})
-  void copyWithoutAClass_hasTheReleasedAssignments(String release) throws Exception {
+  void classOfARelease_hasItsAssignments(String release, @TempDir Path folder) throws Exception {
     var recorded = getClass().getResource("/released/" + release + "/solved-clone.txt");
-    ClassPoints list = PointLists.forGrading(COURSE.root());
+    ClassRules rules = ClassRules.of(ReleasedClass.withChoice("release " + release, folder));
+    ClassPoints list = rules.points();
+    Function<String, Assignment> week =
+        number ->
+            Assignment.of(COURSE, Settings.USUAL, rules, name -> name.equals("week") ? number : "");
     assertThat(list.entries().keySet())
         .filteredOn(id -> !ProjectTrack.isStage(id))
         .map(id -> id + " " + list.points(id, 0))
         .containsExactlyInAnyOrderElementsOf(
             Texts.read(Path.of(recorded.toURI())).replaceAll("(?m)^\\S+ ", "").lines().toList());
-    assertThat(graded(of("6", ""))).containsExactly("6.0", "6.1", "6.2", "6.4", "6.5", "6.6");
-    assertThat(graded(of("7", ""))).hasSize(9).endsWith("7.6", "7.7", "7.8");
+    assertThat(graded(week.apply("6"))).containsExactly("6.0", "6.1", "6.2", "6.4", "6.5", "6.6");
+    assertThat(graded(week.apply("7"))).hasSize(9).endsWith("7.6", "7.7", "7.8");
   }
 
   @Test

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.proof.ToyCourse;
+import dev.rediscover.workshop.score.Settings;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -59,8 +62,10 @@ class AutograderTest {
     }
     toy.write("grading.yaml", "late: {percent-per-day: 25}\nlimits: {test-seconds: 120}\n");
     toy.write(RetiredPolicy.FILE, "");
+    toy.write("coursekit/retired/week01-toy/README.md", "");
     // The class began before the course added 1.0, and with other points.
     toy.write("coursekit/released-points.txt", "1.1 6 core\n1.2 1 core\n1.3 1 core\n1.4 1 core");
+    toy.write(ClassPoints.FILE, "release 1.3.0");
     var options = new Properties();
     options.setProperty("week", "week01");
     Path zip = folder.resolve("autograder.zip");
@@ -134,7 +139,13 @@ class AutograderTest {
 
   @Test
   void packageHasThePolicyForRetiredExercises() {
-    assertThat(RetiredPolicy.read(home.resolve("source/course")).entries()).isEmpty();
+    assertThat(
+            ClassRules.of(
+                    Course.at(home.resolve("source/course")),
+                    Settings.USUAL,
+                    home.resolve("source/report"))
+                .withheld())
+        .containsExactly("week01-toy");
   }
 
   @Test

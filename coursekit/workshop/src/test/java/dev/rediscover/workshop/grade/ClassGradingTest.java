@@ -77,14 +77,17 @@ class ClassGradingTest {
         "Moe;=1+1",15,s5,cmoe,B,
         """;
     Settings settings = Settings.read(write("grading.yaml", yaml));
-    var run = new Grade.Run(toy.course(), settings, "", folder.resolve("out"));
+    List<CourseModule> modules = toy.course().only("week01").modules();
+    var run =
+        new Assignment(modules, 0, _ -> true, ClassRules.of(toy.course()))
+            .run(toy.course(), settings, "", folder.resolve("out"));
     run.setClassLists(
         Optional.of(write("roster.csv", roster)),
         Optional.of(write("extensions.csv", "name;extension\nBo Poe;04.02.2027\n")));
-    List<CourseModule> modules = toy.course().only("week01").modules();
+
     var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    grades = run.grade(modules, folder.resolve("in"), 2, quiet, false);
-    run.write(grades, modules);
+    grades = run.grade(folder.resolve("in"), 2, quiet, false);
+    run.write(grades);
   }
 
   private static List<String> states(int student) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
@@ -38,11 +39,14 @@ class ClassPointsGradingTest {
   }
 
   @Test
-  void totalsChangeOnlyWhenTheInstructorAsks() throws IOException {
+  void totalsChangeOnlyInANewReportFolder() throws IOException {
+    toy.write(ClassPoints.FILE, "release 1.3.0");
     assertThat(grades("1")).containsExactly("ann 1.1 DONE 7.0/7.0");
     assertThat(grades("week01")).containsExactly("ann 1.1 DONE 7.0/7.0");
 
     toy.write(ClassPoints.FILE, "current\r\n");
+    assertThat(grades("1")).containsExactly("ann 1.1 DONE 7.0/7.0");
+    TemporaryFiles.delete(folder.report());
     assertThat(grades("1")).containsExactly("ann 1.2 DONE 3.0/3.0");
     assertThat(grades("week01")).containsExactly("ann 1.1 DONE 2.0/2.0", "ann 1.2 DONE 3.0/3.0");
   }

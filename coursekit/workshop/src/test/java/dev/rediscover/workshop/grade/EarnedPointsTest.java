@@ -8,7 +8,6 @@ import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.CheckHistory.Change;
 import dev.rediscover.lessons.CheckHistory.Mark;
 import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
@@ -43,6 +42,7 @@ class EarnedPointsTest {
   void aFurtherCommitOrAnUpgrade_neverLowersAGrade() throws IOException {
     var folder = new GradingFolder(root);
     var toy = new ToyCourse(folder.course());
+    toy.write(ClassPoints.FILE, "release 1");
     Texts.write(folder.policy(), "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
     var seeds = new SplittableRandom(SEED);
     var students = new TreeMap<String, GeneratedStudent>();
@@ -101,17 +101,21 @@ class EarnedPointsTest {
     toy.write(
         ToyCourse.TESTS.replace("CounterTest", name[0]),
         test.replace("TYPE", name[0]).replace("METHOD", name[1]));
-    toy.write(ClassPoints.FILE, ClassReleases.of(_ -> CheckHistory.COURSE.first()).text());
     toy.change(ToyCourse.COUNTER, "count + by", "Math.addExact(count, by)").build();
   }
 
   private static List<Grades> grade(GradingFolder folder) throws IOException {
     Course course = Course.at(folder.course());
     Settings settings = Settings.read(folder.policy());
-    var assignment = Assignment.of(course, settings, option -> option.equals("week") ? "1" : "");
+    var assignment =
+        Assignment.of(
+            course,
+            settings,
+            ClassRules.of(course, settings, folder.report()),
+            option -> option.equals("week") ? "1" : "");
     var out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     return assignment
         .run(course, settings, "", folder.report())
-        .grade(assignment.modules(), folder.submissions(), 2, out, false);
+        .grade(folder.submissions(), 2, out, false);
   }
 }

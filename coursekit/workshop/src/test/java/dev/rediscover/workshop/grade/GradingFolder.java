@@ -63,10 +63,15 @@ record GradingFolder(Path root) {
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
     Settings settings = Settings.read(policy());
-    var assignment = Assignment.of(course, settings, option -> option.equals("week") ? week : "");
+    var assignment =
+        Assignment.of(
+            course,
+            settings,
+            ClassRules.of(course, settings, report()),
+            option -> option.equals("week") ? week : "");
     var run = assignment.run(course, settings, "autumn-27", report());
     var lines = new ArrayList<String>();
-    for (Grades grades : run.grade(assignment.modules(), submissions(), 1, out, false)) {
+    for (Grades grades : run.grade(submissions(), 1, out, false)) {
       for (String line : describe(grades.weeks().getFirst())) {
         lines.add(grades.submission() + " " + line.replaceAll("\\R", "\\\\n"));
       }

@@ -24,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -84,6 +85,10 @@ class ProjectGradingTest {
     return grades.exercises().stream().map(e -> e.exercise() + " " + e.state().word()).toList();
   }
 
+  private static Assignment stages(Predicate<String> isGraded) {
+    return new Assignment(List.of(PROJECT), 0, isGraded, ClassRules.of(COURSE));
+  }
+
   @Test
   @Timeout(600)
   void earlyEmptyAndBrokenProjects_earnThePointsOfTheirStages() throws Exception {
@@ -100,11 +105,11 @@ class ProjectGradingTest {
     submitReleasedRaft("broken");
     Settings settings = settings("points: {p1.1: 2}\nlimits: {test-seconds: 90}\n");
     Path report = folder.resolve("report");
-    var run = new Grade.Run(COURSE, settings, "", report, Set.of("p1.1", "p2.1", "p7.1")::contains);
+    var run = stages(Set.of("p1.1", "p2.1", "p7.1")::contains).run(COURSE, settings, "", report);
 
     var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    List<Grades> grades = run.grade(List.of(PROJECT), folder.resolve("in"), 2, quiet, false);
-    run.write(grades, List.of(PROJECT));
+    List<Grades> grades = run.grade(folder.resolve("in"), 2, quiet, false);
+    run.write(grades);
 
     Grades broken = grades.get(0);
     Grades early = grades.get(1);
@@ -166,11 +171,11 @@ class ProjectGradingTest {
     submitNode("c-missing", "build = no-such-compiler\nrun = ./server", "");
     Path report = folder.resolve("report");
     Settings settings = settings("limits: {test-seconds: 90}\n");
-    var run = new Grade.Run(COURSE, settings, "", report, Set.of("p1.1", "p7.1")::contains);
+    var run = stages(Set.of("p1.1", "p7.1")::contains).run(COURSE, settings, "", report);
 
     var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    List<Grades> grades = run.grade(List.of(PROJECT), folder.resolve("in"), 2, quiet, false);
-    run.write(grades, List.of(PROJECT));
+    List<Grades> grades = run.grade(folder.resolve("in"), 2, quiet, false);
+    run.write(grades);
 
     String csv = Texts.read(report.resolve("grades.csv"));
     assertThat(states(grades.get(0))).as(csv).containsExactly("p1.1 done", "p7.1 wrong");
@@ -195,10 +200,10 @@ class ProjectGradingTest {
     }
     Texts.write(server.resolve("course.conf"), "run = python3 -u main.py --raft-host given");
     Settings settings = settings("limits: {test-seconds: 90}\n");
-    var run = new Grade.Run(COURSE, settings, "", folder.resolve("report"), "p8.1"::equals);
+    var run = stages("p8.1"::equals).run(COURSE, settings, "", folder.resolve("report"));
 
     var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    Grades grades = run.grade(List.of(PROJECT), folder.resolve("in"), 1, quiet, false).getFirst();
+    Grades grades = run.grade(folder.resolve("in"), 1, quiet, false).getFirst();
 
     assertThat(states(grades)).as(grades.exercises().toString()).containsExactly("p8.1 done");
   }

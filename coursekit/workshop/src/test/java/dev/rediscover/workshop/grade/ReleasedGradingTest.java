@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.GradingFolder.Outcome;
+import dev.rediscover.workshop.score.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +100,13 @@ class ReleasedGradingTest {
 
     assertThat(new Records(week).judged("flooding", json.get("print").getAsString()).isPresent())
         .isEqualTo(release.equals("1.4.0"));
+  }
+
+  @Test
+  void folderKeepsTheChecksThatItsGraderRequired() {
+    ClassRules rules = ClassRules.of(Course.at(folder.course()), Settings.USUAL, folder.report());
+
+    assertThat(rules.releases().byWeek()).containsOnly(release.equals("1.5.0") ? "1" : release);
   }
 
   /// These two affect how later submissions run, but no grade shows them.

@@ -60,10 +60,12 @@ final class ToyGrader {
   List<Grades> grade(String week) throws IOException {
     var out = new ByteArrayOutputStream();
     List<CourseModule> modules = course.only(week).modules();
-    var run = new Grade.Run(course, settings, "", report);
+    var run =
+        new Assignment(modules, 0, _ -> true, ClassRules.of(course))
+            .run(course, settings, "", report);
     var print = new PrintStream(out, true, StandardCharsets.UTF_8);
-    List<Grades> grades = run.grade(modules, submissions, 2, print, false);
-    run.write(grades, modules);
+    List<Grades> grades = run.grade(submissions, 2, print, false);
+    run.write(grades);
     said = out.toString(StandardCharsets.UTF_8);
     return grades;
   }

@@ -55,14 +55,18 @@ class WeekGradingTest {
         Settings.read(
             write("grading.yaml", "due: 2020-02-01T23:59:00Z\nlimits: {test-seconds: 120}"));
     var assignment =
-        Assignment.of(toy.course(), settings, name -> Map.of("week", "2").getOrDefault(name, ""));
+        Assignment.of(
+            toy.course(),
+            settings,
+            ClassRules.of(toy.course()),
+            name -> Map.of("week", "2").getOrDefault(name, ""));
     var run = assignment.run(toy.course(), settings, "", folder.resolve("out"));
     String extensions = "name,week,extension\nann,1,2999-01-01\nann,2,1 day\nben,2,2999-01-01\n";
     run.setClassLists(Optional.empty(), Optional.of(write("extensions.csv", extensions)));
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
-    grades = run.grade(assignment.modules(), folder.resolve("in"), 2, out, false);
-    run.write(grades, assignment.modules());
+    grades = run.grade(folder.resolve("in"), 2, out, false);
+    run.write(grades);
     console = output.toString(UTF_8);
   }
 

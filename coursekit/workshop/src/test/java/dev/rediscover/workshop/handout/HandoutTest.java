@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.HandoutLayout;
@@ -328,7 +329,8 @@ class HandoutTest {
     assertThat(ClassPoints.read(handout.resolve(ClassPoints.FILE)))
         .isEqualTo(PointLists.current(ORIGINAL))
         .isEqualTo(PointLists.forGrading(course.root()));
-    assertThat(PointLists.releases(handout).byWeek()).containsOnly(CheckHistory.COURSE.current());
+    assertThat(ClassChoice.of(handout).releases().byWeek())
+        .containsOnly(CheckHistory.COURSE.current());
   }
 
   @Test

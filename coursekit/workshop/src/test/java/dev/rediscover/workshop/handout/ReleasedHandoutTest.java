@@ -3,6 +3,7 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.HandoutLayout;
@@ -94,7 +95,7 @@ class ReleasedHandoutTest {
     ClassPoints points =
         Files.exists(handout.folder().resolve(ClassPoints.FILE))
             ? pointsIn(handout.folder())
-            : PointLists.released(course.root());
+            : ClassChoice.pointsOf(course.root(), "1.3.0");
 
     TestShell student = cloneOf("handout", "student");
     Path store = student.folder().resolve(STORE);
@@ -131,7 +132,10 @@ class ReleasedHandoutTest {
     assertThat(student.git("ls-files", "retired", "coursekit/retired")).isEmpty();
     assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
     assertThat(List.of(pointsIn(student.folder()), pointsIn(course.root()))).containsOnly(points);
-    assertThat(List.of(PointLists.releases(student.folder()), PointLists.releases(course.root())))
+    assertThat(
+            List.of(
+                ClassChoice.of(student.folder()).releases(),
+                ClassChoice.of(course.root()).releases()))
         .containsOnly(
             ClassReleases.of(each -> each <= week ? release : CheckHistory.COURSE.current()));
   }
@@ -163,7 +167,7 @@ class ReleasedHandoutTest {
     assertThat(chosen.points("7.2", 0)).isGreaterThan(2 * chosen.points("7.3", 0));
     assertThat(week.resolve("README.md")).content().contains("checkquorum.md) | optional |");
 
-    assertThat(PointLists.releases(handout).byWeek()).startsWith("1.3.0");
+    assertThat(ClassChoice.of(handout).releases().byWeek()).startsWith("1.3.0");
 
     Texts.write(course.root().resolve(ClassPoints.FILE), "checks 1.4.0");
     command.run(handout, "", "", "", "");
@@ -173,7 +177,8 @@ class ReleasedHandoutTest {
     command.run(handout, "8", "", "", "");
 
     assertThat(List.of(pointsIn(handout), pointsIn(course.root()))).containsOnly(chosen);
-    assertThat(List.of(PointLists.releases(handout), PointLists.releases(course.root())))
+    assertThat(
+            List.of(ClassChoice.of(handout).releases(), ClassChoice.of(course.root()).releases()))
         .containsOnly(
             ClassReleases.of(each -> each <= 3 ? "1.4.0" : CheckHistory.COURSE.current()));
   }

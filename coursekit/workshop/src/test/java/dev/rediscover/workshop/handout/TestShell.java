@@ -15,7 +15,7 @@ import java.util.Map;
 public record TestShell(Path folder, Map<String, String> environment) {
   public record Result(int status, String output) {}
 
-  TestShell(Path folder) {
+  public TestShell(Path folder) {
     this(folder, Map.of());
   }
 
@@ -54,7 +54,7 @@ public record TestShell(Path folder, Map<String, String> environment) {
     return result.output();
   }
 
-  String git(String... arguments) {
+  public String git(String... arguments) {
     var command = new ArrayList<>(List.of("-c", "user.name=A", "-c", "user.email=a@localhost"));
     command.addAll(List.of(arguments));
     Git.Answer answer = new Git(folder).run(command.toArray(String[]::new));

@@ -3,9 +3,9 @@ package dev.rediscover.workshop.submission;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.TextDecoder;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;

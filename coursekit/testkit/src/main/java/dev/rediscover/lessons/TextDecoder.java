@@ -1,4 +1,4 @@
-package dev.rediscover.workshop.course;
+package dev.rediscover.lessons;
 
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
