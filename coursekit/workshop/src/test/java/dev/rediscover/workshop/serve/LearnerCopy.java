@@ -2,6 +2,7 @@ package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
@@ -18,6 +19,7 @@ import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.starter.ReleasedWork;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -37,6 +39,7 @@ final class LearnerCopy {
           .toList();
 
   private final Path root;
+
   private final List<Path> weeks = new ArrayList<>();
   private final List<Path> libraries = new ArrayList<>();
 
@@ -90,6 +93,29 @@ final class LearnerCopy {
     Path own = lastWeek().resolve(SourcePaths.MAIN);
     week.retiredSolutions()
         .forEach((path, file) -> Texts.write(own.resolve(path), Texts.read(file)));
+  }
+
+  /// Replaces each file that has an exercise by a release's solution, or else by its starter.
+  void useFilesOf(Release release) throws Exception {
+    for (Path week : weeks) {
+      String name = week.getFileName().toString();
+      Path student = root.resolve("released");
+      ReleasedWork.write(release, name, student);
+      for (String path :
+          CourseModule.files(COURSE.resolve(name).resolve(SourcePaths.MAIN)).keySet()) {
+        Path old = student.resolve(name).resolve(SourcePaths.MAIN).resolve(path);
+        Path starter = COURSE.resolve(name).resolve(SourcePaths.MAIN).resolve(path);
+        Texts.write(
+            week.resolve(SourcePaths.MAIN).resolve(path),
+            Texts.read(Files.exists(old) ? old : starter));
+      }
+    }
+  }
+
+  /// Whether the learner edits the source of a class, given by its internal name.
+  boolean isExerciseFile(String type) {
+    String path = SourcePaths.MAIN + "/" + type.replaceFirst("\\$.*", "") + ".java";
+    return WEEKS.stream().anyMatch(week -> Files.exists(COURSE.resolve(week).resolve(path)));
   }
 
   Path lastWeek() {
