@@ -10,23 +10,26 @@
 #   runs    functions of stages.sh, which run before its tests
 
 fingerprints=coursekit/testkit/src/main/resources/dev/rediscover/lessons
+lessons=coursekit/lessons/src/main/java/dev/rediscover/lessons
 workshop=coursekit/workshop/src/main/java/dev/rediscover/workshop
 
 # The build, the test kit and the weeks' reference solutions.
 base=(
   '*pom.xml' .mvn .ci/run '.ci/*.sh' '!.ci/steps.sh' .gitattributes .gitignore LICENSE
   coursekit/{testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
-  'solutions/week*' coursekit/{class-points,released-points,retired-exercises}.txt
+  'solutions/week*' coursekit/{class-points,released-points,retired-exercises}.txt coursekit/points
 )
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
 # The course proof is the part of the workshop that does not grade.
 prover=(
-  "${server[@]}" coursekit/lessons/src/main coursekit/workshop/src/main/resources/logback.xml
+  "${base[@]}" "$lessons/"{worker,source,history,build/Git.java,Labs.java}
+  coursekit/workshop/src/main/resources/logback.xml
   "$workshop/"{course,hunt,lesson,mutant,proof,starter}
 )
 # Everything that a learner works on, and its solutions.
 course=(
-  "${prover[@]}" 'week*' exercises solutions coursekit/{retired,Doctor.java}
+  "${prover[@]}" "${server[@]}" coursekit/lessons/src/main
+  'week*' exercises solutions coursekit/{retired,Doctor.java}
   "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
 )
 
@@ -68,7 +71,7 @@ step grader course
 step term-and-update journeys
   paths '*'
   clones
-  tests TermTest LastReleaseUpdateTest
+  tests TermTest LastRelease{Update,Grading}Test ReleasedLinkTest
 
 step first-use journeys
   paths '*'
@@ -102,7 +105,8 @@ step drills proofs
   proofs {red,order}:exercises
 
 step designs proofs
-  paths "${prover[@]}" {exercises,solutions}/system-design "$fingerprints/*/system-design.*"
+  paths "${prover[@]}" "${server[@]}" {exercises,solutions}/system-design
+  paths "$fingerprints/*/system-design.*"
   tests exercises/system-design
   proofs {red,order}:design
 
@@ -134,6 +138,10 @@ step upgrades compatibility
   clones
   tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout,Programs}Test
   tests SplitStarterTest
+
+step released-grades compatibility
+  paths '*'
+  tests AllReleasesGradingTest
 
 step platforms compatibility
   paths '*'

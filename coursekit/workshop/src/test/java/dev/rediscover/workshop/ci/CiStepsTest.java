@@ -46,6 +46,9 @@ class CiStepsTest {
   @CsvSource({
     "docs/*.md README.md, ''",
     "coursekit/slow-tests.txt, java",
+    "final/src/main/java/Server.java, java server learner-tools authoring grader designs",
+    "benchmark/src/main/java/Load.java, java server learner-tools authoring grader designs",
+    "$lessons/update/Update.java, java learner-tools authoring grader project",
     "week02-ttl-lru/week2/README.md, learner-tools authoring grader week02",
     "week01-cache/src/main/java/FirstStore.java, java learner-tools authoring grader week01",
     "$fingerprints/*/week03*, java learner-tools authoring grader week03",
