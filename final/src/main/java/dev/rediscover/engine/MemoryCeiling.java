@@ -77,11 +77,6 @@ public final class MemoryCeiling {
     return Math.max(reserveBytes / 16, (bytes() - usedBytes()) / 4);
   }
 
-  /// Returns the [#diskQueueBytesMax()] of this JVM's servers, whether they are embedded or not.
-  public static long diskQueueBytesMaxOfJvm() {
-    return Math.min(ofThisJvm().diskQueueBytesMax(), ofHostJvm().diskQueueBytesMax());
-  }
-
   /// Returns how far some writes may exceed the ceiling.
   long overdraftBytes() {
     return canary != null && isLowered() ? canary.bytes() / 2 : reserveBytes / 4;

@@ -30,6 +30,7 @@ final class ChunkFile implements ChunkSink {
   private static final long WAIT_NANOS = 50_000;
 
   private final Executor disk;
+  private final MemoryCeiling ceiling;
   private final boolean syncsOften;
   private final AtomicInteger waiting = new AtomicInteger();
   private boolean waits;
@@ -59,8 +60,9 @@ final class ChunkFile implements ChunkSink {
 
   /// @param disk runs what it gets in one thread, in order
   /// @param syncsOften whether the disk is not left to write all at the end
-  ChunkFile(Executor disk, boolean syncsOften, Opening opening) {
+  ChunkFile(Executor disk, MemoryCeiling ceiling, boolean syncsOften, Opening opening) {
     this.disk = disk;
+    this.ceiling = ceiling;
     this.syncsOften = syncsOften;
     disk.execute(() -> attempt(() -> file = opening.open()));
   }
@@ -110,7 +112,7 @@ final class ChunkFile implements ChunkSink {
   /// A key that changes before the walk reaches it is written at once, whether the disk keeps up or
   /// not. Near the memory ceiling the engine has to wait instead.
   private boolean isOutOfBuffer() {
-    return heapBytes() > MemoryCeiling.diskQueueBytesMaxOfJvm();
+    return heapBytes() > ceiling.diskQueueBytesMax();
   }
 
   private void write(byte[] chunk, int length) throws IOException {

@@ -22,7 +22,7 @@ final class LogHealth {
   ///
   /// @param writer null if there is none
   /// @return whether clients have to wait who need not have before, or no longer
-  boolean look(LogWriter writer) {
+  boolean look(LogWriter writer, MemoryCeiling ceiling) {
     boolean refuses = writer != null && writer.log().refusesWrites();
     if (refuses && refusal == null) {
       refusal = reason(writer);
@@ -34,7 +34,7 @@ final class LogHealth {
     }
     boolean before = isBehind;
     isBehind = writer != null && writer.isBehind();
-    isBehind |= writer != null && isOutOfBuffer(writer.log());
+    isBehind |= writer != null && isOutOfBuffer(writer.log(), ceiling);
     if (isBehind && !before) {
       delays++;
       LOG.info("The disk cannot keep up with the AOF, so writes are paused.");
@@ -42,9 +42,8 @@ final class LogHealth {
     return isBehind != before;
   }
 
-  private static boolean isOutOfBuffer(AppendLog log) {
-    return log.failure() == null
-        && log.appended() - log.written() > MemoryCeiling.diskQueueBytesMaxOfJvm();
+  private static boolean isOutOfBuffer(AppendLog log, MemoryCeiling ceiling) {
+    return log.failure() == null && log.appended() - log.written() > ceiling.diskQueueBytesMax();
   }
 
   /// Why the disk has failed, as the system says it.

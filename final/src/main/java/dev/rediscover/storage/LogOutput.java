@@ -200,7 +200,7 @@ public final class LogOutput implements Durability, WriteLog {
   }
 
   private void look() {
-    if (health.look(writer)) {
+    if (health.look(writer, engine.budget().ceiling())) {
       listener.isBehind(health.isBehind());
     }
   }

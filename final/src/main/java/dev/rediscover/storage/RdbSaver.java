@@ -98,7 +98,7 @@ public final class RdbSaver implements AutoCloseable {
   /// Saves while all clients wait. No background save may be running.
   public void save() throws IOException {
     SnapshotSettings settings = begin();
-    SnapshotFile file = target.create(settings);
+    SnapshotFile file = target.create(settings, engine.budget().ceiling());
     IOException failure;
     try {
       failure =
@@ -134,7 +134,7 @@ public final class RdbSaver implements AutoCloseable {
     SnapshotFile file;
     try {
       settings = begin();
-      file = target.create(settings);
+      file = target.create(settings, engine.budget().ceiling());
     } catch (IOException failure) {
       history.failedInBackground();
       throw failure;

@@ -1,5 +1,6 @@
 package dev.rediscover.storage;
 
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.persistence.Directory;
 import dev.rediscover.persistence.FileDirectory;
 import java.io.IOException;
@@ -59,12 +60,13 @@ public final class RdbTarget {
     return settings.get();
   }
 
-  SnapshotFile create(SnapshotSettings claimed) throws IOException {
+  SnapshotFile create(SnapshotSettings claimed, MemoryCeiling ceiling) throws IOException {
     Directory folder = disk.folder(claimed.folder());
     String name = claimed.name();
     lastFile =
         (folder instanceof FileDirectory real ? real.path() : claimed.folder()).resolve(name);
-    return new SnapshotFile(folder, temporaryName(name), name, diskThread, claimed.syncsOften());
+    return new SnapshotFile(
+        folder, temporaryName(name), name, diskThread, ceiling, claimed.syncsOften());
   }
 
   /// The process ID alone is not unique: servers may share a JVM, or each be process 1 of a

@@ -147,7 +147,8 @@ final class RewriteRun {
   private void opened() {
     base = rewrite.begin();
     owner.begins(rewrite);
-    chunks = new ChunkFile(diskThread, syncsOften, () -> form.snapshot(base));
+    chunks =
+        new ChunkFile(diskThread, engine.budget().ceiling(), syncsOften, () -> form.snapshot(base));
     RdbWriter out = new RdbWriter(chunks);
     RdbInfo info =
         new RdbInfo(version, engine.nowMillis() / 1000, engine.memory().usedBytes(), true, null);

@@ -1,5 +1,6 @@
 package dev.rediscover.storage;
 
+import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.persistence.Directory;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -18,12 +19,17 @@ final class SnapshotFile {
   /// @param temporary the file's name until it is whole
   /// @param disk runs what it gets in one thread, in order
   SnapshotFile(
-      Directory directory, String temporary, String name, Executor disk, boolean syncsOften) {
+      Directory directory,
+      String temporary,
+      String name,
+      Executor disk,
+      MemoryCeiling ceiling,
+      boolean syncsOften) {
     this.directory = directory;
     this.temporary = temporary;
     this.name = name;
     this.disk = disk;
-    this.chunks = new ChunkFile(disk, syncsOften, () -> directory.create(temporary));
+    this.chunks = new ChunkFile(disk, ceiling, syncsOften, () -> directory.create(temporary));
   }
 
   /// Where the bytes go.

@@ -2,7 +2,6 @@ package dev.rediscover.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.engine.EmbeddedUsage;
 import dev.rediscover.engine.MemoryCeiling;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.persistence.RdbWriter;
@@ -13,32 +12,39 @@ import org.junit.jupiter.api.Test;
 
 class ChunkFileTest {
   @Test
-  void stalledDisk_atTheCeilingOfEmbeddedServers_blocksTheWriterWithinTheReserve()
-      throws InterruptedException {
+  void stalledDisk_atTheCeilingOfItsServer_blocksTheWriterWithinTheReserve() {
+    MemoryCeiling ceiling = MemoryCeiling.fixed(0, 512L * RdbWriter.CHUNK_BYTES);
     var disk = new ConcurrentLinkedQueue<Runnable>();
     var file =
         new ChunkFile(
             disk::add,
+            ceiling,
             false,
             () -> {
               throw new IOException("This test writes no file");
             });
-    long chunks = MemoryCeiling.ofHostJvm().reserveBytes() / 8 / RdbWriter.CHUNK_BYTES + 32;
-    byte[] chunk = new byte[RdbWriter.CHUNK_BYTES];
+    long chunks = ceiling.reserveBytes() / 8 / RdbWriter.CHUNK_BYTES;
     var writer =
         new Thread(() -> {
           for (long i = 0; i < chunks; i++) {
-            file.take(chunk, chunk.length);
+            file.take(new byte[RdbWriter.CHUNK_BYTES], RdbWriter.CHUNK_BYTES);
           }
         });
 
-    try (var _ = new EmbeddedUsage()) {
-      writer.start();
-      Poll.until(
-          "the writer waits or ends",
-          () -> !writer.isAlive() || file.equals(LockSupport.getBlocker(writer)));
-      assertThat(writer.isAlive()).as("the writer waits for the disk").isTrue();
-    }
-    writer.join();
+    writer.start();
+    Poll.until(
+        "the writer waits or ends",
+        () -> !writer.isAlive() || file.equals(LockSupport.getBlocker(writer)));
+    assertThat(writer.isAlive()).as("the writer waits for the disk").isTrue();
+    assertThat(file.heapBytes()).isGreaterThan(ceiling.diskQueueBytesMax());
+
+    Poll.until(
+        "the writer ends once the disk works",
+        () -> {
+          for (Runnable work = disk.poll(); work != null; work = disk.poll()) {
+            work.run();
+          }
+          return !writer.isAlive();
+        });
   }
 }
