@@ -3,6 +3,7 @@ package dev.rediscover.server;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.faults.CountingClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,8 +42,16 @@ abstract class CrashRounds implements AutoCloseable {
   @Override
   public abstract void close();
 
+  /// The longest span of acknowledged writes that a crash may lose, or 0 if it may lose none.
+  abstract long promisedMillis();
+
   /// Writes for a while, crashes the server, restarts it and checks its data.
   void round() throws InterruptedException {
+    round(Duration.ZERO);
+  }
+
+  /// A round whose clients write for at least `minimum`.
+  void round(Duration minimum) throws InterruptedException {
     LongAdder all = new LongAdder();
     List<CountingClient> clients = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
@@ -52,6 +61,7 @@ abstract class CrashRounds implements AutoCloseable {
     }
     int enough = 1 + random.nextInt(writesMax);
     Poll.until(() -> enough + " writes succeed", Poll.limit(30), () -> all.sum() >= enough);
+    Thread.sleep(minimum);
     crash();
     for (Thread thread : threads) {
       thread.join();
@@ -70,19 +80,15 @@ abstract class CrashRounds implements AutoCloseable {
   }
 
   /// Fails if a transaction was halved, or if a write was lost that had to survive.
-  void verify(boolean mayLoseWrites) {
-    if (halfTransactions > 0 || (lost > 0 && !mayLoseWrites)) {
+  void verify() {
+    boolean lostTooMuch = promisedMillis() == 0 ? lost > 0 : lostMillisMax > promisedMillis();
+    if (halfTransactions > 0 || lostTooMuch) {
       throw new AssertionError(this);
     }
   }
 
   long acknowledged() {
     return acknowledged;
-  }
-
-  /// The longest time of which acknowledged writes were gone.
-  long lostMillisMax() {
-    return lostMillisMax;
   }
 
   @Override

@@ -55,6 +55,11 @@ final class KillRounds extends CrashRounds {
   }
 
   @Override
+  long promisedMillis() {
+    return 0;
+  }
+
+  @Override
   void crash() {
     server.close();
   }
@@ -79,7 +84,7 @@ final class KillRounds extends CrashRounds {
         }
       }
       System.out.println(rounds);
-      rounds.verify(false);
+      rounds.verify();
     }
     FileTrees.delete(folder);
   }

@@ -16,33 +16,29 @@ final class KillTest {
   private static final int ROUNDS = Integer.getInteger("kills", 5);
   private static final int POWER_CUTS = Integer.getInteger("powerCuts", 15);
   private static final long SEED = Long.getLong("seed", 1);
-  private static final long PROMISED_MILLIS = 2000;
 
   @TempDir private Path folder;
 
-  private static CrashRounds run(CrashRounds rounds, int times) throws InterruptedException {
+  private static void run(CrashRounds rounds, int times) throws InterruptedException {
     try (rounds) {
       for (int i = 0; i < times; i++) {
         rounds.round();
       }
       System.out.println(rounds);
       assertThat(rounds.acknowledged()).as("writes that were acknowledged").isPositive();
-      return rounds;
+      rounds.verify();
     }
   }
 
   @ParameterizedTest
   @CsvSource({"always", "everysec", "no"})
   void kill_losesNoAcknowledgedWrite(String policy) throws InterruptedException {
-    run(new KillRounds(folder, policy, SEED), ROUNDS).verify(false);
+    run(new KillRounds(folder, policy, SEED), ROUNDS);
   }
 
   @ParameterizedTest
-  @CsvSource({"always, 0", "everysec, " + PROMISED_MILLIS})
-  void powerCuts_loseNoMoreThanPromised(String policy, long promisedMillis)
-      throws InterruptedException {
-    CrashRounds rounds = run(new PowerRounds(folder, policy, SEED), POWER_CUTS);
-    assertThat(rounds.lostMillisMax()).as(rounds.toString()).isLessThanOrEqualTo(promisedMillis);
-    rounds.verify(promisedMillis > 0);
+  @CsvSource({"always", "everysec"})
+  void powerCuts_loseNoMoreThanPromised(String policy) throws InterruptedException {
+    run(new PowerRounds(folder, policy, SEED), POWER_CUTS);
   }
 }

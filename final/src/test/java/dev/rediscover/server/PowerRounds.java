@@ -1,11 +1,15 @@
 package dev.rediscover.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.PowerLoss;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /// Takes the server's power away again and again while clients write: its disk forgets what was not made
 /// safe, tears the last write and reorders names. Then it counts the acknowledged writes that are gone.
@@ -18,6 +22,7 @@ import java.nio.file.Path;
 final class PowerRounds extends CrashRounds {
   private static final int CLIENTS = 4;
   private static final int WRITES_MAX = 200;
+  private static final long EVERYSEC_MILLIS = 2000;
 
   private final Path folder;
   private final String policy;
@@ -56,6 +61,16 @@ final class PowerRounds extends CrashRounds {
   }
 
   @Override
+  long promisedMillis() {
+    return switch (policy) {
+      case "always" -> 0;
+      case "everysec" -> EVERYSEC_MILLIS;
+      case "no" -> Long.MAX_VALUE;
+      default -> throw new IllegalArgumentException("Unknown appendfsync policy: " + policy);
+    };
+  }
+
+  @Override
   void crash() {
     disk = disk.powerLoss(random, PowerLoss.ANY);
     server.close();
@@ -64,6 +79,16 @@ final class PowerRounds extends CrashRounds {
   @Override
   public void close() {
     server.close();
+  }
+
+  /// An ordinary round is too short to break the promise of `everysec`. This one outlasts it, and
+  /// has no AOF rewrites, because they would hide a missing fsync.
+  private void longRound() throws InterruptedException {
+    try (Wire wire = Wire.to(port())) {
+      assertThat(wire.ask("CONFIG", "SET", "auto-aof-rewrite-percentage", "0"))
+          .isEqualTo("+OK\r\n");
+    }
+    round(Duration.ofMillis(2 * EVERYSEC_MILLIS + random.nextInt(1000)));
   }
 
   /// Runs many rounds.
@@ -75,10 +100,14 @@ final class PowerRounds extends CrashRounds {
     System.out.println("seed " + seed);
     try (PowerRounds rounds = new PowerRounds(folder, arguments[0], seed)) {
       for (int i = 0; i < Integer.parseInt(arguments[1]); i++) {
-        rounds.round();
+        if (i % 50 == 0) {
+          rounds.longRound();
+        } else {
+          rounds.round();
+        }
       }
       System.out.println(rounds);
-      rounds.verify(!arguments[0].equals("always"));
+      rounds.verify();
     }
     Files.delete(folder);
   }
