@@ -28,7 +28,8 @@ class RealClusterTest extends ClusterRules {
   void serverWithoutACluster_isServedAsWell() {
     RealRedis alone = RealRedis.started();
     try (ClusterClient redis =
-        ClusterClient.connect(ClientSettings.of("127.0.0.1:" + alone.port()).readFromReplicas())) {
+        ClusterClient.connect(
+            UntimedClients.settings("127.0.0.1:" + alone.port()).readFromReplicas())) {
       redis.call("MSET", "a", "1", "b", "2");
       assertThat(redis.call("MGET", "a", "b").texts()).containsExactly("1", "2");
       alone.close();

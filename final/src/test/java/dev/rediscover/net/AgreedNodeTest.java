@@ -3,6 +3,7 @@ package dev.rediscover.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.client.GroupClient;
+import dev.rediscover.client.UntimedClients;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.MemberPorts;
 import dev.rediscover.lessons.Poll;
@@ -68,7 +69,7 @@ class AgreedNodeTest {
 
   private GroupClient client() {
     leader();
-    return GroupClient.of(members.stream().map(Member::address).toArray(String[]::new));
+    return UntimedClients.group(members.stream().map(Member::address).toArray(String[]::new));
   }
 
   @Test

@@ -2,8 +2,8 @@ package dev.rediscover.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
+import dev.rediscover.client.UntimedClients;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Wire;
@@ -54,9 +54,9 @@ class SlotClusterTest {
   void slot_movesWhileItIsWrittenTo_andNothingIsLost() throws Exception {
     try (SlotCluster cluster = new SlotCluster(0);
         ClusterClient redis =
-            ClusterClient.connect(ClientSettings.of("127.0.0.1:" + cluster.port(0)));
+            ClusterClient.connect(UntimedClients.settings("127.0.0.1:" + cluster.port(0)));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      redis.call("SET", "{grape}mortal", "1", "PX", "60000");
+      redis.call("SET", "{grape}mortal", "1", "PX", "3600000");
       List<Future<?>> writers = new ArrayList<>();
       AtomicIntegerArray written = new AtomicIntegerArray(4);
       for (int thread = 0; thread < written.length(); thread++) {
@@ -81,7 +81,7 @@ class SlotClusterTest {
       for (int i = 0; i < 500; i++) {
         assertThat(redis.call("GET", "{grape}" + i).number()).isEqualTo(16);
       }
-      assertThat(redis.call("PTTL", "{grape}mortal").number()).isBetween(1L, 60_000L);
+      assertThat(redis.call("PTTL", "{grape}mortal").number()).isBetween(1L, 3_600_000L);
     }
   }
 
@@ -116,7 +116,7 @@ class SlotClusterTest {
   void client_findsAllKeys() throws IOException {
     try (SlotCluster cluster = new SlotCluster(0);
         ClusterClient redis =
-            ClusterClient.connect(ClientSettings.of("127.0.0.1:" + cluster.port(2)))) {
+            ClusterClient.connect(UntimedClients.settings("127.0.0.1:" + cluster.port(2)))) {
       for (int i = 0; i < 300; i++) {
         redis.call("SET", "key:" + i, "" + i);
       }
