@@ -2,6 +2,7 @@ package dev.rediscover.net;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.command.Databases;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.lessons.Wire;
@@ -192,10 +193,14 @@ class RespServerTest {
         client.ask("SET", "k" + i, "v", "PX", "100");
       }
       clock.advance(101);
-      node.tick();
+      // A tick has a wall-time budget, so on a busy machine it may end after one round in one
+      // database. Each round that reaches these keys removes at least one.
+      for (int i = 0; i < 200 * Databases.COUNT && node.size() > 0; i++) {
+        node.tick();
+      }
 
       rule("active expiration removes keys that are never read")
-          .did("200 times SET k… PX 100", "clock +101 ms", "tick")
+          .did("200 times SET k… PX 100", "clock +101 ms", "tick repeatedly")
           .expect(0L, "keys")
           .got(node.size());
       rule("DBSIZE no longer counts the removed keys").expect(":0\r\n").got(client.ask("DBSIZE"));
