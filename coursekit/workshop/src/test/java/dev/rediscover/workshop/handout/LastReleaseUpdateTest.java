@@ -18,7 +18,7 @@ class LastReleaseUpdateTest {
 
   @Test
   void firstWeekKeepsItsPoints(@TempDir Path folder) throws Exception {
-    var clone = new SolvedClone(folder, "1.4.0", "029e74a6b");
+    var clone = new SolvedClone(folder, "1.5.0", "843e5d817");
     List<Solved> solved = clone.solved().stream().filter(e -> e.module().equals(MODULE)).toList();
 
     clone.update();

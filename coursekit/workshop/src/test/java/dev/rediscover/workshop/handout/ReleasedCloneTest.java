@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Exercises that are added later do not run, because the clone has not solved them.
 @Timeout(1800)
 @ParameterizedClass
-@CsvSource({"1.2.0, 5f4f6251", "1.3.0, f7e1e1f0f", "1.4.0, 029e74a6b"})
+@CsvSource({"1.2.0, 5f4f6251", "1.3.0, f7e1e1f0f", "1.4.0, 029e74a6b", "1.5.0, 843e5d817"})
 class ReleasedCloneTest {
   @Parameter(0)
   private String release;

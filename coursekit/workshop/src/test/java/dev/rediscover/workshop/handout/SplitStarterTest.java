@@ -109,7 +109,8 @@ class SplitStarterTest {
     "43442734, false",
     "5f4f6251, true",
     "f7e1e1f0f, true",
-    "029e74a6b, true"
+    "029e74a6b, true",
+    "843e5d817, true"
   })
   void releasedWork_passesWithAndWithoutTheUpdate(
       String release, boolean mayReindent, @TempDir Path folder) throws Exception {
