@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `./course` continues from the files that releases 1.2.0 (commit 5f4f6251), 1.3.0 (f7e1e1f0f)
-/// and 1.4.0 (029e74a6b) wrote in a clone.
+/// `./course` continues from the files that releases 1.2.0 (commit 5f4f6251), 1.3.0 (f7e1e1f0f),
+/// 1.4.0 (029e74a6b) and 1.5.0 (843e5d817) wrote in a clone.
 ///
 /// Each `released/VERSION/progress.zip` has those files, without caches. Never regenerate it. The
 /// clone had solved `lru-cache`, week 2 except for step 2.8.2, and p1.1 in Python only. It ran:
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Since 1.3.0, the clone had also solved and tested the retired 7.0. Its zip includes the
 /// learner's code, because a result counts only while its fingerprint matches.
 @ParameterizedClass
-@ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0"})
+@ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0", "1.5.0"})
 class ReleasedProgressTest {
   @Parameter private String release;
 
@@ -87,14 +87,16 @@ class ReleasedProgressTest {
   }
 
   private void checkExercises() {
-    // Step 2.8.1 is now the array parser, which the clone's code shows to be unwritten.
+    // The array parser was step 2.8.2 before 1.5.0, so the older clones' code fails today's 2.8.1.
+    boolean lacksArrayParser = List.of("1.3.0", "1.4.0").contains(release);
     assertThat(run("board week2"))
         .contains("[x] 2.7 ", "[ ] 2.8 ", "[ ] 2.8.2 ", "[x] 2.33 ")
-        .contains(hasCode() ? "[ ] 2.8.1 " : "[x] 2.8.1 ")
-        .contains(hasCode() ? "next: 2.8.1 " : "next: 2.8.2 ");
+        .contains(lacksArrayParser ? "[ ] 2.8.1 " : "[x] 2.8.1 ")
+        .contains(lacksArrayParser ? "next: 2.8.1 " : "next: 2.8.2 ");
     assertThat(run("board exercises")).contains("[x] lru-cache ", "[ ] skip-list ");
     Path week = root.resolve("week02-ttl-lru");
-    assertThat(Progress.read(week).points()).isEqualTo(31);
+    // Since 1.5.0, the unsolved step is the inline parser, which 2.21 and 2.22 need.
+    assertThat(Progress.read(week).points()).isEqualTo(release.equals("1.5.0") ? 29 : 31);
     assertThat(LearnerPosition.read(week)).contains("2.8");
     assertThat(Progress.read(root.resolve("week07-raft")).hasRetiredPass("7.0"))
         .isEqualTo(hasCode());

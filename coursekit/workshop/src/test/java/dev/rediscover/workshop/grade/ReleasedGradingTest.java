@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The grader resumes from the `records` folders that releases 1.1.0 (commit 43442734), 1.2.0
-/// (5f4f6251), 1.3.0 (f7e1e1f0f) and 1.4.0 (029e74a6b) wrote. The first graded a module, and the
-/// others a week.
+/// (5f4f6251), 1.3.0 (f7e1e1f0f), 1.4.0 (029e74a6b) and 1.5.0 (843e5d817) wrote. The first graded a
+/// module, and the others a week.
 ///
 /// [ReleasedGradingMaker] made each `released/VERSION/grading.zip` with that commit's grader. A
 /// record is valid only for the same tests, limits and sources, so the zip also has the toy course,
@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
   "1.1.0, week01, week01",
   "1.2.0, 1, week01-week1",
   "1.3.0, 1, week01-week1",
-  "1.4.0, 1, week01-week1"
+  "1.4.0, 1, week01-week1",
+  "1.5.0, 1, week01-week1"
 })
 class ReleasedGradingTest {
   /// The modification time of the unpacked files, which shows whether the grader wrote one again.
@@ -96,10 +97,14 @@ class ReleasedGradingTest {
   @Test
   void aRecordOfTheOutputLimitIsDiscarded_unlessItsGraderHadNoLimit() {
     Path week = records.resolve(recordsFolder);
-    var json = JsonParser.parseString(Texts.read(week.resolve("flooding.json"))).getAsJsonObject();
+    // Since 1.5.0, a submission has a folder with one record for each version.
+    Path versions = week.resolve("flooding");
+    Path file =
+        Files.exists(versions) ? Texts.walk(versions).getFirst() : week.resolve("flooding.json");
+    var json = JsonParser.parseString(Texts.read(file)).getAsJsonObject();
 
     assertThat(new Records(week).judged("flooding", json.get("print").getAsString()).isPresent())
-        .isEqualTo(release.equals("1.4.0"));
+        .isEqualTo(List.of("1.4.0", "1.5.0").contains(release));
   }
 
   @Test

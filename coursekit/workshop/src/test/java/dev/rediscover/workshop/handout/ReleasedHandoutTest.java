@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`: in release 1.1.0 at commit
 /// 43442734, and in release 1.2.0 at commit 5f4f6251 with `-Dhandout.references=needed`. Release
 /// 1.3.0, at commit f7e1e1f0f, had the same options as 1.2.0, but `-Dweek=3`, and so had 1.4.0, at
-/// commit 029e74a6b. To keep each bundle small, files were removed from its only commit with
-/// `git rm` and `git commit --amend --no-edit`.
+/// commit 029e74a6b, and 1.5.0, at commit 843e5d817. To keep each bundle small, files were removed
+/// from its only commit with `git rm` and `git commit --amend --no-edit`.
 /// The commit message and these files remain as they were written:
 ///
 /// - the files at the root, `.mvn`, `.github` and `coursekit/handout.properties`;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// - the sources of the learner tools, because a clone updates itself with its own version of them.
 ///   In 1.2.0, these are only `desk`, `build`, `source` and `ExerciseId`, and 1.3.0 adds `update`;
 /// - in 1.3.0, the retired starters and their page;
-/// - in 1.4.0, the package `history`, and the lists of points and retired exercises.
+/// - since 1.4.0, the package `history`, and the lists of points and retired exercises.
 ///
 /// Never regenerate them with a newer build.
 @Timeout(900)
@@ -81,7 +81,8 @@ class ReleasedHandoutTest {
     "1.1.0, 1, true, main, true",
     "1.2.0, 1, false, main, true",
     "1.3.0, 3, false, given, true",
-    "1.4.0, 3, false, given, false"
+    "1.4.0, 3, false, given, false",
+    "1.5.0, 3, false, given, false"
   })
   void nextReleaseReachesAStudentWhoKeepsAllWork(
       String release, int week, boolean hasAllReferences, String givenRoot, boolean commitsNotes)
