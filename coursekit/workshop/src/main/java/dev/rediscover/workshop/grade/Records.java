@@ -1,7 +1,6 @@
 package dev.rediscover.workshop.grade;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.Fingerprint;
@@ -20,33 +19,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// What was found out about each submission, on the disk: a run that was interrupted goes on from there,
 /// and one with other points needs no test to run again.
 ///
 /// A record counts as long as the version of the submission, the tests and the limits are what they were.
 final class Records {
-  /// Marks the records that exclude failures of the machine. Those up to release 1.2.0 lack it.
-  private static final String CHECKED = "machineChecked";
-
-  /// What those releases recorded as a result when the grader may have failed.
-  private static final Pattern OLD_FAILURE =
-      Pattern.compile(
-          "the compiler (crashed|failed)|the grader cannot|the build (was stopped|ended with)"
-              + "|the total time limit|all tests together took");
-
-  /// Marks the records of a grader that tolerates debugging code. Those up to 1.3.0 lack it.
-  private static final String TOLERANT = "debuggingTolerated";
-
-  /// What those releases may have held against a correct solution: its output, an API that is now
-  /// allowed, a field added to a given class, or an I/O error with a translated message.
-  private static final Pattern OLD_PENALTY =
-      Pattern.compile(
-          "MB printed|(?<!System\\.exit), which no solution needs"
-              + "|(IO|FileSystem|FileNotFound|NoSuchFile|Socket)Exception");
-
   private final Path folder;
 
   /// @param folder the module's folder of records
@@ -57,7 +35,7 @@ final class Records {
   /// What is known of a submission.
   ///
   /// @param print tells whether it is still true
-  /// @param broken the files that do not compile; null in the records of version 1
+  /// @param broken the files that do not compile
   record Judged(
       String print,
       List<TestResult> results,
@@ -67,32 +45,13 @@ final class Records {
     Judged(String print, List<TestResult> results, String problem, List<String> notes) {
       this(print, results, problem, notes, List.of());
     }
-
-    private boolean mayBeGraderFailure() {
-      // Version 1 ran no test after a compile error, and later ones only if the compiler failed.
-      return problem.startsWith(BrokenFile.PREFIX)
-          || isSuspect(problem)
-          || results.stream().map(TestResult::message).anyMatch(Records::isSuspect)
-          || (broken != null
-              && broken.stream().map(BrokenFile::error).anyMatch(Records::isSuspect));
-    }
   }
 
   /// What is known of the tests themselves.
   ///
   /// @param open those that need more of the JVM than others
   /// @param faults those that our own solution doesn't pass here, and why
-  record Tried(String print, List<String> open, Map<String, String> faults) {
-    private boolean mayBeGraderFailure() {
-      return faults.values().stream().anyMatch(why -> isSuspect(why) || why.contains("timed out"));
-    }
-  }
-
-  private static boolean isSuspect(String message) {
-    return OLD_FAILURE.matcher(message).find()
-        || FaultSymptoms.inTest(message)
-        || FaultSymptoms.inBuild(message);
-  }
+  record Tried(String print, List<String> open, Map<String, String> faults) {}
 
   /// The release whose checks a grader up to 1.5.0 required by default, if it has left records in
   /// the folder. Each release wrote them in its own way.
@@ -108,8 +67,8 @@ final class Records {
     if (path.matches(".*/.*/.*") || !json.contains("\"broken\":")) {
       return "1";
     }
-    if (json.contains(CHECKED)) {
-      return json.contains(TOLERANT) ? "1.4.0" : "1.3.0";
+    if (json.contains("machineChecked")) {
+      return json.contains("debuggingTolerated") ? "1.4.0" : "1.3.0";
     }
     // The record of a whole module is the same in both releases.
     return path.matches("\\w+-week\\d/.*") ? "1.2.0" : "1.1.0";
@@ -124,32 +83,25 @@ final class Records {
     return HexFormat.of().formatHex(digest.digest());
   }
 
+  /// A link error is never reused, because it depends on the grader too.
   Optional<Judged> judged(String name, String print) {
     // Up to release 1.4.0, a submission had only one record.
-    return read(name + "/" + print + ".json", Judged.class, Judged::mayBeGraderFailure)
-        .or(() -> read(name + ".json", Judged.class, Judged::mayBeGraderFailure))
+    return read(name + "/" + print + ".json", Judged.class)
+        .or(() -> read(name + ".json", Judged.class))
         .filter(known -> known.print().equals(print))
         .filter(known ->
-            known.results().stream().map(TestResult::message).noneMatch(FaultSymptoms::isUnlinked))
-        .map(known ->
-            known.broken() != null
-                ? known
-                : new Judged(print, known.results(), known.problem(), known.notes()));
+            known.results().stream().map(TestResult::message).noneMatch(FaultSymptoms::isUnlinked));
   }
 
   Optional<Tried> tried(String print) {
-    return read(".tests.json", Tried.class, Tried::mayBeGraderFailure)
-        .filter(known -> known.print().equals(print));
+    return read(".tests.json", Tried.class).filter(known -> known.print().equals(print));
   }
 
-  private <T> Optional<T> read(String name, Class<T> type, Predicate<T> isSuspect) {
+  private <T> Optional<T> read(String name, Class<T> type) {
     Path file = folder.resolve(name);
     try {
-      JsonObject json =
-          new Gson().fromJson(Files.exists(file) ? Texts.read(file) : "", JsonObject.class);
-      return Optional.ofNullable(new Gson().fromJson(json, type))
-          .filter(known -> json.has(CHECKED) || !isSuspect.test(known))
-          .filter(_ -> json.has(TOLERANT) || !OLD_PENALTY.matcher(json.toString()).find());
+      return Optional.ofNullable(
+          new Gson().fromJson(Files.exists(file) ? Texts.read(file) : "", type));
     } catch (JsonParseException | UncheckedIOException halfWritten) {
       // Perhaps in the middle of a letter.
       return Optional.empty();
@@ -170,9 +122,6 @@ final class Records {
   }
 
   private void write(String name, Record content) {
-    JsonObject json = new Gson().toJsonTree(content).getAsJsonObject();
-    json.addProperty(CHECKED, true);
-    json.addProperty(TOLERANT, true);
-    Texts.write(folder.resolve(name), json.toString());
+    Texts.write(folder.resolve(name), new Gson().toJson(content));
   }
 }

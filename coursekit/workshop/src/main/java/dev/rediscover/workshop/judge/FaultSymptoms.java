@@ -51,7 +51,7 @@ public final class FaultSymptoms {
   }
 
   /// Whether a test's failure has a symptom. Wrong code can cause each of them too.
-  public static boolean inTest(String message) {
+  static boolean inTest(String message) {
     return IN_TEST.matcher(message).find();
   }
 
@@ -61,7 +61,7 @@ public final class FaultSymptoms {
   }
 
   /// Whether the output of a failed build has a symptom.
-  public static boolean inBuild(String output) {
+  static boolean inBuild(String output) {
     return IN_BUILD.matcher(STRING_LITERAL.matcher(output).replaceAll("")).find();
   }
 }

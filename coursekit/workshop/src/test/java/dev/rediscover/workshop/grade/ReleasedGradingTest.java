@@ -3,7 +3,6 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.GradingFolder.Outcome;
@@ -74,12 +73,7 @@ class ReleasedGradingTest {
   @Test
   void recordsGiveTheSameGradesAndOnlyANewSubmissionRuns() throws IOException {
     List<Path> released = Texts.walk(records);
-    // It would be graded again, and run until its time limit.
-    TemporaryFiles.delete(folder.submissions().resolve("flooding"));
-    List<String> expected =
-        Files.readAllLines(folder.expected()).stream()
-            .filter(line -> !line.startsWith("flooding "))
-            .toList();
+    List<String> expected = Files.readAllLines(folder.expected());
     folder.submit("late", "Counter", ">= MOST", "> MOST - 1");
 
     Outcome outcome = folder.grade(assignment);
@@ -92,19 +86,6 @@ class ReleasedGradingTest {
     for (Path file : released) {
       assertThat(Files.getLastModifiedTime(file)).as("%s", file).isEqualTo(UNPACKED);
     }
-  }
-
-  @Test
-  void aRecordOfTheOutputLimitIsDiscarded_unlessItsGraderHadNoLimit() {
-    Path week = records.resolve(recordsFolder);
-    // Since 1.5.0, a submission has a folder with one record for each version.
-    Path versions = week.resolve("flooding");
-    Path file =
-        Files.exists(versions) ? Texts.walk(versions).getFirst() : week.resolve("flooding.json");
-    var json = JsonParser.parseString(Texts.read(file)).getAsJsonObject();
-
-    assertThat(new Records(week).judged("flooding", json.get("print").getAsString()).isPresent())
-        .isEqualTo(List.of("1.4.0", "1.5.0").contains(release));
   }
 
   @Test
