@@ -27,7 +27,7 @@ public final class Processes {
   }
 
   /// The root dies first, so that a test JVM cannot record its server's death as a failure.
-  static void killTree(ProcessHandle root) {
+  public static void killTree(ProcessHandle root) {
     List<ProcessHandle> descendants = root.descendants().toList();
     root.destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);

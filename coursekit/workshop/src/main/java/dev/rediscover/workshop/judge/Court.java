@@ -115,24 +115,18 @@ public final class Court implements AutoCloseable {
     Map<String, TestResult> first = runReference(test -> true);
     // A failure of the machine must not move a test to the open mode.
     first.putAll(runReference(suspects(first)::contains));
-    var again = new ArrayList<String>();
-    modes.replaceAll((test, mode) -> {
-      if (first.get(test).verdict() == Verdict.PASSED) {
-        return mode;
+    List<String> again =
+        modes.keySet().stream()
+            .filter(test -> first.get(test).verdict() != Verdict.PASSED)
+            .toList();
+    again.forEach(test -> modes.put(test, Mode.OPEN));
+    for (TestResult result : runReference(again::contains).values()) {
+      if (hasSymptom(result) || mayBeTooSlow(result)) {
+        throw referenceFailure(result);
       }
-      again.add(test);
-      return Mode.OPEN;
-    });
-    if (!again.isEmpty()) {
-      runReference(again::contains)
-          .forEach((test, result) -> {
-            if (hasSymptom(result) || mayBeTooSlow(result)) {
-              throw referenceFailure(result);
-            }
-            if (result.verdict() != Verdict.PASSED) {
-              faults.put(test, result.message());
-            }
-          });
+      if (result.verdict() != Verdict.PASSED) {
+        faults.put(result.test(), result.message());
+      }
     }
     return Map.copyOf(faults);
   }
@@ -189,16 +183,13 @@ public final class Court implements AutoCloseable {
   /// @throws RuntimeException if that can't be done, which is not the submission's fault
   public Map<String, TestResult> judge(
       Map<String, byte[]> classes, Map<String, byte[]> server, List<String> omitted) {
-    return judge(
-        launch, classes, server, test -> !faults.containsKey(test) && !omitted.contains(test));
+    return judge(launch, classes, server, omitted);
   }
 
   /// The same for a project whose server is in another language.
   public Map<String, TestResult> judge(
       Map<String, byte[]> classes, BuiltServer server, List<String> omitted) {
-    Launch own = launch.with(server.properties());
-    return judge(
-        own, classes, Map.of(), test -> !faults.containsKey(test) && !omitted.contains(test));
+    return judge(launch.with(server.properties()), classes, Map.of(), omitted);
   }
 
   /// Builds a server in another language from the texts of its files.
@@ -212,7 +203,8 @@ public final class Court implements AutoCloseable {
       Launch launch,
       Map<String, byte[]> classes,
       Map<String, byte[]> server,
-      Predicate<String> isWanted) {
+      List<String> omitted) {
+    Predicate<String> isWanted = test -> !faults.containsKey(test) && !omitted.contains(test);
     Map<String, TestResult> results = run(launch, classes, server, isWanted);
     List<String> suspects = suspects(results);
     if (!suspects.isEmpty()) {
@@ -276,14 +268,9 @@ public final class Court implements AutoCloseable {
     // A stage stops at its first failed check.
     var judge = new Judge(launch, scratch, !module.isProject());
     Map<String, TestResult> results = judge.judge(classes, server, parts);
-    for (List<Order.Part> each : parts.values()) {
-      for (Order.Part part : each) {
-        for (String test : part.tests()) {
-          results.computeIfAbsent(
-              test,
-              unused -> new TestResult(test, Verdict.CRASHED, "", "the test was not reached", 1));
-        }
-      }
+    for (String test : modes.keySet().stream().filter(isWanted).toList()) {
+      results.putIfAbsent(
+          test, new TestResult(test, Verdict.CRASHED, "", "the test was not reached", 1));
     }
     return results;
   }

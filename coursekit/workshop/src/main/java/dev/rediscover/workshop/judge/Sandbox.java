@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.worker.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,8 @@ public final class Sandbox {
   static Sandbox find(List<String> probe, Path folder, List<Path> hidden) {
     boolean hasLimits = !tells(List.of("prlimit", "--core=0", "echo", "works"), folder).isEmpty();
     for (Way way : Way.values()) {
-      Set<String> said = tells(command(way, false, 0, folder, hidden, probe), folder);
+      Set<String> said =
+          tells(new Sandbox(way, false, Set.of(), hidden).around(probe, folder, 0), folder);
       if (said.remove("works")) {
         return new Sandbox(way, hasLimits, said, hidden);
       }
@@ -100,8 +102,7 @@ public final class Sandbox {
               .start();
       process.getOutputStream().close();
       if (!process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        Processes.killTree(process.toHandle());
         return new TreeSet<>();
       }
       return new TreeSet<>(Files.readAllLines(out));
@@ -132,16 +133,6 @@ public final class Sandbox {
   ///
   /// @param folder the one folder that it may write in
   List<String> around(List<String> command, Path folder, int diskMb) {
-    return command(way, hasLimits, diskMb, folder, hidden, command);
-  }
-
-  private static List<String> command(
-      Way way,
-      boolean hasLimits,
-      int diskMb,
-      Path folder,
-      List<Path> hidden,
-      List<String> command) {
     var all = new ArrayList<String>();
     if (hasLimits) {
       all.add("prlimit");
