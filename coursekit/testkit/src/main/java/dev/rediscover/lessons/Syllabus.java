@@ -50,11 +50,8 @@ public final class Syllabus {
         .filter(page -> Files.exists(module.resolve(page)));
   }
 
-  /// The exercise to suggest next.
-  ///
-  /// The core exercises of the current week come first, then those of later weeks. A learner who is
-  /// already working through the week's optional exercises is offered the remaining ones before the
-  /// next week. Earlier weeks come last, because the learner may have skipped them on purpose.
+  /// The most urgent of some exercises: the current one, then the core exercises of its week and of
+  /// later weeks, then the week's optional ones. Earlier weeks come last.
   ///
   /// @param position the exercise that the learner last worked on
   /// @param open the unfinished exercises
@@ -82,11 +79,8 @@ public final class Syllabus {
       return 0;
     }
     if (!isOptional(id)) {
-      return weeksAhead == 0 ? 1 : weeksAhead > 0 ? 3 : 5;
+      return weeksAhead == 0 ? 1 : weeksAhead > 0 ? 2 : 4;
     }
-    if (weeksAhead == 0) {
-      return isOptional(position) && ExerciseId.IN_ORDER.compare(id, position) > 0 ? 2 : 4;
-    }
-    return 6;
+    return weeksAhead == 0 ? 3 : 5;
   }
 }

@@ -70,18 +70,31 @@ final class BoardCommand implements Callable<Integer> {
                   module.equals(scope.module()) && expanded.includes(ids.getFirst()),
                   options));
     }
-    if (!notes.isEmpty()) {
-      System.out.println("\n" + String.join("\n", notes));
-    }
-    if (new RetiredExercises(next.module())
+    printParagraph(notes);
+    if (word.isEmpty() || (scope.exercise().isEmpty() && !scope.isProject())) {
+      printParagraph(
+          NextExercise.path(catalog, word, options)
+              .lines(stop -> describe(NextExercise.firstOpenStep(catalog, stop), options)));
+    } else if (new RetiredExercises(next.module())
         .isOpen(next.exercise(), Progress.read(next.module(), options))) {
-      Lesson.Section section = catalog.lesson(next.module()).of(next.exercise());
-      System.out.println("\nnext: " + next.exercise() + " " + section.title());
-      System.out.println(Layout.row("read", catalog.name(next.module()) + "/" + section.place()));
-      String flags = next.isProject() ? ProjectServer.of(next.module(), options).flags() : "";
-      System.out.println(Catalog.testRow(next.exercise()) + CourseCommand.options(flags));
+      printParagraph(describe(next, options));
     }
     return 0;
+  }
+
+  private static void printParagraph(List<String> lines) {
+    if (!lines.isEmpty()) {
+      System.out.println("\n" + String.join("\n", lines));
+    }
+  }
+
+  private List<String> describe(Target next, Map<String, String> options) {
+    Lesson.Section section = catalog.lesson(next.module()).of(next.exercise());
+    String flags = next.isProject() ? ProjectServer.of(next.module(), options).flags() : "";
+    return List.of(
+        "next: " + next.exercise() + " " + section.title(),
+        Layout.row("read", catalog.name(next.module()) + "/" + section.place()),
+        Catalog.testRow(next.exercise()) + CourseCommand.options(flags));
   }
 
   private void printWeek(

@@ -3,9 +3,10 @@ package dev.rediscover.lessons.cli;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.board.CoursePath;
+import dev.rediscover.lessons.board.CoursePath.Stop;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,48 +15,52 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/// Finds the exercise that the learner should work on, from the results of earlier test runs.
+/// Chooses a command's exercise, by applying the [CoursePath] to the results of earlier test runs.
 @NullMarked
 final class NextExercise {
   private NextExercise() {}
 
-  /// The next exercise or step of the whole course. After the core path of a module comes that of
-  /// the next one, unless the learner is working on an optional exercise.
+  /// The next exercise or step of the whole course, or at its end the one that was tested last.
   ///
   /// @param options may select a server of the project, which has its own progress
   static Target of(Catalog catalog, Map<String, String> options) {
-    return firstOpenStep(catalog, inCourse(catalog, options));
-  }
-
-  private static Target inCourse(Catalog catalog, Map<String, String> options) {
-    Path module = lastWorkedOn(catalog.modules(), options);
-    Target here = in(catalog, new Target(module, 0, ""), options);
-    boolean isBegun =
-        LearnerPosition.read(module, options).filter(here.exercise()::equals).isPresent();
-    List<Path> weeks = catalog.weekModules();
-    if (!weeks.contains(module) || isOpenCore(here) || (isBegun && isOpen(here))) {
-      return here;
-    }
-    return weeks.subList(weeks.indexOf(module) + 1, weeks.size()).stream()
-        .map(later -> in(catalog, new Target(later, 0, ""), options))
-        .filter(NextExercise::isOpenCore)
-        .findFirst()
-        .orElse(here);
+    return of(catalog, "", options);
   }
 
   /// The next exercise or step within what a word names, or of the whole course for an empty word.
   static Target of(Catalog catalog, String word, Map<String, String> options) {
-    if (word.isEmpty()) {
-      return of(catalog, options);
+    Target scope = scope(catalog, word, options);
+    if (!scope.exercise().isEmpty()) {
+      return scope;
     }
-    Target scope = Target.of(catalog, word);
-    return scope.exercise().isEmpty() ? firstOpenStep(catalog, in(catalog, scope, options)) : scope;
+    Path module = scope.module();
+    Optional<Stop> next = path(catalog, word, options).next();
+    String position = position(catalog, scope, options);
+    if (!word.isEmpty()) {
+      // The path may leave what the learner has named, which can still have other exercises.
+      List<String> rest =
+          open(catalog, module, options).stream()
+              .filter(
+                  id -> scope.includes(id) && (scope.week() > 0 || !OptionalStages.contains(id)))
+              .toList();
+      next =
+          next.filter(stop -> stop.module().equals(module) && scope.includes(stop.exercise()))
+              .or(() -> new Syllabus(module).next(position, rest).map(id -> new Stop(module, id)));
+    }
+    return next.map(stop -> firstOpenStep(catalog, stop)).orElse(new Target(module, 0, position));
   }
 
-  private static Target firstOpenStep(Catalog catalog, Target target) {
-    Path module = target.module();
-    String id =
-        catalog.lesson(module).firstOpenStep(target.exercise(), Progress.read(module)::isDone);
+  /// The path from the learner's position in a week or module, or in the course for an empty word.
+  static CoursePath path(Catalog catalog, String word, Map<String, String> options) {
+    Target scope = scope(catalog, word, options);
+    Path module = scope.module();
+    return new CoursePath(
+        module, position(catalog, scope, options), open(catalog, module, options));
+  }
+
+  static Target firstOpenStep(Catalog catalog, Stop stop) {
+    Path module = stop.module();
+    String id = catalog.lesson(module).firstOpenStep(stop.start(), Progress.read(module)::isDone);
     return new Target(module, 0, id);
   }
 
@@ -68,35 +73,24 @@ final class NextExercise {
         .orElseThrow(() -> new UsageError("This folder contains no week of the course."));
   }
 
-  private static Target in(Catalog catalog, Target scope, Map<String, String> options) {
-    Path module = scope.module();
-    boolean isWholeModule = scope.week() == 0;
-    Optional<String> last = LearnerPosition.read(module, options);
-    Progress progress = Progress.read(module, options);
-    // An optional stage is next only if the learner has named it or is in the middle of it.
-    Predicate<String> isBegun = id -> last.equals(Optional.of(id)) && !progress.isDone(id);
-    List<String> ids =
-        catalog.ids(module).stream()
-            .filter(scope::includes)
-            .filter(id -> !isWholeModule || !OptionalStages.contains(id) || isBegun.test(id))
-            .toList();
+  private static Target scope(Catalog catalog, String word, Map<String, String> options) {
+    return word.isEmpty()
+        ? new Target(lastWorkedOn(catalog.modules(), options), 0, "")
+        : Target.of(catalog, word);
+  }
+
+  private static String position(Catalog catalog, Target scope, Map<String, String> options) {
+    List<String> ids = catalog.ids(scope.module()).stream().filter(scope::includes).toList();
     if (ids.isEmpty()) {
-      throw new UsageError(catalog.name(module) + " has no exercises yet.");
+      throw new UsageError(catalog.name(scope.module()) + " has no exercises yet.");
     }
-    String position = last.filter(ids::contains).orElse(ids.getFirst());
-    List<String> open = ids.stream().filter(Predicate.not(progress::isDone)).toList();
-    var retired = new RetiredExercises(module);
-    Optional<String> next =
-        new Syllabus(module).next(position, open).map(id -> retired.startFor(id, progress));
-    return new Target(module, 0, next.orElse(ids.getLast()));
+    return LearnerPosition.read(scope.module(), options)
+        .filter(ids::contains)
+        .orElse(ids.getFirst());
   }
 
-  private static boolean isOpen(Target target) {
-    return new RetiredExercises(target.module())
-        .isOpen(target.exercise(), Progress.read(target.module()));
-  }
-
-  private static boolean isOpenCore(Target target) {
-    return isOpen(target) && !new Syllabus(target.module()).isOptional(target.exercise());
+  private static List<String> open(Catalog catalog, Path module, Map<String, String> options) {
+    Progress progress = Progress.read(module, options);
+    return catalog.ids(module).stream().filter(Predicate.not(progress::isDone)).toList();
   }
 }

@@ -106,10 +106,12 @@ final class TestCommand implements Callable<Integer> {
       }
       tested.addAll(ids);
     }
-    String next = NextExercise.of(catalog, options).exercise();
-    if (!tested.contains(ExerciseId.exercise(next))) {
-      System.out.println("\nUntil you write code here, your next exercise remains " + next + ".");
-    }
+    NextExercise.path(catalog, "", options)
+        .next()
+        .map(stop -> NextExercise.firstOpenStep(catalog, stop).exercise())
+        .filter(next -> !tested.contains(ExerciseId.exercise(next)))
+        .map(next -> "\nUntil you write code here, your next exercise remains " + next + ".")
+        .ifPresent(System.out::println);
   }
 
   /// The modules to test, each with its options by their Maven names.

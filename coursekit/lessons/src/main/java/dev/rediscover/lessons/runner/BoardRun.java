@@ -2,6 +2,7 @@ package dev.rediscover.lessons.runner;
 
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.board.Json;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.JavaCommand;
@@ -140,10 +141,11 @@ public final class BoardRun implements AutoCloseable {
       out.accept(workspace.name() + ": no test ran.");
       return false;
     }
-    // Only the board knows of a test that called System.exit.
+    // Only the board knows of optional exercises, and of a test that called System.exit.
     Path board = board(workspace);
-    return results.stream().noneMatch(result -> result.isRed() || result.isUnjudged())
-        && !(Files.exists(board) && Place.read(board).contains("\"green\": false"));
+    return Files.exists(board)
+        ? Json.isSuccess(Place.read(board))
+        : results.stream().noneMatch(result -> result.isRed() || result.isUnjudged());
   }
 
   /// After the module's first run, archives the classes that it loaded for the later runs.

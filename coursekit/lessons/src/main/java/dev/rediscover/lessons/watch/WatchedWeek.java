@@ -3,25 +3,21 @@ package dev.rediscover.lessons.watch;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Hints;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.board.CoursePath;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
-import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.lessons.runner.EarlierStages;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,15 +94,16 @@ final class WatchedWeek {
         .toList();
   }
 
-  /// The next open exercise from where the learner last worked; the last one where all are done.
+  /// The next open exercise from where the learner last worked; that exercise if none is left.
   static String firstOpen(Path module, Predicate<String> isDone) {
     List<String> ids = ids(Lesson.read(module));
     String position = LearnerPosition.read(module).filter(ids::contains).orElse(ids.getFirst());
     List<String> open = ids.stream().filter(isDone.negate()).toList();
-    return new Syllabus(module)
-        .next(position, open)
-        .map(next -> new RetiredExercises(module).startFor(next, Progress.read(module)))
-        .orElse(ids.getLast());
+    return new CoursePath(module, position, open)
+        .next()
+        .filter(stop -> stop.module().equals(module))
+        .map(CoursePath.Stop::start)
+        .orElse(position);
   }
 
   /// Tests the exercise: at the beginning, and whenever a file was saved.
@@ -194,19 +191,6 @@ final class WatchedWeek {
     return CourseCommand.options(workspace.property("rediscover.layers") + server);
   }
 
-  /// The command for the first week of the next module, if the repository has one.
-  private Optional<String> nextWeek() {
-    List<Path> modules = ExercisePages.modules(workspace.root());
-    return modules.stream()
-        .dropWhile(other -> !other.equals(module))
-        .skip(1)
-        .map(other -> String.valueOf(other.getFileName()))
-        .filter(name -> name.startsWith("week"))
-        .findFirst()
-        .map(name -> name.replaceFirst("week0?(\\d+)-.*", "week$1"))
-        .map(week -> CourseCommand.of("watch", week) + layers());
-  }
-
   private String title(String exercise) {
     return exercise + " " + lesson.of(exercise).title();
   }
@@ -234,26 +218,49 @@ final class WatchedWeek {
       idle();
       return;
     }
-    List<String> open = ids.stream().filter(this::isOpen).filter(e -> !e.equals(done)).toList();
-    Optional<String> next =
-        syllabus
-            .next(done, open)
-            .map(later -> new RetiredExercises(module).startFor(later, Progress.read(module)));
+    CoursePath path = pathAhead();
+    Optional<String> next = nextHere(path);
+    String message = "✓ " + title(done) + " is done. " + advice(done);
     if (next.equals(Optional.of(done))) {
       hands.say("Your old " + done + " passes, but the later exercises need its new version.");
       idle();
-      return;
-    }
-    if (next.isEmpty()) {
-      hands.say("All exercises of " + moduleName() + " are done.");
-      nextWeek().ifPresent(command -> hands.say(Layout.row("next week", command)));
+    } else if (next.isEmpty() || path.hasPagesFirst()) {
+      // The run's board names those pages, so it stays on the screen.
+      hands.say("");
+      sayDone(message);
+      hands.say(
+          next.map(exercise -> "Press n to continue with " + exercise + ".")
+              .orElseGet(() -> endOfModule(path)));
       idle();
-      return;
+    } else {
+      advance(next.get(), message, path.optional());
     }
-    advance(
-        next.get(),
-        "✓ " + title(done) + " is done. " + advice(done),
-        syllabus.passedOver(done, next.get(), open));
+  }
+
+  /// The path after the current exercise, whether that is finished or skipped.
+  private CoursePath pathAhead() {
+    String current = ExerciseId.exercise(id);
+    List<String> open = ids.stream().filter(isDone.or(current::equals).negate()).toList();
+    return new CoursePath(module, current, open);
+  }
+
+  private Optional<String> nextHere(CoursePath path) {
+    return path.next().filter(stop -> stop.module().equals(module)).map(CoursePath.Stop::start);
+  }
+
+  private String endOfModule(CoursePath path) {
+    return path.next()
+        .map(stop -> CourseCommand.of("watch", "week" + ExerciseId.week(stop.exercise())))
+        .map(command -> "To continue, press q and run: " + command + layers())
+        .orElse("No core exercise is left after this one.");
+  }
+
+  private void sayDone(String message) {
+    hands.say(message);
+    if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
+      hands.say(
+          Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
+    }
   }
 
   private String advice(String done) {
@@ -265,11 +272,7 @@ final class WatchedWeek {
   /// @param optional the exercises to offer beside the next one
   private void advance(String next, String message, List<String> optional) {
     hands.clear();
-    hands.say(message);
-    if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
-      hands.say(
-          Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
-    }
+    sayDone(message);
     if (!optional.isEmpty()) {
       String command = CourseCommand.of("watch", optional.getFirst()) + layers();
       hands.say(Layout.row("optional", String.join(", ", optional) + "\n" + command));
@@ -295,18 +298,15 @@ final class WatchedWeek {
     }
   }
 
-  /// Watch mode never advances to an optional stage.
-  private boolean isOpen(String exercise) {
-    return !isDone.test(exercise) && !OptionalStages.contains(exercise);
-  }
-
-  /// The next unfinished exercise, from here to the end and then from the beginning. It is optional
-  /// only if no other core exercise is left.
-  private Optional<String> after(String exercise) {
-    int here = ids.indexOf(exercise);
-    var order = new ArrayList<>(ids.subList(here + 1, ids.size()));
-    order.addAll(ids.subList(0, here));
-    return order.stream().filter(this::isOpen).min(Comparator.comparing(syllabus::isOptional));
+  private void skip() {
+    CoursePath path = pathAhead();
+    Optional<String> next = nextHere(path);
+    if (next.isPresent()) {
+      go(next.get());
+      test();
+    } else {
+      hands.say(endOfModule(path));
+    }
   }
 
   private void go(String exercise) {
@@ -323,10 +323,7 @@ final class WatchedWeek {
   void key(int key) {
     switch (Character.toLowerCase(key)) {
       case 'h' -> hint();
-      case 'n' -> {
-        after(ExerciseId.exercise(id)).ifPresent(this::go);
-        test();
-      }
+      case 'n' -> skip();
       case 'b' -> board();
       case 'q', -1 -> over = true;
       default -> {}

@@ -3,6 +3,7 @@ package dev.rediscover.lessons.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.board.CoursePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,5 +85,41 @@ class NextExerciseTest {
     assertThat(next("")).isEqualTo("2.0");
     CoursePages.record(week1, 100, "1.6", CORE);
     assertThat(next("")).isEqualTo("1.6");
+  }
+
+  private String board() {
+    return CoursePages.run(catalog.root(), 0, "board");
+  }
+
+  @Test
+  void endOfAWeek_leadsThroughTheSessionTheWrapUpAndTheIntroduction() throws IOException {
+    CoursePages.record(week1, 100, "1.7", CORE);
+    assertThat(board())
+        .containsSubsequence(
+            "try it    week01-cache/week1/1.7-line-server.md#on-your-server",
+            "wrap-up   week01-cache/week1/wrap-up.md",
+            "then      week02-ttl-lru/week2/README.md",
+            "next: 2.0 ",
+            "optional  1.6, 1.8, 1.21");
+  }
+
+  @Test
+  void finishedOptionalExercise_leadsBackToTheCorePath() throws IOException {
+    Path module = catalog.root().resolve("week03-replication");
+    CoursePages.record(module, 100, "3.4", "3.0", "3.1", "3.2", "3.3", "3.4", "3.5");
+    assertThat(next("")).isEqualTo("4.0");
+    assertThat(board()).containsSubsequence("week3/wrap-up.md", "week4/README.md", "next: 4.0 ");
+  }
+
+  @Test
+  void endOfWeek8_leadsToTheFinalProjects_ifTheCopyHasThem() throws IOException {
+    Path module = catalog.root().resolve("week07-raft");
+    CoursePages.record(module, 100, "8.4", "8.0", "8.8", "8.1", "8.2", "8.3", "8.4");
+    assertThat(next("")).isEqualTo("8.4");
+    assertThat(board())
+        .containsSubsequence("week8/wrap-up.md", "next: a final project", "optional  8.5");
+
+    Files.delete(catalog.root().resolve(CoursePath.FINAL_PROJECTS));
+    assertThat(board()).contains("week8/wrap-up.md").doesNotContain("next:");
   }
 }

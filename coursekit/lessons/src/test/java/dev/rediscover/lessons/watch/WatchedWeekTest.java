@@ -9,7 +9,9 @@ import dev.rediscover.lessons.runner.EarlierStages;
 import dev.rediscover.lessons.workspace.ToyRepository;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -102,7 +104,7 @@ class WatchedWeekTest {
     done.addAll(List.of("p1.1", "p1.2", "p7.1", "p8.1"));
     week.ended(true);
     assertThat(screen.runs).last().isEqualTo("again [p1.1, p1.2]");
-    assertThat(screen.lines).contains("All exercises of exercises/project are done.");
+    assertThat(screen.lines).contains("No core exercise is left after this one.");
     assertThat(EarlierStages.of("p9.2", List.of("p2.1", "p3.1", "p9.1"))).containsExactly("p2.1");
   }
 
@@ -287,19 +289,22 @@ class WatchedWeekTest {
     WatchedWeek week = watched("1.2");
     done.add("1.2");
     week.ended(true);
-    assertThat(screen.lines).contains("All exercises of week01-toy are done.");
+    assertThat(screen.lines).contains("No core exercise is left after this one.");
     assertThat(screen.runs).hasSize(1);
   }
 
   @Test
   void green_ofTheLastOpenExercise_namesTheNextWeek() {
-    ToyRepository.write(root.resolve("week02-toy/README.md"), "# Week 2\n");
+    ToyRepository.write(root.resolve("week02-toy/week2/2.0-page.md"), "# 2.0 Title\n");
     done.add("1.1");
     WatchedWeek week = watched("1.2");
     done.add("1.2");
     week.ended(true);
     assertThat(screen.lines)
-        .contains("  next week " + CourseCommand.PROGRAM + " watch week2 --layers mine");
+        .contains(
+            "To continue, press q and run: "
+                + CourseCommand.PROGRAM
+                + " watch week2 --layers mine");
   }
 
   @Test
@@ -334,19 +339,42 @@ class WatchedWeekTest {
         .endsWith("week01-toy/README.md#11-count-a-word");
   }
 
-  @Test
-  void next_followsTheCorePath_andOffersTheOptionalExercisesOnTheWay() {
+  /// Writes two weeks in which 7.1, 7.4 and 8.1 are the core path.
+  private void writeWeeks() {
     module = root.resolve("week07-raft");
-    for (String id : List.of("7.1", "7.2", "7.3", "7.4", "7.5")) {
-      String path = id.matches("7\\.[14]") ? "core" : "optional";
+    for (String id : List.of("7.1", "7.2", "7.3", "7.4", "7.5", "8.1")) {
+      String path = id.matches(".\\.[14]") ? "core" : "optional";
       ToyRepository.write(
-          module.resolve("week7/" + id + "-page.md"),
+          module.resolve("week" + id.charAt(0) + "/" + id + "-page.md"),
           String.format(
               Locale.ROOT,
               "# %s Title\n\nTime: about 5 minutes (%s)\n\nTest: `./course test %1$s` (1 test)\n",
               id,
               path));
     }
+  }
+
+  @Test
+  void sessionAndWrapUp_stayOnTheScreen_untilTheNextKey() throws IOException {
+    writeWeeks();
+    Files.writeString(
+        module.resolve("week7/7.1-page.md"), "\n## On your server\n", StandardOpenOption.APPEND);
+    WatchedWeek week = watched("7.1");
+    for (List<String> move : List.of(List.of("7.1", "7.4"), List.of("7.4", "8.1"))) {
+      week.printed("the board");
+      done.add(move.getFirst());
+      week.ended(true);
+      assertThat(screen.lines)
+          .contains("the board", "Press n to continue with " + move.getLast() + ".");
+      assertThat(screen.runs).endsWith(move.getFirst());
+      week.key('n');
+    }
+    assertThat(screen.runs).containsExactly("7.1", "7.4", "8.1");
+  }
+
+  @Test
+  void next_followsTheCorePath_andOffersTheOptionalExercisesOnTheWay() {
+    writeWeeks();
     watched("7.1").key('n');
     assertThat(screen.runs).containsExactly("7.1", "7.4");
 
@@ -357,7 +385,7 @@ class WatchedWeekTest {
         .containsSubsequence("optional", "7.2, 7.3\n", "watch 7.2", "Next is 7.4 Title");
 
     week.key('n');
-    assertThat(screen.runs).last().isEqualTo("7.5");
+    assertThat(screen.runs).last().isEqualTo("8.1");
   }
 
   @Test

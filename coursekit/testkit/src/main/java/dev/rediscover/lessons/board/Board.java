@@ -109,7 +109,7 @@ public final class Board {
     score = run.namesSteps() && !areWhole ? "selected steps only" : score;
     lines.add(Layout.ends(run.module(), run.namesTests() ? "selected tests only" : score));
     lines.addAll(rows());
-    givenRow().ifPresent(lines::add);
+    lines.addAll(OtherTests.rows(run));
     if (!around.layers().mine().isEmpty()) {
       lines.add("  built on your own " + around.layers().named() + ", not on the reference");
     }
@@ -266,19 +266,6 @@ public final class Board {
   private int idWidth() {
     int longest = run.numbered().stream().mapToInt(each -> each.id().length()).max().orElse(0);
     return Math.max(ID_WIDTH_MIN, longest + 1);
-  }
-
-  /// Tests of given code: silent while they pass.
-  private Optional<String> givenRow() {
-    return run.exercises().stream()
-        .filter(exercise -> exercise.id().isEmpty() && exercise.failed() > 0)
-        .map(exercise ->
-            String.format(
-                Locale.ROOT,
-                "✗      given code: %d of %d checks fail",
-                exercise.failed(),
-                exercise.counted()))
-        .findFirst();
   }
 
   /// How many checks got no turn, a line for each reason.

@@ -59,6 +59,10 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
     return (int) checks.stream().filter(check -> check.outcome() == Outcome.PASSED).count();
   }
 
+  boolean isGreen() {
+    return passed() == counted();
+  }
+
   int failed() {
     return (int) checks.stream().filter(check -> check.outcome().isFailure()).count();
   }

@@ -8,6 +8,11 @@ import java.util.Locale;
 public final class Json {
   private Json() {}
 
+  /// Whether the run of this report exits with status 0. `.mvn/listener.bsh` reads the same field.
+  public static boolean isSuccess(String report) {
+    return report.contains("\"success\": true");
+  }
+
   public static String of(RunResult run) {
     return of(run, Surroundings.NONE.progress());
   }
@@ -21,6 +26,7 @@ public final class Json {
         {
           "module": %s,
           "green": %s,
+          "success": %s,
           "partial": %s,
           "tests": %d,
           "failed": %d,
@@ -32,6 +38,7 @@ public final class Json {
         """,
         text(run.module()),
         run.isGreen(),
+        RunVerdict.succeeds(run),
         run.partial(),
         run.tests(),
         run.failed(),

@@ -5,6 +5,7 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.Syllabus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,8 @@ public record Layers(String flags, List<String> mine) {
         return Optional.of("has changed since it was tested");
       }
       String text = Files.readString(board);
-      Optional<String> open = text.contains("\"green\": true") ? Optional.empty() : firstOpen(text);
+      boolean isGreen = Json.isSuccess(text) || text.contains("\"green\": true");
+      Optional<String> open = isGreen ? Optional.empty() : firstOpen(text);
       if (open.isPresent()) {
         return open;
       }
@@ -84,12 +86,13 @@ public record Layers(String flags, List<String> mine) {
     }
   }
 
-  /// Whether runs of single weeks or exercises have together passed all of a module's code.
+  /// Whether runs of single weeks or exercises have together passed a module's core path.
   private static boolean isCodeDone(Path module) {
     Set<String> ids = Lesson.read(module).sections().keySet();
     Progress progress = Progress.read(module);
+    var syllabus = new Syllabus(module);
     return !ids.isEmpty()
-        && ids.stream().allMatch(id -> ExerciseId.isQuestion(id) || progress.isDone(id));
+        && ids.stream().allMatch(id -> syllabus.isOptional(id) || progress.isDone(id));
   }
 
   private static boolean isOlder(Path board, ModuleSources sources) throws IOException {

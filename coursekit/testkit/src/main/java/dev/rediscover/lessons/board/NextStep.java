@@ -3,9 +3,9 @@ package dev.rediscover.lessons.board;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Explanations;
 import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Progress;
@@ -29,14 +29,25 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
     if (unfinished.isPresent()) {
       return suggest(unfinished.get(), "");
     }
-    if (run.next().isEmpty() && !run.isGreen()) {
-      return run.numbered().stream()
-          .filter(exercise -> !exercise.waitsFor().isEmpty())
-          .findFirst()
-          .map(this::prerequisite)
-          .orElse(List.of("next: fix the failures above, then run the tests again"));
+    var path = new CoursePath(run.folder(), position(), open());
+    List<ExerciseResult> blockers = RunVerdict.blockers(run);
+    Optional<String> next = path.next().map(CoursePath.Stop::exercise);
+    boolean leadsToBlocker =
+        !run.isFocused() && blockers.stream().anyMatch(each -> next.equals(Optional.of(each.id())));
+    return blockers.isEmpty() || leadsToBlocker ? forward(path) : unblock(blockers);
+  }
+
+  /// Names the cause of a failed run that the path does not lead to.
+  private List<String> unblock(List<ExerciseResult> blockers) {
+    for (ExerciseResult blocker : blockers) {
+      if (!blocker.waitsFor().isEmpty()) {
+        return prerequisite(blocker);
+      }
+      if (!blocker.id().isEmpty() && blocker.state() != ExerciseResult.State.NOT_RUN) {
+        return suggestOrPrerequisite(blocker.id());
+      }
     }
-    return forward();
+    return List.of("next: fix the failures above, then run the tests again");
   }
 
   private Optional<String> unfinished() {
@@ -58,9 +69,10 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
   }
 
   private String position() {
-    return around.position().isEmpty() && !run.numbered().isEmpty()
-        ? run.numbered().getFirst().id()
-        : around.position();
+    if (run.numbered().isEmpty()) {
+      return LearnerPosition.read(run.folder()).orElse("");
+    }
+    return around.position().isEmpty() ? run.numbered().getFirst().id() : around.position();
   }
 
   private List<String> ids(Predicate<ExerciseResult> wanted) {
@@ -73,7 +85,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
     open.addAll(around.module().exercises().keySet());
     open.removeIf(around.progress()::isDone);
     for (ExerciseResult exercise : run.numbered()) {
-      if (exercise.passed() < exercise.counted()) {
+      if (!exercise.isGreen()) {
         open.add(exercise.id());
       } else if (around.module().isWhole(exercise)) {
         open.remove(exercise.id());
@@ -82,10 +94,9 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
     return open;
   }
 
-  private List<String> forward() {
+  private List<String> forward(CoursePath path) {
     Set<String> open = open();
     String position = position();
-    int week = ExerciseId.week(position);
     var lines = new ArrayList<String>();
     if (!open.contains(position)) {
       Explanations.of(position).ifPresent(why -> lines.addAll(explanation(position, why)));
@@ -97,35 +108,8 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
         || run.numbered().size() < around.module().exercises().size()) {
       lines.add(soFar());
     }
-    List<String> ofWeek = open.stream().filter(id -> ExerciseId.week(id) == week).toList();
-    boolean isCoreDone = week > 0 && ofWeek.stream().allMatch(syllabus::isOptional);
-    if (isCoreDone && !open.isEmpty()) {
-      lines.add("The core path of week " + week + " is done.");
-    }
-    if (isCoreDone) {
-      syllabus.wrapUp(week).ifPresent(page -> lines.add(Layout.row("wrap-up", inModule(page))));
-      if (!ofWeek.isEmpty()) {
-        lines.add(Layout.row("optional", String.join(", ", ofWeek)));
-      }
-    }
-    Optional<String> next = syllabus.next(position, open);
-    List<String> later =
-        isCoreDone && next.filter(id -> continuesFrom(position, id)).isEmpty()
-            ? inLaterModule(week)
-            : List.of();
-    lines.addAll(later.isEmpty() ? next.map(this::suggestOrPrerequisite).orElse(later) : later);
-    List<String> optional =
-        next.map(id -> syllabus.passedOver(position, id, ofWeek)).orElse(List.of());
-    if (!isCoreDone && !optional.isEmpty()) {
-      lines.add(Layout.row("optional", String.join(", ", optional)));
-    }
+    lines.addAll(path.lines(this::suggestStop));
     return lines;
-  }
-
-  /// Whether an exercise of this module should come before the core path of the next module.
-  private boolean continuesFrom(String position, String id) {
-    return ExerciseId.IN_ORDER.compare(id, position) >= 0
-        && (!syllabus.isOptional(id) || syllabus.isOptional(position));
   }
 
   private List<String> explanation(String id, String why) {
@@ -143,23 +127,14 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
         : totals + " (" + around.earlier().size() + " not retested since your last edit)";
   }
 
-  private List<String> inLaterModule(int week) {
-    for (Path module : ExercisePages.modules(run.folder().resolveSibling("."))) {
-      Lesson other = Lesson.read(module);
-      var plan = new Syllabus(module);
-      Progress progress = Progress.read(module);
-      Optional<String> first =
-          other.sections().keySet().stream()
-              .filter(id -> ExerciseId.week(id) > week)
-              .filter(id -> !plan.isOptional(id) && !progress.isDone(id))
-              .min(ExerciseId.IN_ORDER);
-      if (first.isPresent()) {
-        String name = String.valueOf(module.getFileName());
-        String step = other.firstOpenStep(first.get(), progress::isDone);
-        return suggest(step, "", name, other, step);
-      }
+  private List<String> suggestStop(CoursePath.Stop stop) {
+    Path module = stop.module();
+    if (module.equals(run.folder())) {
+      return suggestOrPrerequisite(stop.exercise());
     }
-    return List.of();
+    Lesson other = Lesson.read(module);
+    String step = other.firstOpenStep(stop.start(), Progress.read(module)::isDone);
+    return suggest(step, "", String.valueOf(module.getFileName()), other, step);
   }
 
   private List<String> suggestOrPrerequisite(String id) {
@@ -172,8 +147,9 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
 
   private List<String> prerequisite(ExerciseResult waiting) {
     String id = waiting.waitsFor();
+    String note = ", which " + (waiting.id().isEmpty() ? "your test" : waiting.id()) + " needs";
     if (lesson.has(id)) {
-      return suggest(id, ", which " + waiting.id() + " needs");
+      return suggest(id, note);
     }
     for (String module : around.layers().mine()) {
       Lesson other = Lesson.read(run.folder().resolveSibling(module));
@@ -181,7 +157,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
         return suggest(id, ", in your own " + module, module, other, id);
       }
     }
-    return List.of("next: " + id + ", which " + waiting.id() + " needs");
+    return List.of("next: " + id + note);
   }
 
   /// Suggests the failing step of an exercise, or else its first unfinished one.

@@ -155,7 +155,7 @@ final class ProjectBoard {
       lines.add("next: fix the failures above, then run the tests again");
     } else {
       lines.add("all green");
-      lines.add(Layout.row("read", run.module() + "/final-projects.md"));
+      lines.add(Layout.row("read", CoursePath.FINAL_PROJECTS));
     }
     return lines;
   }

@@ -2,7 +2,6 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.DesignTrack;
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.TestSelection;
 import java.nio.file.Path;
@@ -81,8 +80,7 @@ public record RunResult(
 
   /// Whether nothing is left to do: no check failed, none is not done, none was left out.
   boolean isGreen() {
-    return checks()
-        .allMatch(check -> check.outcome() == Outcome.PASSED || check.outcome() == Outcome.SKIPPED);
+    return exercises.stream().allMatch(ExerciseResult::isGreen);
   }
 
   /// What to do now: the first exercise that neither is done nor waits for another.

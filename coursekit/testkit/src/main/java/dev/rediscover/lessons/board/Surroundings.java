@@ -83,7 +83,7 @@ public record Surroundings(
     boolean isNested = ProjectTrack.isModule(folder) || DesignTrack.isModule(folder);
     Path root = (isNested ? folder.getParent() : folder).getParent();
     SourceEncoding.firstProblem(root, ModuleSources.of(folder)).ifPresent(warnings::add);
-    if (!run.isGreen()) {
+    if (!RunVerdict.succeeds(run)) {
       warnings.addAll(layers.warnings(folder.getParent()));
     }
     List<String> untested = ProgressNotes.untested(folder, Lesson.read(folder), options);

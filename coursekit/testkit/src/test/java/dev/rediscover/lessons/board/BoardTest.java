@@ -116,13 +116,14 @@ class BoardTest {
             "so far: 1 of 2 exercises, 2 of 5 points (1 not retested since your last edit)\n",
             "next: 1.2 Growing\n",
             "  test      ./course test 1.2\n");
-    assertThat(board(Toys.Green.class)).endsWith("all green\n");
+    assertThat(board(Toys.Green.class)).endsWith("all green\nThe core path of week 1 is done.\n");
   }
 
   @Test
   void board_whenOnlyPredictionsAreLeft_saysThatTheCodeIsDone() {
     assertThat(boardWithAPrediction(true))
-        .containsSubsequence("The core path of week 1 is done.", "next: 1.21");
+        .containsSubsequence("The core path of week 1 is done.", "optional  1.21")
+        .doesNotContain("next:");
     assertThat(boardWithAPrediction(false)).doesNotContain("The core path of week 1 is done.");
   }
 

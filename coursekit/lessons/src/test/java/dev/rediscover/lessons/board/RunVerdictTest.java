@@ -1,0 +1,108 @@
+package dev.rediscover.lessons.board;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.ToyLauncher;
+import dev.rediscover.lessons.workspace.ToyRepository;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The exit status of a week in which 1.1 is solved and 1.2 is optional.
+class RunVerdictTest {
+  private Path module;
+
+  static class CoreSolved {
+    @Test
+    @Exercise("1.1")
+    void core() {}
+
+    @Test
+    @Exercise("1.2")
+    void optional() {
+      throw new UnsupportedOperationException("exercise 1.2: list the words");
+    }
+  }
+
+  static class Begun extends CoreSolved {
+    @Test
+    @Exercise("1.2")
+    void written() {}
+  }
+
+  static class Wrong extends CoreSolved {
+    @Test
+    @Exercise("1.2")
+    void written() {
+      throw new AssertionError("unsorted");
+    }
+  }
+
+  static class OwnTestWaits extends CoreSolved {
+    @Test
+    void mine() {
+      optional();
+    }
+  }
+
+  static class OwnTestFails extends CoreSolved {
+    @Test
+    void mine() {
+      throw new AssertionError("miscounted");
+    }
+  }
+
+  @BeforeEach
+  void writePages(@TempDir Path root) {
+    module = root.resolve("week01-toy");
+    writePage("1.1", "core");
+    writePage("1.2", "optional");
+  }
+
+  private void writePage(String id, String path) {
+    ToyRepository.write(
+        module.resolve("week1/" + id + "-page.md"),
+        "# " + id + " Title\n\nTime: about 5 minutes (" + path + ")\n");
+  }
+
+  private String board(Class<?> tests, TestSelection selection, boolean succeeds) {
+    RunResult run = ToyLauncher.run(tests, selection, module);
+    assertThat(Json.isSuccess(Json.of(run))).isEqualTo(succeeds);
+    return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
+  }
+
+  @Test
+  void corePath_sufficesForAModuleOrWeek() {
+    assertThat(board(CoreSolved.class, TestSelection.ALL, true)).contains("week 1 is done");
+    assertThat(board(CoreSolved.class, TestSelection.parse("1", ""), true))
+        .contains("optional  1.2");
+  }
+
+  @Test
+  void unstartedExercise_failsIfItIsNamedOrCore() {
+    assertThat(board(CoreSolved.class, TestSelection.parse("", "1.2"), false))
+        .contains("next: 1.2");
+    assertThat(board(CoreSolved.class, TestSelection.parse("1", "1.2"), false))
+        .contains("next: 1.2");
+    writePage("1.2", "core");
+    assertThat(board(CoreSolved.class, TestSelection.ALL, false)).contains("next: 1.2");
+  }
+
+  @Test
+  void begunOptionalExercise_failsAndIsNext() {
+    assertThat(board(Begun.class, TestSelection.ALL, false)).contains("next: 1.2");
+    assertThat(board(Wrong.class, TestSelection.ALL, false)).contains("next: 1.2");
+  }
+
+  @Test
+  void ownTest_failsTheRun_andTheBoardSaysWhy() {
+    assertThat(board(OwnTestWaits.class, TestSelection.ALL, false))
+        .contains("#mine reached a placeholder of 1.2", "next: 1.2 Title, which your test needs");
+    assertThat(board(OwnTestFails.class, TestSelection.ALL, false))
+        .containsSubsequence("miscounted", "next: fix the failures above");
+  }
+}
