@@ -73,7 +73,7 @@ public record Layers(String flags, List<String> mine) {
         return Optional.of("has changed since it was tested");
       }
       String text = Files.readString(board);
-      boolean isGreen = Json.isSuccess(text) || text.contains("\"green\": true");
+      boolean isGreen = text.contains("\"success\": true") || text.contains("\"green\": true");
       Optional<String> open = isGreen ? Optional.empty() : firstOpen(text);
       if (open.isPresent()) {
         return open;
