@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.lesson.WeekLinks;
@@ -33,7 +34,8 @@ final class CorePathPages {
         continue;
       }
       String stated = time.get().path();
-      String own = list.isOptional(id, !time.get().isCore()) ? "optional" : "core";
+      boolean isOptional = ExerciseId.isQuestion(id) || list.isOptional(id, !time.get().isCore());
+      String own = isOptional ? "optional" : "core";
       if (!own.equals(stated)) {
         pages.put(path, page.getValue().replaceFirst("(?m)^(Time: .*\\()" + stated, "$1" + own));
         int slash = path.lastIndexOf('/') + 1;

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.board.CoursePath;
 import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The links of week 7 in a handout that ends with that week.
 class CorePathPagesTest {
@@ -62,5 +67,27 @@ class CorePathPagesTest {
     assertThat(links("wrap-up"))
         .startsWith("Previous: 7.7 · README.md · Next: Week 8")
         .doesNotContain("week8/");
+  }
+
+  @Test
+  void toolsAndPages_leadToTheSamePlace_fromEveryExerciseOfAClass(@TempDir Path root)
+      throws IOException {
+    Files.createDirectories(root.resolve("coursekit"));
+    Path points = root.resolve(ClassPoints.FILE);
+    Files.writeString(points, "7.0 1 optional\n7.1 1 core\n7.3 1 core\n7.7 1 core\n7.21 1 core\n");
+    CorePathPages.edit(pages, ClassPoints.read(points));
+    Files.createDirectories(root.resolve(WEEK));
+    for (var page : pages.entrySet()) {
+      Files.writeString(root.resolve(page.getKey()), page.getValue());
+    }
+
+    Path module = root.resolve("week07-raft");
+    List<String> ids = List.copyOf(ExercisePages.byId(module).keySet());
+    assertThat(ids).contains("7.0", "7.21");
+    for (String id : ids) {
+      var path = new CoursePath(module, id, ids.subList(ids.indexOf(id) + 1, ids.size()));
+      String next = path.next().map(CoursePath.Stop::exercise).orElse("wrap");
+      assertThat(links(id + "-") + " ").as(id).contains("Next: " + next + " ");
+    }
   }
 }
