@@ -56,6 +56,14 @@ class RunVerdictTest {
     }
   }
 
+  static class TwoWeeks extends CoreSolved {
+    @Test
+    @Exercise("2.1")
+    void later() {
+      throw new UnsupportedOperationException("exercise 2.1: expire the words");
+    }
+  }
+
   @BeforeEach
   void writePages(@TempDir Path root) {
     module = root.resolve("week01-toy");
@@ -90,6 +98,13 @@ class RunVerdictTest {
         .contains("next: 1.2");
     writePage("1.2", "core");
     assertThat(board(CoreSolved.class, TestSelection.ALL, false)).contains("next: 1.2");
+  }
+
+  @Test
+  void moduleOfTwoWeeks_needsBoth_andNamesTheCommandForOne() {
+    assertThat(board(TwoWeeks.class, TestSelection.ALL, false))
+        .containsSubsequence("covers the next week", "test week1", "week 1 is done", "next: 2.1");
+    assertThat(board(TwoWeeks.class, TestSelection.parse("1", ""), true)).doesNotContain("fails");
   }
 
   @Test

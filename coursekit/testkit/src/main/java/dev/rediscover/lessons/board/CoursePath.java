@@ -129,7 +129,8 @@ public final class CoursePath {
     return lines;
   }
 
-  private boolean endsWeek() {
+  /// Whether the path leaves the learner's week.
+  boolean endsWeek() {
     return week > 0 && next.filter(stop -> ExerciseId.week(stop.exercise()) == week).isEmpty();
   }
 

@@ -108,6 +108,11 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
         || run.numbered().size() < around.module().exercises().size()) {
       lines.add(soFar());
     }
+    if (path.endsWeek() && !RunVerdict.succeeds(run)) {
+      String week = "week" + ExerciseId.week(position);
+      lines.add("This run fails, because it also covers the next week.");
+      lines.add(Layout.row("one week", testCommand(week)));
+    }
     lines.addAll(path.lines(this::suggestStop));
     return lines;
   }
@@ -196,9 +201,12 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
     if (!targets.isEmpty()) {
       lines.add(Layout.row("edit", describe(targets, module)));
     }
-    String command = CourseCommand.of("test", id) + CourseCommand.options(around.layers().flags());
-    lines.add(Layout.row("test", command));
+    lines.add(Layout.row("test", testCommand(id)));
     return lines;
+  }
+
+  private String testCommand(String target) {
+    return CourseCommand.of("test", target) + CourseCommand.options(around.layers().flags());
   }
 
   /// The starter's `throw` statements that stopped the checks of an exercise or step, or the checks
