@@ -29,7 +29,7 @@ jobs:
           command -v redis-server || { sudo apt-get update -q && sudo apt-get install -y -q redis-server; }
       - name: Run the tests
         run: |
-          # Maven fails until every exercise is done, so the next step decides the result.
+          # Maven fails until every core exercise is done, so the next step decides the result.
           # Without CI, a test that needs a missing program is skipped instead of failing.
           env -u CI mvn -B test 2>&1 | tee "$RUNNER_TEMP/board.txt" || true
       - name: Show the board
