@@ -9,8 +9,11 @@ import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.project.ServerConfig;
 import dev.rediscover.lessons.runner.ModuleTests;
-import dev.rediscover.lessons.serve.FormerlyGiven;
+import dev.rediscover.lessons.serve.LabClasses;
+import dev.rediscover.lessons.serve.LabMain;
 import dev.rediscover.lessons.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +93,7 @@ final class LabCommand implements Callable<Integer> {
       List<String> goal = List.of("test-compile", "-Dbench=" + String.join(" ", main));
       return new Build(catalog, options).maven(List.of(module), goal);
     }
-    return run(catalog, options, module, main, Path.of(""), FormerlyGiven.LABS.contains(name));
+    return run(catalog, options, module, main, Path.of(""));
   }
 
   /// Builds and runs a server in another language. Unlike a Java lab, it runs in its own folder.
@@ -111,28 +114,31 @@ final class LabCommand implements Callable<Integer> {
   /// Compiles a module, and runs a main class on its test class path.
   static int run(
       Catalog catalog, Map<String, String> options, Path module, List<String> main, Path folder) {
-    return run(catalog, options, module, main, folder, false);
-  }
-
-  private static int run(
-      Catalog catalog,
-      Map<String, String> options,
-      Path module,
-      List<String> main,
-      Path folder,
-      boolean usesFormerlyGiven) {
     var build = new Build(catalog, options);
     Workspace workspace = build.workspace(module, main.getFirst());
     if (!build.exclusively(() -> ModuleTests.compile(workspace))) {
       return 1;
     }
     var command = new ArrayList<>(QUIET_LIBRARIES);
-    command.addAll(main);
     var classPath = new ArrayList<>(workspace.classPath());
-    if (usesFormerlyGiven) {
-      classPath.addFirst(Unchecked.get(() -> FormerlyGiven.jar(workspace, System.out::println)));
+    if (catalog.weekModules().contains(module)) {
+      Unchecked.Query<Path> jar = () -> completedWeeks(catalog, workspace, main.getFirst());
+      classPath.addFirst(build.exclusively(() -> Unchecked.get(jar)));
+      command.add(LabMain.class.getName());
     }
+    command.addAll(main);
     ProcessBuilder java = Programs.java(classPath, options, command);
     return Programs.run(java.directory(folder.toAbsolutePath().toFile()));
+  }
+
+  /// Writes a lab's classes to a jar for this run, and says whose code they contain.
+  private static Path completedWeeks(Catalog catalog, Workspace workspace, String mainClass)
+      throws IOException {
+    var lab = new LabClasses(workspace, catalog.weekModules(), mainClass);
+    lab.banner().forEach(System.out::println);
+    Path jar = Files.createTempFile(workspace.module().resolve("target"), "lab", ".jar");
+    jar.toFile().deleteOnExit();
+    lab.classes().writeJar(jar);
+    return jar;
   }
 }

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.inspection.SignatureBridges;
+import dev.rediscover.lessons.question.HuntPack;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -47,6 +48,14 @@ public final class ClassSet {
         }
       }
     }
+    return classes;
+  }
+
+  /// The reference of a week's module, from the bug hunts' archive. Unlike the reference's own
+  /// module, that archive needs no build and is in every handout.
+  static ClassSet referenceOf(int week) {
+    var classes = new ClassSet();
+    HuntPack.with(week + ".31").right().values().forEach(classes::add);
     return classes;
   }
 

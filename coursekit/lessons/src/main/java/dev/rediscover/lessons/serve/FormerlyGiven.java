@@ -1,8 +1,6 @@
 package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
@@ -10,7 +8,6 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -19,14 +16,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// The exercises whose code release 1.3.0 gave to the learner. Programs that ran on a solved week
-/// of that release get the reference in place of each method that is still a placeholder.
+/// The exercises whose code release 1.3.0 gave to the learner. A server that is built on the
+/// learner's weeks gets the reference in place of each of their methods that is a placeholder.
 @NullMarked
 public final class FormerlyGiven {
   private static final List<String> EXERCISES = List.of("4.8", "4.9", "6.7");
-
-  /// The labs of that release that call these exercises.
-  public static final Set<String> LABS = Set.of("replicated-node", "replication", "cluster");
 
   private FormerlyGiven() {}
 
@@ -41,16 +35,6 @@ public final class FormerlyGiven {
         }
       }
     }
-  }
-
-  /// A jar that completes a compiled week, for the front of one lab's class path.
-  public static Path jar(Workspace week, Consumer<String> out) throws IOException {
-    ClassSet mine = ClassSet.read(week.classes());
-    complete(mine, out);
-    Path jar = Files.createTempFile(week.classes().getParent(), "lab", ".jar");
-    jar.toFile().deleteOnExit();
-    mine.writeJar(jar);
-    return jar;
   }
 
   /// Completes the classes that have such placeholders, and drops the others. It names each
@@ -68,9 +52,7 @@ public final class FormerlyGiven {
       if (unwritten.isEmpty()) {
         continue;
       }
-      // Unlike the reference's module, the bug hunts' archive is in every handout, compiled.
-      var reference = new ClassSet();
-      HuntPack.with(ExerciseId.week(id) + ".31").right().values().forEach(reference::add);
+      ClassSet reference = ClassSet.referenceOf(ExerciseId.week(id));
       var graft = new ReferenceGraft(mine, reference, new StarterMethods(Map.of(), Set.of()));
       for (MemberId method : unwritten) {
         if (reference.method(method).isPresent()) {

@@ -132,10 +132,7 @@ public final class LearnerClasses {
                 + ".");
       }
     }
-    var unfinished = new HashSet<String>();
-    starter.exercises().keySet().forEach(method -> unfinished.add(method.owner()));
-    ownMethods.keySet().forEach(method -> unfinished.remove(method.owner()));
-    unfinished.forEach(graft::restoreGiven);
+    starter.classesWithOnly(id -> !isFinished(id)).forEach(graft::restoreGiven);
     classes.addAll(mine);
   }
 

@@ -24,8 +24,8 @@ class ReleasedProgramsTest {
     clone.update();
 
     assertThat(learner.succeed("./course lab replication run 5"))
-        .contains("4.8" + NOTICE, "4.9" + NOTICE);
-    assertThat(learner.succeed("./course lab cluster 5")).contains("6.7" + NOTICE);
+        .contains("Reference: 4.8 4.9 (not started)");
+    assertThat(learner.succeed("./course lab cluster 5")).contains("Reference: 6.7 (not started)");
     assertThat(startCluster(learner, folder.resolve("data")))
         .contains("4.8" + NOTICE, "4.9" + NOTICE, "6.7" + NOTICE, "A new cluster is ready.");
     // The learner's own classes still have their placeholders.
