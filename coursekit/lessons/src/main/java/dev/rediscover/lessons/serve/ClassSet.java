@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,15 @@ public final class ClassSet {
     SignatureBridges.addTo(files, reference::type).values().forEach(this::add);
   }
 
+  /// Adds a class of another set, and the classes that it encloses.
+  void addWithNested(String name, ClassSet other) {
+    other.files.forEach((each, file) -> {
+      if (each.equals(name) || each.startsWith(name + "$")) {
+        add(file);
+      }
+    });
+  }
+
   void remove(String name) {
     files.remove(name);
     models.remove(name);
@@ -92,6 +102,10 @@ public final class ClassSet {
 
   public Optional<ClassModel> type(String name) {
     return Optional.ofNullable(models.get(name));
+  }
+
+  Optional<String> superclassOf(String name) {
+    return type(name).flatMap(ClassModel::superclass).map(ClassEntry::asInternalName);
   }
 
   public Optional<MethodModel> method(MemberId id) {

@@ -3,9 +3,6 @@ package dev.rediscover.lessons.serve;
 import dev.rediscover.lessons.ExerciseId;
 import java.io.IOException;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.MethodModel;
-import java.lang.classfile.instruction.ConstantInstruction;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -46,7 +43,7 @@ public final class FormerlyGiven {
           mine.all().stream()
               .map(ClassModel::methods)
               .flatMap(List::stream)
-              .filter(method -> isPlaceholder(method, id))
+              .filter(method -> !PlaceholderText.in(method, id).isEmpty())
               .map(MemberId::of)
               .toList();
       if (unwritten.isEmpty()) {
@@ -63,14 +60,5 @@ public final class FormerlyGiven {
       out.accept("Exercise " + id + ": the reference runs the methods that you have not written.");
     }
     mine.retain(owners);
-  }
-
-  private static boolean isPlaceholder(MethodModel method, String id) {
-    return method.code().stream()
-        .flatMap(CodeModel::elementStream)
-        .anyMatch(element ->
-            element instanceof ConstantInstruction constant
-                && constant.constantValue() instanceof String text
-                && PlaceholderText.exercise(text).filter(id::equals).isPresent());
   }
 }

@@ -3,6 +3,8 @@ package dev.rediscover.lessons.serve;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.progress.ExerciseSources;
+import dev.rediscover.lessons.progress.StateFile;
+import dev.rediscover.lessons.source.ReferenceSources;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,16 +54,50 @@ public final class LabClasses {
     StarterMethods starter = StarterMethods.read(root, week, reference);
     exercises.putAll(starter.exercises());
     ExerciseSources code = ExerciseSources.of(week);
-    starter.exercises().values().stream().filter(code::isUntouched).forEach(notStarted::add);
+    String marked =
+        ReferenceSources.of(root, week).values().stream()
+            .map(StateFile::text)
+            .collect(Collectors.joining());
+    for (String id : Set.copyOf(starter.exercises().values())) {
+      if (code.isUntouched(id) || isOlderStarter(id, mine, marked)) {
+        notStarted.add(id);
+      }
+    }
 
     var graft = new ReferenceGraft(mine, reference, starter);
-    starter.exercises().forEach((method, id) -> {
-      if (notStarted.contains(id) && mine.method(method).isPresent()) {
-        graft.replace(method);
+    starter
+        .exercises()
+        .forEach((method, id) -> {
+          if (notStarted.contains(id) && mine.method(method).isPresent()) {
+            graft.replace(method);
+          }
+        });
+    for (String owner : starter.classesWithOnly(notStarted::contains)) {
+      if (mine.superclassOf(owner).equals(reference.superclassOf(owner))) {
+        graft.restoreGiven(owner);
+      } else {
+        // The file predates its base class, so it may have placeholders for what is now given.
+        mine.addWithNested(owner, reference);
       }
-    });
-    starter.classesWithOnly(notStarted::contains).forEach(graft::restoreGiven);
+    }
     completed.addAll(mine);
+  }
+
+  /// Whether each method of an exercise still has a placeholder, in an older release's wording.
+  /// Such a file differs from the current starter although the learner has not edited it.
+  ///
+  /// @param marked the week's marked sources, which have the current wording
+  private boolean isOlderStarter(String id, ClassSet mine, String marked) {
+    List<List<String>> messages =
+        exercises.keySet().stream()
+            .filter(method -> id.equals(exercises.get(method)))
+            .flatMap(method -> mine.method(method).stream())
+            .map(method -> PlaceholderText.in(method, id))
+            .toList();
+    return messages.stream().noneMatch(List::isEmpty)
+        && messages.stream()
+            .flatMap(List::stream)
+            .anyMatch(message -> !marked.contains(message.replaceFirst(":", " begin:")));
   }
 
   public ClassSet classes() {

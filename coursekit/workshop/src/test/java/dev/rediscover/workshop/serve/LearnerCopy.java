@@ -7,6 +7,7 @@ import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.serve.ClassSet;
 import dev.rediscover.lessons.serve.LearnerClasses;
 import dev.rediscover.lessons.serve.ReferenceServer;
@@ -16,6 +17,7 @@ import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.ReferenceSources;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.lessons.workspace.Workspace;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
@@ -27,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /// A learner's copy of the first weeks, in which some exercises are solved.
@@ -116,6 +119,21 @@ final class LearnerCopy {
   boolean isExerciseFile(String type) {
     String path = SourcePaths.MAIN + "/" + type.replaceFirst("\\$.*", "") + ".java";
     return WEEKS.stream().anyMatch(week -> Files.exists(COURSE.resolve(week).resolve(path)));
+  }
+
+  List<Path> weeks() {
+    return weeks;
+  }
+
+  /// Compiles the last week on the learner's earlier ones, as for a lab.
+  Workspace compile() {
+    var classPath = new ArrayList<>(libraries);
+    weeks
+        .subList(0, weeks.size() - 1)
+        .forEach(week -> classPath.addFirst(week.resolve("target/classes")));
+    var workspace = new Workspace(root, lastWeek(), classPath, Map.of());
+    assertThat(new ModuleCompiler(workspace).compile()).isEmpty();
+    return workspace;
   }
 
   Path lastWeek() {
