@@ -145,7 +145,7 @@ final class FailoverScenario implements Scenario {
 
   @Override
   public String owner(String rule, World world) {
-    return rule.equals(KEPT) ? "4.5" : PrefixJudge.owner(world);
+    return rule.equals(KEPT) ? "4.5" : "";
   }
 
   @Override

@@ -16,12 +16,6 @@ final class Following implements LinkEffects {
   private final ByteArrayOutputStream inbox = new ByteArrayOutputStream();
   private int loadedDatabase;
 
-  /// The node's position when it last connected.
-  private Position connectedAt;
-
-  /// The position from which the last resync continued, or null if it was a full one.
-  Position resumedFrom;
-
   Following(SimulatedNode node, int primary, boolean hasHistory) {
     this.node = node;
     this.primary = primary;
@@ -66,7 +60,6 @@ final class Following implements LinkEffects {
 
   @Override
   public void connect() {
-    connectedAt = node.position();
     connection = node.effects.connect(primary);
   }
 
@@ -110,7 +103,6 @@ final class Following implements LinkEffects {
 
   @Override
   public void online(boolean resumed) {
-    resumedFrom = resumed ? connectedAt : null;
     if (!resumed) {
       node.database = loadedDatabase;
     }

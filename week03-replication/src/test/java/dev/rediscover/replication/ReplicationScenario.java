@@ -92,7 +92,7 @@ final class ReplicationScenario implements Scenario {
 
   @Override
   public String owner(String rule, World world) {
-    return rule.equals(BOUNDED) ? "4.1" : PrefixJudge.owner(world);
+    return rule.equals(BOUNDED) ? "4.1" : "";
   }
 
   @Override

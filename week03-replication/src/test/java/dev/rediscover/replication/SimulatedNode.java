@@ -80,11 +80,6 @@ final class SimulatedNode implements Machine {
     return following == null ? null : following.link;
   }
 
-  /// The position from which a replica's last resync continued, or null if it was a full one.
-  Position resumedFrom() {
-    return following == null ? null : following.resumedFrom;
-  }
-
   /// Whether what the node holds is what its stream says.
   boolean hasHistory() {
     return following == null ? stream.isOn() : following.link.hasHistory();

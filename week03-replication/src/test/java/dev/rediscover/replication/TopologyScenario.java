@@ -112,11 +112,6 @@ final class TopologyScenario implements Scenario {
   }
 
   @Override
-  public String owner(String rule, World world) {
-    return rule.equals(PARTIAL) ? "4.3" : PrefixJudge.owner(world);
-  }
-
-  @Override
   public List<Invariant> invariants() {
     return List.of(
         Invariant.always(PrefixJudge.RULE, new PrefixJudge(cluster)),
