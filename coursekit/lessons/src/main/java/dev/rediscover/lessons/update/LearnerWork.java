@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.update;
 
 import dev.rediscover.lessons.history.Tree;
+import dev.rediscover.lessons.source.SourceMembers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.stream.IntStream;
 public final class LearnerWork {
   /// A pattern for the modules in which a learner writes code.
   public static final String MODULES = "(week\\d\\d-[^/]+|exercises(/project|/system-design)?)";
+
+  static final String OWN_SOURCES = MODULES + "/src/main/java/.*\\.java";
+  static final String GIVEN_SOURCES = MODULES + "/src/given/java/.*\\.java";
 
   private static final String SERVERS = "exercises/project/servers/";
   private static final String SOURCE_FOLDERS = MODULES + "/src/main/.*|" + SERVERS + ".*";
@@ -99,5 +103,12 @@ public final class LearnerWork {
       lines.addFirst(heading);
     }
     return lines;
+  }
+
+  static void requireSyntax(String path, String text) {
+    if (!SourceMembers.isWhole(text)) {
+      throw new UpdateError(
+          path + " has a syntax error, so it cannot be merged. Fix it and update again.");
+    }
   }
 }

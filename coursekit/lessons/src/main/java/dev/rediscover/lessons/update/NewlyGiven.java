@@ -7,14 +7,18 @@ import dev.rediscover.lessons.source.SourceMembers.Member;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Explains the methods that the learner wrote in a starter `X` and that the course has since moved
-/// to a given class `XBase`. The merge mistakes them for methods whose signature has changed.
+/// Finds the methods that the learner wrote in a starter `X` and that the course has since moved to
+/// a given class `XBase`. [SourceMerge] cannot tell them from methods whose signature has changed.
 final class NewlyGiven {
   private static final String BASE = "Base.java";
 
   private NewlyGiven() {}
 
-  /// The explanation, or nothing unless HEAD is a merge that has left such methods behind.
+  static String baseClass(String starter) {
+    return MovedSource.given(starter).replace(".java", BASE);
+  }
+
+  /// Corrects an older updater's report, if HEAD is a merge that has left such methods behind.
   static List<String> note(Git git) {
     Git.Answer common = git.run("merge-base", "HEAD^1", "HEAD^2");
     if (!common.isGood()) {
@@ -45,12 +49,20 @@ final class NewlyGiven {
     String starter = git.pipe("", "show", "HEAD^2:" + path);
     List<String> left =
         SourceMerge.of(git.pipe("", "show", base + ":" + path), mine, starter).left();
-    String given = git.pipe("", "show", "HEAD^2:" + MovedSource.given(path).replace(".java", BASE));
+    String given = git.pipe("", "show", "HEAD^2:" + baseClass(path));
+    return among(left, mine, given).stream();
+  }
+
+  /// @param left the learner's members that the new starter lacks
+  /// @param mine the learner's source
+  /// @param given the source of the base class
+  static List<String> among(List<String> left, String mine, String given) {
     List<String> inherited = SourceMembers.of(given).stream().map(NewlyGiven::signature).toList();
     return SourceMembers.of(mine).stream()
         .filter(member -> inherited.contains(signature(member)))
         .map(Member::title)
-        .filter(left::contains);
+        .filter(left::contains)
+        .toList();
   }
 
   private static String signature(Member member) {

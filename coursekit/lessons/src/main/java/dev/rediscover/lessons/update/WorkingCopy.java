@@ -4,10 +4,12 @@ import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.history.GitPipe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The Git and file operations of an update. Paths are relative to the learner's repository.
 public final class WorkingCopy implements GitPipe {
@@ -85,6 +87,37 @@ public final class WorkingCopy implements GitPipe {
     return must("diff", "--name-only", "--no-renames", "--diff-filter=M", from, to)
         .lines()
         .toList();
+  }
+
+  boolean has(String path) {
+    return Files.exists(root.resolve(path));
+  }
+
+  /// Whether this is a given file that one of the learner's hides.
+  boolean isReplaced(String path) {
+    return path.contains("/src/given/java/") && has(MovedSource.replacement(path));
+  }
+
+  /// A file of the working tree, with Unix line endings. It is empty if the file was deleted.
+  String read(String path) {
+    try {
+      byte[] bytes = has(path) ? Files.readAllBytes(root.resolve(path)) : new byte[0];
+      return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// A file in Git, such as `HEAD:pom.xml`, with Unix line endings.
+  Optional<String> find(String object) {
+    return Optional.of(git.run("show", object))
+        .filter(Git.Answer::isGood)
+        .map(file -> file.text().replace("\r\n", "\n"));
+  }
+
+  /// The same for a file that must exist.
+  String show(String object) {
+    return find(object).orElseThrow(() -> new UpdateError("git cannot read " + object + "."));
   }
 
   public void write(String path, String text) {

@@ -344,7 +344,7 @@ class UpdateTest {
   }
 
   @Test
-  void finish_explainsSolvedMethodsThatAreNowGiven_untilTheNextCommit() throws IOException {
+  void solvedMethodsThatAreNowGiven_needACorrectionOnlyAfterAnOlderUpdater() throws IOException {
     Path course = folder.resolve("course");
     Path mine = cloned(course);
     ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
@@ -354,8 +354,14 @@ class UpdateTest {
         course.resolve(GIVEN.replace(".java", "Base.java")),
         ToyRepository.SOLVED.replace("Counter", "CounterBase"));
     goOn(course);
-    update(mine);
 
+    assertThat(String.join("\n", update(mine)))
+        .containsOnlyOnce("are now given")
+        .doesNotContain("new signature");
+    assertThat(Update.finish(mine)).isEmpty();
+
+    // The merge as version 1.5 makes it.
+    git(mine, "commit", "--quiet", "--amend", "--message", "Update the course");
     assertThat(String.join("\n", Update.finish(mine))).contains("are now given", "  Counter.");
     git(mine, "commit", "--allow-empty", "--message", "Later work");
     assertThat(Update.finish(mine)).isEmpty();
@@ -462,6 +468,28 @@ class UpdateTest {
 
     assertThatThrownBy(() -> update(mine)).hasMessageContainingAll("--finish", "rolled back");
     assertThat(mine.resolve("README.md")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void compileError_isReportedUnlessTheNewUpdaterRepairsIt(boolean repairs) throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(mine.resolve(OWN), "package toy; class Own { void run() { gone(); } }");
+    String repair =
+        """
+        Files.writeString(Path.of("FILE"), "package toy; class Own {}");
+        String commit = "git -c user.name=A -c user.email=a@localhost commit -qam Repair";
+        System.exit(new ProcessBuilder(commit.split(" ")).start().waitFor());
+        """;
+    ToyRepository.write(
+        course.resolve("coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java"),
+        "void main() throws Exception {" + (repairs ? repair.replace("FILE", OWN) : "") + "}");
+    goOn(course);
+
+    assertThat(update(mine))
+        .filteredOn(line -> line.contains("Own.run does not compile"))
+        .hasSize(repairs ? 0 : 1);
   }
 
   @Test

@@ -1,0 +1,151 @@
+package dev.rediscover.lessons.update;
+
+import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.desk.SourceMerge;
+import dev.rediscover.lessons.source.Graft;
+import dev.rediscover.lessons.source.SourceMembers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Restores what a merge drops from the learner's work: edits to files that the course has moved,
+/// and the imports and private methods that their code still uses.
+final class DroppedWork {
+  static final String SUBJECT = "Restore my changes after the update";
+
+  private static final String JDK_IMPORT = "import java.";
+
+  private final Path root;
+  private final Git git;
+  private final WorkingCopy clone;
+  private final UpdateReport report;
+
+  DroppedWork(Path root, UpdateReport report) {
+    this.report = report;
+    this.root = root;
+    git = new Git(root);
+    clone = new WorkingCopy(root);
+  }
+
+  /// Commits the learner's changes that a merge has dropped, and returns whether there were any.
+  boolean restore(String merge) {
+    var retired = new RetiredWork(root, merge);
+    var restored =
+        new ArrayList<>(
+            retired.restore(
+                path -> clone.isUntouchedSince(merge, path),
+                edit -> SourceMerge.of(edit.base(), edit.mine(), edit.retired()).text(),
+                report::keep));
+    for (MovedSource file : MovedSource.between(git, merge + "^1", merge + "^2")) {
+      String given = MovedSource.given(file.path());
+      if (!retired.covers(file.path())
+          && clone.isUntouchedSince(merge, file.path())
+          && clone.isUntouchedSince(merge, given)) {
+        carry(file, merge + "^1", merge + "^2").ifPresent(restored::add);
+      }
+    }
+    for (String path : clone.modified(merge + "^1", merge)) {
+      if (path.matches(LearnerWork.OWN_SOURCES) && restoreHelpers(path, merge)) {
+        restored.add(path);
+      }
+    }
+    for (String path : withChangedImports(merge + "^1", merge)) {
+      if (clone.isUntouchedSince(merge, path) && restoreImports(path, merge + "^1")) {
+        restored.add(path);
+      }
+    }
+    if (!restored.isEmpty()) {
+      clone.commit(SUBJECT, restored.toArray(String[]::new));
+      restored.forEach(report::restored);
+      retired.report().forEach(report::add);
+    }
+    return !restored.isEmpty();
+  }
+
+  /// The learner's files whose JDK imports differ between two arguments of `git diff`.
+  List<String> withChangedImports(String from, String to) {
+    String imports = "-G^" + JDK_IMPORT;
+    return clone
+        .must("diff", "--name-only", "--no-renames", "--diff-filter=M", imports, from, to)
+        .lines()
+        .filter(path -> path.matches(LearnerWork.OWN_SOURCES))
+        .toList();
+  }
+
+  /// Git sees no conflict when the course removes an import that the learner's code still uses.
+  boolean restoreImports(String path, String learner) {
+    List<String> imports =
+        clone
+            .show(learner + ":" + path)
+            .lines()
+            .filter(line -> line.startsWith(JDK_IMPORT))
+            .toList();
+    String text = Graft.of(clone.read(path), String.join("\n", imports), List.of());
+    return stageIfChanged(path, text, "the imports that your code uses");
+  }
+
+  private boolean restoreHelpers(String path, String merge) {
+    String base = NewlyGiven.baseClass(path);
+    if (!clone.has(base) || !clone.isUntouchedSince(merge, path)) {
+      return false;
+    }
+    String text =
+        MovedHelpers.restore(clone.read(path), clone.show(merge + "^1:" + path), clone.read(base));
+    return stageIfChanged(path, text, "the private methods that your code calls");
+  }
+
+  private boolean stageIfChanged(String path, String text, String restored) {
+    if (text.equals(clone.read(path))) {
+      return false;
+    }
+    clone.write(path, text);
+    clone.stage(path);
+    report.add("  " + path + " keeps " + restored + ".");
+    return true;
+  }
+
+  /// Stages the learner's changes to a file if the merge has dropped them.
+  ///
+  /// @return the path that was written
+  Optional<String> carry(MovedSource file, String learner, String course) {
+    String path = file.path();
+    String given = MovedSource.given(path);
+    String theirs = clone.find(course + ":" + given).orElse("");
+    if (clone.has(path)
+        || !clone.read(given).equals(theirs)
+        || (file.isOwn() && !theirs.isEmpty())) {
+      return Optional.empty();
+    }
+    String base = file.isOwn() ? "" : clone.show(file.base() + ":" + path);
+    String mine = clone.show(learner + ":" + path);
+    if (file.isOwn() || SourceMerge.isSolved(base, mine)) {
+      clone.must("checkout", learner, "--", path);
+      report.add("  " + path + " stays as you wrote it.");
+      return Optional.of(path);
+    }
+    return mergeGiven(given, base, mine, theirs) ? Optional.of(given) : Optional.empty();
+  }
+
+  /// Stages the merge of a given file, and returns whether it has any of the learner's changes.
+  boolean mergeGiven(String path, String base, String mine, String theirs) {
+    String text = theirs;
+    if (SourceMembers.isWhole(mine)) {
+      SourceMerge merge = SourceMerge.ofGivenFile(base, mine, theirs);
+      text = merge.text();
+      report.add(
+          merge.conflicts().isEmpty()
+              ? "  " + path + " was updated and keeps your code."
+              : "  " + path + " was updated and keeps only the members that you added.");
+      for (String member : merge.conflicts()) {
+        report.add(
+            "    ! " + member + " was changed by both you and the course. Yours is in kept/.");
+      }
+    } else {
+      report.add("  ! " + path + " had a syntax error and was replaced. Yours is in kept/.");
+    }
+    clone.write(path, text);
+    clone.stage(path);
+    return !text.equals(theirs);
+  }
+}
