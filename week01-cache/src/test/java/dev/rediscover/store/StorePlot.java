@@ -27,6 +27,11 @@ public final class StorePlot {
   ///
   /// @param arguments JMH's CSV file, and the SVG file to write
   public static void main(String... arguments) throws IOException {
+    if (arguments.length < 2 || !Files.isRegularFile(Path.of(arguments[0]))) {
+      System.err.println(
+          "Usage: ./course lab store-plot CSV SVG, with the CSV file of store-bench");
+      System.exit(2);
+    }
     Map<String, Map<Integer, Double>> scores = new LinkedHashMap<>();
     List<String> rows = Files.readAllLines(Path.of(arguments[0]));
     for (String row : rows.subList(1, rows.size())) {

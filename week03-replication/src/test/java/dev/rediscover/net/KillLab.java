@@ -110,6 +110,10 @@ final class KillLab {
   ///
   /// @param arguments the policy, and how many rounds
   public static void main(String... arguments) throws IOException, InterruptedException {
+    if (arguments.length < 2 || !arguments[1].matches("\\d{1,9}")) {
+      System.err.println("Usage: ./course lab kill buffered|always|everysec|no ROUNDS");
+      System.exit(2);
+    }
     String policy = arguments[0];
     int rounds = Integer.parseInt(arguments[1]);
     Class<?> main = policy.equals("buffered") ? Buffered.class : DurableNode.class;

@@ -2,6 +2,7 @@ package dev.rediscover.persistence;
 
 import dev.rediscover.resp.Words;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -19,6 +20,10 @@ final class LogPrinter {
   ///
   /// @param arguments the file
   public static void main(String... arguments) throws IOException {
+    if (arguments.length < 1 || !Files.isRegularFile(Path.of(arguments[0]))) {
+      System.err.println("Usage: ./course lab log-printer FILE, with an existing append-only file");
+      System.exit(2);
+    }
     Path path = Path.of(arguments[0]).toAbsolutePath();
     String name = path.getFileName().toString();
     try (DataFile file = FileDirectory.of(path.getParent()).open(name)) {
