@@ -21,6 +21,12 @@ public final class FormerlyGiven {
 
   private FormerlyGiven() {}
 
+  /// Whether a class that lacks a method of an exercise may have its code as that release gave it.
+  static boolean isStillGivenIn(ClassModel type, String id) {
+    return EXERCISES.contains(id)
+        && type.methods().stream().allMatch(method -> PlaceholderText.in(method, id).isEmpty());
+  }
+
   /// Completes the learner's weeks in the built server.
   public static void completeServer(Path root, Consumer<String> out) throws IOException {
     for (Path library : ReferenceServer.in(root).libraries()) {

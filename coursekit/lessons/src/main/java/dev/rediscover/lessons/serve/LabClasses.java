@@ -32,7 +32,7 @@ public final class LabClasses {
   /// @param workspace the lab's module, compiled
   /// @param weeks the learner's modules, of which only those on the class path count
   public LabClasses(Workspace workspace, List<Path> weeks, String mainClass) throws IOException {
-    String main = mainClass.replace('.', '/');
+    Set<String> main = Set.of(mainClass.replace('.', '/'));
     Set<String> used = UsedClasses.from(main, completed, workspace.classPath());
     // The reference of a later week may use more classes of an earlier one.
     for (Path week : weeks.reversed()) {
@@ -64,6 +64,7 @@ public final class LabClasses {
       }
     }
 
+    mine.addBridgesTo(reference);
     var graft = new ReferenceGraft(mine, reference, starter);
     starter
         .exercises()

@@ -85,6 +85,9 @@ public final class LearnerClasses {
       if (ownMethods.values().stream().noneMatch(this::isServedUntested)) {
         var served = new LinkedHashMap<>(starter.exercises());
         served.values().removeIf(id -> !isServed(id));
+        served
+            .entrySet()
+            .removeIf(one -> !isFinished(one.getValue()) && classes.method(one.getKey()).isEmpty());
         mixtures.addAll(Mixture.in(week, served, this::isFinished, classes));
       }
     }
@@ -121,7 +124,9 @@ public final class LearnerClasses {
         ownMethods.put(method, id);
       } else if (mine.method(method).isPresent()) {
         graft.replace(method);
-      } else if (mine.type(method.owner()).isPresent()
+      } else if (mine.type(method.owner())
+              .filter(type -> !FormerlyGiven.isStillGivenIn(type, id))
+              .isPresent()
           && activeParts().stream().anyMatch(part -> part.runs(method, id))) {
         throw new ServerError(
             "The reference cannot replace "

@@ -7,6 +7,8 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.reflect.AccessFlag;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -26,13 +28,18 @@ final class MissingMembers {
       members(type).keySet().forEach(missing::remove);
     }
     var users = new ClassSet();
+    var roots = new HashSet<String>();
+    missing.keySet().forEach(member -> roots.add(member.owner()));
     if (missing.values().stream().anyMatch(MissingMembers::isVisible)) {
       users.addAll(ClassSet.read(server.jar()));
       // ServerRun turns this class off.
       users.remove("dev/rediscover/store/PagedDict");
+      users.all().forEach(type -> roots.add(type.thisClass().asInternalName()));
       users.addAll(server.weeks("week"));
     }
     users.addAll(mine);
+    // A file of an older release does not use the classes that were split from it later.
+    users.retain(UsedClasses.from(roots, users, List.of()));
     Optional<MemberId> needed =
         users
             .constants(MemberRefEntry.class)

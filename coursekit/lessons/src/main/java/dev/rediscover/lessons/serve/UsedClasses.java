@@ -8,6 +8,7 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +20,11 @@ import org.jspecify.annotations.NullMarked;
 final class UsedClasses {
   private UsedClasses() {}
 
-  /// @param main the internal name of the main class
+  /// @param roots the internal names of the classes to start from
   /// @param first the classes that precede the class path
-  static Set<String> from(String main, ClassSet first, List<Path> classPath) {
+  static Set<String> from(Collection<String> roots, ClassSet first, List<Path> classPath) {
     List<Path> folders = classPath.stream().filter(Files::isDirectory).toList();
-    var used = new HashSet<>(Set.of(main));
+    var used = new HashSet<>(roots);
     var pending = new ArrayDeque<>(used);
     while (!pending.isEmpty()) {
       String name = pending.remove();
