@@ -8,8 +8,6 @@ import dev.rediscover.lessons.source.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +33,8 @@ public final class GitObjects implements AutoCloseable {
     }
   }
 
-  private final Path real;
-  private final List<String> shallow;
+  private final Map<String, String> refs;
+  private final String shallow;
   private final Path own;
 
   /// Opens the clone that has this `.git` entry.
@@ -45,19 +43,19 @@ public final class GitObjects implements AutoCloseable {
         || !Files.isDirectory(git.resolve("objects"), NOFOLLOW_LINKS)) {
       throw new Unreadable("its .git does not contain the history");
     }
-    real = git.toRealPath();
+    Path real = git.toRealPath();
+    refs = refs(real);
     String head = head(real);
-    shallow = text(real.resolve("shallow")).lines().toList();
+    shallow = text(real.resolve("shallow"));
     own = Files.createTempDirectory("rediscover-commit");
     Files.createDirectory(own.resolve("refs"));
     Path info = Files.createDirectories(own.resolve("objects/info"));
     Files.writeString(info.resolve("alternates"), real.resolve("objects") + "\n");
     Files.writeString(own.resolve("HEAD"), head + "\n");
-    write("shallow", shallow);
+    Files.writeString(own.resolve("shallow"), shallow);
     if (head.length() > 40) {
-      write(
-          "config",
-          List.of("[core] repositoryformatversion=1", "[extensions] objectformat=sha256"));
+      String config = "[core] repositoryformatversion=1\n[extensions] objectformat=sha256\n";
+      Files.writeString(own.resolve("config"), config);
     }
   }
 
@@ -67,25 +65,27 @@ public final class GitObjects implements AutoCloseable {
   }
 
   /// The commit of each local and remote branch, by a name such as `origin/main`.
-  public Map<String, String> branches() throws IOException {
+  public Map<String, String> branches() {
     var branches = new TreeMap<String, String>();
-    refs(real)
-        .forEach((name, commit) -> {
-          if (name.matches(BRANCH + ".+") && commit.matches(ID)) {
-            branches.put(name.replaceFirst(BRANCH, ""), commit);
-          }
-        });
+    refs.forEach((name, commit) -> {
+      if (name.matches(BRANCH + ".+") && commit.matches(ID)) {
+        branches.put(name.replaceFirst(BRANCH, ""), commit);
+      }
+    });
     return branches;
   }
 
-  /// Returns the output of a command that reads these lines.
-  public byte[] run(Collection<String> input, String arguments) throws IOException, Unreadable {
+  /// Returns the output of a command as text.
+  public String ask(String arguments) throws IOException, Unreadable {
+    return new String(run(arguments), UTF_8);
+  }
+
+  /// Returns the output of a command.
+  public byte[] run(String arguments) throws IOException, Unreadable {
     Path errors = own.resolve("errors");
     Process process =
-        GitProcess.isolated(own, arguments.split(" "))
-            .redirectInput(write("input", input).toFile())
-            .redirectError(errors.toFile())
-            .start();
+        GitProcess.isolated(own, arguments.split(" ")).redirectError(errors.toFile()).start();
+    process.getOutputStream().close();
     var alarm =
         CompletableFuture.runAsync(
             process::destroyForcibly,
@@ -118,16 +118,10 @@ public final class GitObjects implements AutoCloseable {
     }
   }
 
-  private Path write(String name, Collection<String> lines) throws IOException {
-    var text = new StringBuilder();
-    lines.forEach(line -> text.append(line).append('\n'));
-    return Files.writeString(own.resolve(name), text);
-  }
-
-  private static String head(Path git) throws IOException, Unreadable {
+  private String head(Path git) throws IOException, Unreadable {
     String head = text(git.resolve("HEAD")).strip();
     if (head.startsWith("ref: ")) {
-      head = refs(git).getOrDefault(head.substring("ref: ".length()), "");
+      head = refs.getOrDefault(head.substring("ref: ".length()), "");
     }
     if (Files.isDirectory(git.resolve("reftable"))) {
       throw new Unreadable("it uses reftable, so clone it again with --ref-format=files");

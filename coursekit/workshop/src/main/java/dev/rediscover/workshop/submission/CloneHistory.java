@@ -68,7 +68,7 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
       var commits = new ArrayList<Commit>();
       // For each commit, the latest date that it or one of its ancestors has.
       var latest = new HashMap<String, Long>();
-      String log = ask("log --topo-order --reverse --format=%H,%at,%ct,%P HEAD --");
+      String log = git.ask("log --topo-order --reverse --format=%H,%at,%ct,%P HEAD --");
       for (String line : log.lines().toList()) {
         List<String> words = List.of(line.split("[, ]", -1));
         String id = words.getFirst();
@@ -118,7 +118,7 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
     private Map<String, String> files(String commit) throws IOException, Unreadable {
       var tree = new HashMap<String, Contents.Opener>();
       // Each entry is "MODE TYPE ID", a tab and the path. Only regular files have such a mode.
-      for (String entry : ask("ls-tree -r -z " + commit).split("\0", -1)) {
+      for (String entry : git.ask("ls-tree -r -z " + commit).split("\0", -1)) {
         if (entry.startsWith("100")) {
           int tab = entry.indexOf('\t');
           String blob = entry.substring(entry.lastIndexOf(' ', tab) + 1, tab);
@@ -138,7 +138,7 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
       byte[] bytes = blobs.get(blob);
       if (bytes == null) {
         try {
-          bytes = git.run(List.of(), "cat-file blob " + blob);
+          bytes = git.run("cat-file blob " + blob);
         } catch (Unreadable e) {
           String why = e.getMessage() + "; a clone made with --filter lacks files";
           throw new IOException(new Unreadable(why));
@@ -146,10 +146,6 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
         blobs.put(blob, bytes);
       }
       return new ByteArrayInputStream(bytes);
-    }
-
-    private String ask(String arguments) throws IOException, Unreadable {
-      return new String(git.run(List.of(), arguments), UTF_8);
     }
   }
 }

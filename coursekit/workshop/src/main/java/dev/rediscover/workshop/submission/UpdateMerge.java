@@ -26,9 +26,9 @@ record UpdateMerge(GitObjects git, String commit, String root) {
 
   /// The clone's last update, unless a later command has finished it.
   static Optional<UpdateMerge> find(GitObjects git, String root) throws IOException, Unreadable {
-    String merge = ask(git, "rev-list -1 --merges -E --grep=" + MERGED + " HEAD --").strip();
+    String merge = git.ask("rev-list -1 --merges -E --grep=" + MERGED + " HEAD --").strip();
     return merge.isEmpty()
-            || !ask(git, "rev-list --grep=" + FINISHED + " " + merge + "..HEAD --").isEmpty()
+            || !git.ask("rev-list --grep=" + FINISHED + " " + merge + "..HEAD --").isEmpty()
         ? Optional.empty()
         : Optional.of(new UpdateMerge(git, merge, root));
   }
@@ -68,7 +68,7 @@ record UpdateMerge(GitObjects git, String commit, String root) {
   }
 
   private Set<String> paths(String command) throws IOException, Unreadable {
-    return ask(git, command + " --name-only --no-renames -- " + root)
+    return git.ask(command + " --name-only --no-renames -- " + root)
         .lines()
         .filter(path -> path.startsWith(root) && path.matches("\\S+\\.java"))
         .map(path -> path.substring(root.length()))
@@ -76,10 +76,6 @@ record UpdateMerge(GitObjects git, String commit, String root) {
   }
 
   private String text(String version, String path) throws IOException, Unreadable {
-    return ask(git, "cat-file blob " + version + ":" + root + path);
-  }
-
-  private static String ask(GitObjects git, String arguments) throws IOException, Unreadable {
-    return TextDecoder.decode(git.run(List.of(), arguments));
+    return TextDecoder.decode(git.run("cat-file blob " + version + ":" + root + path));
   }
 }

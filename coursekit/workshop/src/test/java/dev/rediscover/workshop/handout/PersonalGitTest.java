@@ -188,7 +188,7 @@ class PersonalGitTest {
   static final class ReadHistory {
     public static void main(String[] arguments) throws Exception {
       try (var git = new GitObjects(Path.of(arguments[0]))) {
-        System.out.println(new String(git.run(List.of(), "rev-list HEAD --"), UTF_8));
+        System.out.println(git.ask("rev-list HEAD --"));
       }
     }
   }
