@@ -114,42 +114,36 @@ final class ClassPage {
                     .add(one.submission()));
       }
     }
-    if (who.isEmpty()) {
-      return;
-    }
-    body.append(
-        "<h2>Mistakes</h2>\n<p>These submissions contain the code of one of the course's mutants, and fail its test.</p>\n<table>\n");
-    body.append("<tr><th>exercise</th><th>mistake</th><th>count</th><th>submissions</th></tr>\n");
+    var rows = new StringBuilder();
     who.entrySet().stream()
         .sorted(Comparator.comparing(entry -> -entry.getValue().size()))
         .forEach(entry -> {
           String[] words = entry.getKey().split("\0", 2);
           Html.add(
-              body,
+              rows,
               "<tr><td>%s</td><td>%s</td><td class=\"number\">%d</td><td>%s</td></tr>\n",
               Html.text(words[0]),
               Html.text(words[1]),
               entry.getValue().size(),
               names.html(entry.getValue()));
         });
-    body.append("</table>\n");
+    String introduction =
+        "<h2>Mistakes</h2>\n<p>These submissions contain the code of one of the course's mutants, and fail its test.</p>";
+    body.append(Html.table(introduction, rows, "exercise", "mistake", "count", "submissions"));
   }
 
   private static void alike(StringBuilder body, List<Alike> alike, StudentNames names) {
-    if (alike.isEmpty()) {
-      return;
-    }
-    body.append(
-        "<h2>Similar submissions</h2>\n<p>Review both submissions first: short exercises have few distinct solutions.</p>\n"
-            + "<table>\n<tr><th>submissions</th><th>similarity</th></tr>\n");
+    var rows = new StringBuilder();
     for (Alike pair : alike) {
       Html.add(
-          body,
+          rows,
           "<tr><td>%s; %s</td><td class=\"number\">%.0f %%</td></tr>\n",
           names.html(pair.one()),
           names.html(pair.other()),
           100 * pair.share());
     }
-    body.append("</table>\n");
+    String introduction =
+        "<h2>Similar submissions</h2>\n<p>Review both submissions first: short exercises have few distinct solutions.</p>";
+    body.append(Html.table(introduction, rows, "submissions", "similarity"));
   }
 }

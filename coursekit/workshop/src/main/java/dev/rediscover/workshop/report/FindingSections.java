@@ -5,7 +5,6 @@ import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity.Match;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
 /// there is nothing to check.
 @NullMarked
 final class FindingSections {
+  private static final String ROW = "<tr><td>%s</td><td>%s</td></tr>\n";
+
   private FindingSections() {}
 
   static String list(String heading, List<String> items) {
@@ -28,27 +29,22 @@ final class FindingSections {
   }
 
   static String copies(Map<String, List<Match>> copies, StudentNames names) {
-    if (copies.isEmpty()) {
-      return "";
-    }
-    var html =
-        new StringBuilder(
-            """
-            <h2 id="reference">Similar to the reference solution</h2>
-            <p>The percentage is the share of the reference's code that the submission contains, \
-            ignoring names, comments and layout. No points were deducted. Read the code and talk \
-            to the student first.</p>
-            <table>
-            <tr><th>submission</th><th>exercises</th></tr>
-            """);
-    copies.forEach((submission, matches) ->
-        html.append(
-            row(
-                names.html(submission),
-                matches.stream()
-                    .map(match -> match.exercise() + " (" + Math.round(100 * match.share()) + "%)")
-                    .collect(Collectors.joining(", ")))));
-    return html.append("</table>\n").toString();
+    var rows = new StringBuilder();
+    copies.forEach((submission, matches) -> {
+      String exercises =
+          matches.stream()
+              .map(match -> match.exercise() + " (" + Math.round(100 * match.share()) + "%)")
+              .collect(Collectors.joining(", "));
+      Html.add(rows, ROW, names.html(submission), Html.text(exercises));
+    });
+    String introduction =
+        """
+        <h2 id="reference">Similar to the reference solution</h2>
+        <p>The percentage is the share of the reference's code that the submission contains, \
+        ignoring names, comments and layout. No points were deducted. Read the code and talk \
+        to the student first.</p>\
+        """;
+    return Html.table(introduction, rows, "submission", "exercises");
   }
 
   /// The notes of all learners' pages, each listed once.
@@ -61,17 +57,8 @@ final class FindingSections {
         }
       }
     }
-    if (submissions.isEmpty()) {
-      return "";
-    }
-    var html = new StringBuilder("<h2>Notes</h2>\n<table>\n");
-    html.append("<tr><th>submissions</th><th>note</th></tr>\n");
-    submissions.forEach((note, who) -> html.append(row(names.html(who), note)));
-    return html.append("</table>\n").toString();
-  }
-
-  private static String row(String namesHtml, String text) {
-    return String.format(
-        Locale.ROOT, "<tr><td>%s</td><td>%s</td></tr>\n", namesHtml, Html.text(text));
+    var rows = new StringBuilder();
+    submissions.forEach((note, who) -> Html.add(rows, ROW, names.html(who), Html.text(note)));
+    return Html.table("<h2>Notes</h2>", rows, "submissions", "note");
   }
 }

@@ -75,6 +75,12 @@ final class Html {
     return state.replace(' ', '-');
   }
 
+  /// A table below its introduction, or nothing if it has no rows.
+  static String table(String introduction, CharSequence rows, String... header) {
+    String head = "\n<table>\n<tr><th>" + String.join("</th><th>", header) + "</th></tr>\n";
+    return rows.isEmpty() ? "" : introduction + head + rows + "</table>\n";
+  }
+
   /// Appends formatted markup, in which the caller has escaped every [#text].
   static void add(StringBuilder html, String format, Object... arguments) {
     html.append(String.format(Locale.ROOT, format, arguments));
