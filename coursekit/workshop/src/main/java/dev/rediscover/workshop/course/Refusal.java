@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.course;
 
 import java.nio.file.Path;
+import java.util.Locale;
 
 /// Ends a command that was told what can't be done. Maven shows the reason, and no stack trace.
 public final class Refusal {
@@ -8,6 +9,11 @@ public final class Refusal {
   private static final int EXIT_CODE = 3;
 
   private Refusal() {}
+
+  /// The exception for input that the user must correct.
+  public static IllegalArgumentException of(String format, Object... arguments) {
+    return new IllegalArgumentException(String.format(Locale.ROOT, format, arguments));
+  }
 
   /// Ends this process.
   ///

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.dating;
 
+import dev.rediscover.workshop.submission.SubmissionTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -12,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// Dates a folder or zip by its newest file with graded code.
+/// Dates an exercise in a folder or zip by the newest file with its code.
 ///
 /// @param times the times of those files that have one
 @NullMarked
@@ -20,9 +21,12 @@ public record FileDates(GradedCode code, Map<String, Instant> times) {
   /// How long copying or unpacking a submission may take.
   private static final Duration COPY_TIME = Duration.ofMinutes(1);
 
-  /// The time of the last change to any of these exercises or stages.
-  public SubmissionTime of(Set<String> ids) {
-    List<Fragment> work = code.of(ids);
+  /// The time of the last change to an exercise or stage.
+  ///
+  /// @param core the exercises that are due together. Any other work in a file may be the reason
+  ///     for its time, which is then in doubt.
+  public SubmissionTime of(String id, Set<String> core) {
+    List<Fragment> work = code.of(Set.of(id));
     if (work.isEmpty()) {
       return SubmissionTime.unknown("no graded code differs from the starter");
     }
@@ -36,7 +40,7 @@ public record FileDates(GradedCode code, Map<String, Instant> times) {
     String doubt =
         fileName(newest)
             + (times.containsKey(newest) ? " also has other work" : " came without a time");
-    files.removeAll(filesOf(code.solvedApartFrom(work)));
+    files.removeAll(filesOf(code.solvedApartFrom(core.contains(id) ? code.of(core) : work)));
     return files.stream()
         .filter(times::containsKey)
         .max(Comparator.comparing(time))

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,23 +24,28 @@ import org.jspecify.annotations.NullMarked;
 public final class GradedCode {
   private static final Pattern STRING_OR_WORD =
       Pattern.compile("\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|'\\\\?.'|[\\w$]++");
-  private static final Pattern OVERRIDE = Pattern.compile("@Override\\s[^(@]*?\\s(\\w++)\\s*+\\(");
 
   private final Map<String, String> files;
+  private final Map<String, String> starterFiles;
+  private final SourceFile.Parser parser;
   private final Map<Member, Fragment> starter = new HashMap<>();
   private final Map<String, Set<String>> exercisesByFile = new HashMap<>();
   private final List<Fragment> submitted = new ArrayList<>();
   private final Map<String, Set<String>> wordsByFile = new HashMap<>();
+  private final Map<String, Set<Fragment>> comparable = new HashMap<>();
 
   /// The fragments that a word may refer to.
   private final Map<String, List<Fragment>> byWord = new HashMap<>();
 
   /// @param files the submitted texts by their path under the source root
   /// @param starterFiles the course's texts by the same paths
-  public GradedCode(Map<String, String> files, Map<String, String> starterFiles) {
+  public GradedCode(
+      Map<String, String> files, Map<String, String> starterFiles, SourceFile.Parser parser) {
     this.files = files;
+    this.starterFiles = starterFiles;
+    this.parser = parser;
     starterFiles.forEach((file, text) -> {
-      for (Fragment fragment : Fragment.in(file, text)) {
+      for (Fragment fragment : parser.parse(file, text).fragments()) {
         starter.put(fragment.member(), fragment);
         exercisesByFile.computeIfAbsent(file, _ -> new HashSet<>()).addAll(fragment.placeholders());
       }
@@ -48,28 +54,27 @@ public final class GradedCode {
   }
 
   private void index(String file, String text) {
-    Set<String> overrides =
-        OVERRIDE.matcher(text).results().map(match -> match.group(1)).collect(Collectors.toSet());
-    for (Fragment fragment : Fragment.in(file, text)) {
+    SourceFile source = parser.parse(file, text);
+    for (Fragment fragment : source.fragments()) {
       submitted.add(fragment);
-      wordsByFile.computeIfAbsent(file, _ -> new HashSet<>()).addAll(words(fragment));
       String name = fragment.key().name();
       byWord.computeIfAbsent(name, _ -> new ArrayList<>()).add(fragment);
-      if (overrides.contains(name) || isInitializer(fragment)) {
+      if (source.overrides().contains(name) || isInitializer(fragment)) {
         byWord.computeIfAbsent(fragment.key().type(), _ -> new ArrayList<>()).add(fragment);
       }
     }
   }
 
-  /// The code of these exercises or stages, in a form that is equal for two versions that differ
+  /// The code of an exercise or stage, in a form that is equal for two versions that differ
   /// only in other code, comments, layout or access modifiers.
-  public Set<Fragment> comparable(Set<String> ids) {
-    return of(ids).stream().map(Fragment::withoutAccess).collect(Collectors.toSet());
+  public Set<Fragment> comparable(String id) {
+    return comparable.computeIfAbsent(
+        id, _ -> of(Set.of(id)).stream().map(Fragment::withoutAccess).collect(Collectors.toSet()));
   }
 
   /// Whether an exercise or stage can earn points, because its code is no longer the starter's.
   public boolean isStarted(String id) {
-    if (!of(Set.of(id)).isEmpty()) {
+    if (!comparable(id).isEmpty()) {
       return true;
     }
     // A solution of an earlier release may declare its methods differently.
@@ -77,8 +82,25 @@ public final class GradedCode {
         && submitted.stream().noneMatch(one -> one.placeholders().contains(id));
   }
 
+  /// The code of every file that an exercise's tests can reach, which decides its result.
+  ///
+  /// @param tests the texts of the module's tests by path
+  public Map<String, String> reachable(String id, Map<String, String> tests) {
+    var texts = new HashMap<>(starterFiles);
+    texts.putAll(files);
+    if (!ProjectTrack.isStage(id)) {
+      texts.putAll(tests);
+      Predicate<String> isTest = file -> tests.getOrDefault(file, "").contains('"' + id + '"');
+      texts.keySet().retainAll(usedBy(isTest.or(file -> exercisesIn(file).contains(id)), texts));
+    } else if (ProjectTrack.isSimulated(id)) {
+      texts.keySet().retainAll(filesOfStages(Set.of(id)));
+    }
+    texts.replaceAll((file, text) -> parser.parse(file, text).code());
+    return texts;
+  }
+
   /// The exercises that a file of the starter has.
-  public Set<String> exercisesIn(String file) {
+  private Set<String> exercisesIn(String file) {
     return exercisesByFile.getOrDefault(file, Set.of());
   }
 
@@ -89,7 +111,11 @@ public final class GradedCode {
 
   /// The student's code for these exercises or stages.
   List<Fragment> of(Set<String> ids) {
-    return changed(ids.stream().anyMatch(ProjectTrack::isStage) ? ofStages(ids) : ofExercises(ids));
+    if (ids.stream().noneMatch(ProjectTrack::isStage)) {
+      return changed(ofExercises(ids));
+    }
+    Set<String> graded = filesOfStages(ids);
+    return changed().stream().filter(one -> graded.contains(one.file())).toList();
   }
 
   /// The student's code for all other exercises of the module.
@@ -153,45 +179,45 @@ public final class GradedCode {
 
   /// Stages share one program, so whole files count: `Raft` and what it uses for week 7, the rest
   /// for the other weeks, and both for week 8.
-  private List<Fragment> ofStages(Set<String> stages) {
+  private Set<String> filesOfStages(Set<String> stages) {
     Set<String> java = ServerSources.without(files).keySet();
-    Set<String> raft = usedBy(java.stream().filter(file -> file.endsWith("/Raft.java")).toList());
+    Set<String> raft = usedBy(file -> java.contains(file) && file.endsWith("/Raft.java"), files);
     var graded = new HashSet<String>();
     if (stages.stream()
         .anyMatch(stage -> ProjectTrack.week(stage) == 7 || ProjectTrack.week(stage) == 8)) {
       graded.addAll(raft);
     }
     if (raft.isEmpty() || !stages.stream().allMatch(ProjectTrack::isSimulated)) {
-      graded.addAll(
-          usedBy(
-              files.keySet().stream()
-                  .filter(file -> !raft.contains(file) && !file.endsWith(".md"))
-                  .toList()));
+      graded.addAll(usedBy(file -> !raft.contains(file) && !file.endsWith(".md"), files));
     }
-    return submitted.stream().filter(one -> graded.contains(one.file())).toList();
+    return graded;
   }
 
-  /// These files, and the Java files whose classes they name, directly or not.
-  private Set<String> usedBy(List<String> roots) {
-    Map<String, List<String>> byName =
-        files.keySet().stream()
-            .collect(Collectors.groupingBy(file -> file.substring(file.lastIndexOf('/') + 1)));
-    var found = new HashSet<>(roots);
-    var pending = new ArrayDeque<>(roots);
-    while (!pending.isEmpty()) {
-      for (String word : wordsIn(pending.remove())) {
-        for (String file : byName.getOrDefault(word + ".java", List.of())) {
-          if (found.add(file)) {
-            pending.add(file);
-          }
+  /// The root files, and the Java files whose types they name, directly or not.
+  private Set<String> usedBy(Predicate<String> isRoot, Map<String, String> texts) {
+    var found = new HashSet<String>();
+    var names = new HashSet<String>();
+    for (int before = -1; before < found.size(); ) {
+      before = found.size();
+      texts.forEach((file, text) -> {
+        SourceFile source = parser.parse(file, text);
+        boolean isNamed = file.endsWith(".java") && !Collections.disjoint(names, source.types());
+        if ((isNamed || isRoot.test(file)) && found.add(file)) {
+          names.addAll(source.names());
         }
-      }
+      });
     }
     return found;
   }
 
   private Set<String> wordsIn(String file) {
-    return wordsByFile.getOrDefault(file, Set.of());
+    return wordsByFile.computeIfAbsent(
+        file,
+        _ ->
+            submitted.stream()
+                .filter(one -> one.file().equals(file))
+                .flatMap(one -> words(one).stream())
+                .collect(Collectors.toSet()));
   }
 
   private static boolean isInitializer(Fragment fragment) {

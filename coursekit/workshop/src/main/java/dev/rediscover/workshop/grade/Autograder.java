@@ -13,7 +13,9 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.Settings;
+import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.submission.Submission;
+import dev.rediscover.workshop.submission.SubmissionTime;
 import dev.rediscover.workshop.submission.Upload;
 import dev.rediscover.workshop.submission.Upload.Platform;
 import dev.rediscover.workshop.submission.Upload.Sender;
@@ -21,16 +23,26 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.NullMarked;
 
 /// Grades one submission inside Gradescope's container. [AutograderPackage] builds what it needs.
 @NullMarked
 public final class Autograder {
   private static final String SUBMISSION = "submission";
+
+  /// Reported scores have two decimals.
+  private static final double ROUNDING = 0.005;
+
+  /// @param share what the late penalty leaves of an upload at some time
+  private record Graded(Grades grades, ToDoubleFunction<Instant> share) {}
 
   private Autograder() {}
 
@@ -43,38 +55,60 @@ public final class Autograder {
       return;
     }
     var metadata = GradescopeMetadata.read(home.resolve("submission_metadata.json"));
-    Grades grades = grade(home, home.resolve(SUBMISSION), metadata);
-    Optional<String> failure = grades.failure();
+    Graded graded = grade(home, home.resolve(SUBMISSION), metadata);
+    Optional<String> failure = graded.grades.failure();
     if (failure.isPresent()) {
       System.out.println("not graded: " + failure.get());
       System.exit(1);
     }
     Path report = home.resolve("source/report/learners/" + SUBMISSION + "/gradescope/results.json");
     JsonObject results = JsonParser.parseString(Texts.read(report)).getAsJsonObject();
-    metadata.bestAttempt().ifPresent(best -> keepBetter(results, best, grades.pointsMax()));
+    keepBetter(results, graded, metadata.attempts());
     Texts.write(home.resolve("results/results.json"), results.toString());
   }
 
-  /// Gradescope counts the latest upload, so that upload must carry the best score.
-  private static void keepBetter(JsonObject results, Attempt earlier, double pointsMax) {
-    double own = results.get("score").getAsDouble();
-    double kept = Math.min(earlier.points(), pointsMax);
-    if (kept > own) {
-      String note =
-          String.format(
-              Locale.ROOT,
-              "This upload earns %s points, so you keep the %s points of your upload of %s.",
-              Grades.number(own),
-              Grades.number(kept),
-              earlier.submissionTime());
-      results.addProperty("score", kept);
-      results.addProperty("output", (note + "\n" + results.get("output").getAsString()).strip());
+  /// Gradescope counts the latest upload, so its total must include each exercise's best version.
+  private static void keepBetter(JsonObject results, Graded graded, List<Attempt> attempts) {
+    var notes = new LinkedHashMap<String, String>();
+    double total = 0;
+    for (WeekGrade week : graded.grades.weeks()) {
+      for (ExerciseGrade exercise : week.exercises()) {
+        String id = exercise.exercise();
+        double best = week.weight() * week.points(exercise);
+        for (Attempt attempt : attempts) {
+          double share = graded.share.applyAsDouble(Instant.parse(attempt.submissionTime()));
+          double points =
+              share * Math.min(attempt.points(id), week.weight() * exercise.pointsMax());
+          if (points > best + ROUNDING) {
+            best = points;
+            notes.put(id, kept("Exercise " + id, points, attempt));
+          }
+        }
+        total += best;
+      }
     }
+    // An upload may have been on the other track, or graded under another policy.
+    for (Attempt attempt : attempts) {
+      double points =
+          Math.min(Objects.requireNonNullElse(attempt.score(), 0.0), graded.grades.pointsMax());
+      if (points > total + ROUNDING) {
+        total = points;
+        notes.put("", kept("The total", points, attempt));
+      }
+    }
+    results.addProperty("score", Double.valueOf(Grades.number(total)));
+    results.addProperty(
+        "output", String.join("", notes.values()) + results.get("output").getAsString());
+  }
+
+  private static String kept(String what, double points, Attempt attempt) {
+    String text = "%s keeps its score of %s from your upload of %s.%n";
+    return String.format(Locale.ROOT, text, what, Grades.number(points), attempt.submissionTime());
   }
 
   private static void prepare(Path home) throws IOException {
     Path empty = Files.createTempDirectory(home.resolve("source"), "empty");
-    Grades grades = grade(home, empty, GradescopeMetadata.NONE);
+    Grades grades = grade(home, empty, GradescopeMetadata.NONE).grades;
     TemporaryFiles.delete(empty);
     for (ExerciseGrade exercise : grades.exercises()) {
       if (exercise.state() == State.OUR_FAULT) {
@@ -87,7 +121,7 @@ public final class Autograder {
     }
   }
 
-  private static Grades grade(Path home, Path folder, GradescopeMetadata metadata)
+  private static Graded grade(Path home, Path folder, GradescopeMetadata metadata)
       throws IOException {
     Path source = home.resolve("source");
     var options = new Properties();
@@ -117,6 +151,12 @@ public final class Autograder {
       System.out.println("similar to the reference: " + match.exercise() + " (" + percent + "%)");
     }
     review.findings().leftOut().forEach(file -> System.out.println("left out: " + file));
-    return grades.getFirst();
+    return new Graded(
+        grades.getFirst(),
+        time ->
+            review
+                .lateness()
+                .of(submissions.getFirst(), modules.getFirst(), SubmissionTime.at(time, "upload"))
+                .share());
   }
 }

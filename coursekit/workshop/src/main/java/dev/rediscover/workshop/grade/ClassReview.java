@@ -14,11 +14,11 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity.Match;
-import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.ServerSources;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,35 +64,30 @@ final class ClassReview {
     this.strays = strays;
   }
 
-  /// Reviews one module. The three lists are parallel.
+  /// Reviews one module of a submission.
   void add(
       CourseModule module,
-      StarterTree tree,
-      List<Submission> submissions,
-      List<Sources> sources,
-      List<Outcome> outcomes) {
-    var similarity = new ReferenceSimilarity(module, tree);
-    for (int i = 0; i < submissions.size(); i++) {
-      String name = submissions.get(i).name();
-      Sources own = sources.get(i);
-      Outcome outcome = outcomes.get(i);
-      List<ExerciseGrade> exercises = outcome.grade().exercises();
-      // A copy may have earned its points in a commit that a later one replaced.
-      var matches = new LinkedHashMap<String, Match>();
-      Stream.concat(exercises.stream().map(outcome::filesOf), Stream.of(own.files()))
-          .distinct()
-          .flatMap(files -> similarity.flagged(ServerSources.without(files)).stream())
-          .forEach(match -> matches.putIfAbsent(match.exercise(), match));
-      if (!module.isProject()) {
-        matches.keySet().retainAll(exercises.stream().map(ExerciseGrade::exercise).toList());
-      }
-      matches
-          .values()
-          .forEach(one -> copies.computeIfAbsent(name, _ -> new ArrayList<>()).add(one));
-      exercises.forEach(one -> mistakes.diagnose(module, name, one, outcome.filesOf(one)));
-      counted.computeIfAbsent(module, _ -> new LinkedHashMap<>()).put(name, outcome.files());
-      unused.computeIfAbsent(name, _ -> new ArrayList<>(own.leftOut())).retainAll(own.leftOut());
+      ReferenceSimilarity similarity,
+      String name,
+      Sources own,
+      Outcome outcome) {
+    List<ExerciseGrade> exercises = outcome.grade().exercises();
+    // A copy may have earned its points in a commit that a later one replaced.
+    var matches = new LinkedHashMap<String, Match>();
+    Stream.concat(outcome.files().values().stream(), Stream.of(own.files()))
+        .distinct()
+        .flatMap(files -> similarity.flagged(ServerSources.without(files)).stream())
+        .forEach(match -> matches.putIfAbsent(match.exercise(), match));
+    if (!module.isProject()) {
+      matches.keySet().retainAll(exercises.stream().map(ExerciseGrade::exercise).toList());
     }
+    matches.values().forEach(one -> copies.computeIfAbsent(name, _ -> new ArrayList<>()).add(one));
+    outcome.files().forEach((one, files) -> mistakes.diagnose(module, name, one, files));
+    var best = exercises.stream().max(Comparator.comparingDouble(ExerciseGrade::points));
+    counted
+        .computeIfAbsent(module, _ -> new LinkedHashMap<>())
+        .put(name, best.map(outcome.files()::get).orElse(own.files()));
+    unused.computeIfAbsent(name, _ -> new ArrayList<>(own.leftOut())).retainAll(own.leftOut());
   }
 
   /// Records a test that fails on the reference solution, and returns a line for the console.
@@ -111,15 +106,11 @@ final class ClassReview {
 
   /// Records the submissions for the other track, and returns lines for the console.
   List<String> findOtherTrack(OtherTrack tracks, List<Submission> submissions) {
-    var lines = new ArrayList<String>();
     for (Submission one : submissions) {
-      tracks
-          .describe(one)
-          .ifPresent(text -> {
-            otherTrack.put(one.name(), text);
-            lines.add(one.name() + ": " + text);
-          });
+      tracks.describe(one).ifPresent(text -> otherTrack.put(one.name(), text));
     }
+    var lines = new ArrayList<String>();
+    otherTrack.forEach((name, text) -> lines.add(name + ": " + text));
     if (!lines.isEmpty()) {
       lines.add("To grade both tracks, give the week's number and --track either.");
     }
@@ -130,7 +121,7 @@ final class ClassReview {
     return Optional.ofNullable(otherTrack.get(submission.name()));
   }
 
-  /// The version that counted for a module's core path, by submission.
+  /// The version that counted for the exercise with the most points, by submission.
   Map<String, Map<String, String>> counted(CourseModule module) {
     return counted.getOrDefault(module, Map.of());
   }

@@ -29,12 +29,19 @@ record GradescopeMetadata(
   /// A member of the submitting group. Their own `assignment` reflects an extension.
   record User(@Nullable String email, @Nullable Assignment assignment) {}
 
-  /// An earlier upload. Its files are not available, and its score includes its late penalty.
-  record Attempt(@Nullable String submissionTime, @Nullable Double score) {
-    double points() {
-      return score == null ? 0 : score;
+  /// An earlier upload, whose files are not available. Only its total includes the late penalty.
+  record Attempt(String submissionTime, @Nullable Double score, @Nullable Results results) {
+    double points(String exercise) {
+      return stream(results == null ? null : results.tests())
+          .filter(test -> exercise.equals(test.number()))
+          .mapToDouble(Test::score)
+          .sum();
     }
   }
+
+  record Results(@Nullable List<Test> tests) {}
+
+  record Test(@Nullable String number, double score) {}
 
   /// Reads the file, which exists only while Gradescope grades a submission.
   static GradescopeMetadata read(Path file) {
@@ -55,25 +62,22 @@ record GradescopeMetadata(
   Optional<Instant> due() {
     return Stream.concat(
             Stream.ofNullable(assignment),
-            members().flatMap(user -> Stream.ofNullable(user.assignment())))
+            stream(users).flatMap(user -> Stream.ofNullable(user.assignment())))
         .flatMap(own -> Stream.ofNullable(own.dueDate()))
         .map(time -> OffsetDateTime.parse(time).toInstant())
         .max(Comparator.naturalOrder());
   }
 
-  /// The earlier upload with the highest score.
-  Optional<Attempt> bestAttempt() {
-    return previousSubmissions == null
-        ? Optional.empty()
-        : previousSubmissions.stream().max(Comparator.comparingDouble(Attempt::points));
+  List<Attempt> attempts() {
+    return stream(previousSubmissions).toList();
   }
 
   /// The first member's email address, or an empty string.
   String email() {
-    return members().flatMap(user -> Stream.ofNullable(user.email())).findFirst().orElse("");
+    return stream(users).flatMap(user -> Stream.ofNullable(user.email())).findFirst().orElse("");
   }
 
-  private Stream<User> members() {
-    return users == null ? Stream.empty() : users.stream();
+  private static <T> Stream<T> stream(@Nullable List<T> list) {
+    return list == null ? Stream.empty() : list.stream();
   }
 }

@@ -11,11 +11,13 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.Records.Judged;
 import dev.rediscover.workshop.grade.Records.Tried;
 import dev.rediscover.workshop.grade.VersionGrading.Outcome;
+import dev.rediscover.workshop.grade.VersionGrading.Tester;
 import dev.rediscover.workshop.judge.Court;
 import dev.rediscover.workshop.proof.Workbench;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.similarity.ReferenceSimilarity;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.io.IOException;
@@ -23,23 +25,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Grades the submissions of one module.
 ///
 /// Thread: the grader's main thread; each worker has one submission at a time.
 final class Grading {
-  /// From so many submissions on, it pays to prepare their processes.
+  /// From this many test runs on, it pays to prepare their processes.
   private static final int MANY = 12;
 
   private final CourseModule module;
@@ -54,6 +56,7 @@ final class Grading {
   private final GradedTests tests;
   private final Workbench bench;
   private final String testsPrint;
+  private final AtomicInteger runs = new AtomicInteger();
   private String held = "";
 
   /// @param draws the words that tests draw their numbers from: see [dev.rediscover.lessons.Cohort]
@@ -89,35 +92,22 @@ final class Grading {
   /// Grades them, as many at once as there are workers.
   List<WeekGrade> grade(List<Submission> submissions, ClassReview review, int workers)
       throws IOException {
-    List<Student> students =
-        submissions.stream().map(one -> new Student(one, one.sources(module), review)).toList();
-    Optional<Tried> tried = records.tried(testsPrint);
-    Map<String, String> faults = tried.map(Tried::faults).orElse(Map.of());
-    if (tried.isPresent()) {
-      gradeAll(students, scoring(faults), Optional.empty(), workers);
-    }
-    if (!left(students).isEmpty()) {
-      Files.createDirectories(report);
-      try (var court = court(submissions.getFirst().place().toAbsolutePath().getParent())) {
-        held = court.sandbox().describe();
-        faults = tryOut(court);
-        if (left(students).size() >= MANY) {
-          court.startFaster(records.classList());
-        }
-        progress.begins();
-        try (var runner = new VersionRunner(module, bench.tree(module), tests, court, isCohort)) {
-          gradeAll(left(students), scoring(faults), Optional.of(runner), workers);
-          // One at a time, because the other workers may have caused the failures.
-          for (Student one : left(students)) {
-            String why = one.failure.lines().findFirst().orElse("");
-            progress.says(
-                one.submission.name() + ": grading again, because the grader failed: " + why);
-          }
-          gradeAll(left(students), scoring(faults), Optional.of(runner), 1);
-        }
-      } catch (GraderFailure | UncheckedIOException e) {
-        left(students).forEach(one -> one.failure = GraderFailure.describe(e));
+    List<Student> students = submissions.stream().map(one -> new Student(one, review)).toList();
+    Map<String, String> faults = Map.of();
+    Files.createDirectories(report);
+    try (var runner =
+        new VersionRunner(module, bench.tree(module), tests, () -> open(submissions), isCohort)) {
+      faults = records.tried(testsPrint).orElseGet(() -> tryOut(runner.court())).faults();
+      progress.begins();
+      gradeAll(students, scoring(faults), runner, workers);
+      // One at a time, because the other workers may have caused the failures.
+      for (Student one : left(students)) {
+        String why = one.failure.lines().findFirst().orElse("");
+        progress.says(one.submission.name() + ": grading again, because the grader failed: " + why);
+        one.grade(scoring(faults), runner);
       }
+    } catch (GraderFailure | UncheckedIOException e) {
+      left(students).forEach(one -> one.failure = GraderFailure.describe(e));
     }
     for (Listed test : tests.current()) {
       if (faults.containsKey(test.test())) {
@@ -126,12 +116,12 @@ final class Grading {
     }
     for (Student one : left(students)) {
       WeekGrade failed = scoring(faults).failed(one.sources, one.failure);
-      one.outcome = new Outcome(failed, one.sources.files(), Map.of());
+      one.outcome = new Outcome(failed, Map.of());
     }
-    List<Outcome> outcomes = students.stream().map(one -> one.outcome).toList();
-    List<Sources> sources = students.stream().map(one -> one.sources).toList();
-    review.add(module, bench.tree(module), submissions, sources, outcomes);
-    return outcomes.stream().map(Outcome::grade).toList();
+    var similarity = new ReferenceSimilarity(module, bench.tree(module));
+    students.forEach(
+        one -> review.add(module, similarity, one.submission.name(), one.sources, one.outcome));
+    return students.stream().map(one -> one.outcome.grade()).toList();
   }
 
   private static List<Student> left(List<Student> students) {
@@ -142,7 +132,14 @@ final class Grading {
     return new Scoring(module, settings, advisory, assignment, tests, faults.keySet());
   }
 
-  private Court court(Path submissions) throws IOException {
+  private Court open(List<Submission> submissions) {
+    Court court = court(submissions.getFirst().place().toAbsolutePath().getParent());
+    held = court.sandbox().describe();
+    records.tried(testsPrint).ifPresent(known -> court.remember(known.open(), known.faults()));
+    return court;
+  }
+
+  private Court court(Path submissions) {
     List<Path> hidden = List.of(report, submissions);
     Path classes = bench.testClasses(module);
     return module.isProject()
@@ -156,64 +153,71 @@ final class Grading {
             hidden);
   }
 
-  /// @param runner absent if only the records may be used
-  private void gradeAll(
-      List<Student> students, Scoring scoring, Optional<VersionRunner> runner, int workers) {
+  private static void gradeAll(
+      List<Student> students, Scoring scoring, VersionRunner runner, int workers) {
     try (var threads = Executors.newFixedThreadPool(workers)) {
-      var futures = new ArrayList<Future<?>>();
-      students.forEach(one -> futures.add(threads.submit(() -> one.grade(scoring, runner))));
-      for (Future<?> future : futures) {
-        future.get();
-      }
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the grader failed", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
+      students.stream()
+          .map(one -> CompletableFuture.runAsync(() -> one.grade(scoring, runner), threads))
+          .toList()
+          .forEach(CompletableFuture::join);
     }
   }
 
   /// The state of one submission. It has no outcome until an attempt to grade it succeeds.
   private final class Student {
     private final Submission submission;
-    private final Sources sources;
     private final ClassReview review;
+    private Sources sources = Submission.nothing("");
     private Outcome outcome;
     private String failure = "";
+    private boolean hasRun;
 
-    Student(Submission submission, Sources sources, ClassReview review) {
+    Student(Submission submission, ClassReview review) {
       this.submission = submission;
-      this.sources = sources;
       this.review = review;
     }
 
-    void grade(Scoring scoring, Optional<VersionRunner> runner) {
+    void grade(Scoring scoring, VersionRunner runner) {
       boolean isRetry = !failure.isEmpty();
       try {
-        if (sources.isGraderFailure()) {
-          throw new GraderFailure(sources.problem());
-        }
+        sources = submission.sources(module);
+        var history = new Versions(module, bench.tree(module), sources, scoring.core());
+        Tester tester =
+            (version, ids, position) -> {
+              Judged judged = judged(version, ids, position, scoring, runner);
+              return scoring.grade(version, explained(judged, version), ids);
+            };
         outcome =
-            new VersionGrading(module, bench.tree(module), review.lateness(), scoring.pointsMax())
+            new VersionGrading(history, time -> review.lateness().of(submission, module, time))
                 .grade(
-                    submission,
                     sources,
-                    (version, ids) -> {
-                      Judged judged = judged(version, ids, scoring, runner);
-                      return scoring.grade(
-                          version, explained(judged, version, review.otherTrack(submission)), ids);
-                    });
+                    Set.copyOf(tests.exercises()),
+                    tester,
+                    settings.limits().totalSeconds());
       } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-        // Without a runner, this is usually a missing record. The next attempt has one.
-        failure = runner.isPresent() ? GraderFailure.describe(e) : "";
+        failure = GraderFailure.describe(e);
       }
       if (isRetry || outcome != null) {
-        progress.done(submission.name(), runner.isEmpty());
+        progress.done(submission.name(), !hasRun);
       }
     }
 
+    /// Adds an extension, and that the work is on the other track, which says more than that the
+    /// sources are missing.
+    private Judged explained(Judged judged, Sources version) {
+      Optional<String> track = review.otherTrack(submission);
+      if (version.files().isEmpty() && version.problem().isEmpty()) {
+        return new Judged(
+            judged.print(), judged.results(), track.orElse(judged.problem()), judged.notes());
+      }
+      var notes = new ArrayList<>(judged.notes());
+      track.ifPresent(notes::add);
+      review.lateness().note(submission, module).ifPresent(notes::add);
+      return new Judged(judged.print(), judged.results(), judged.problem(), notes, judged.broken());
+    }
+
     private Judged judged(
-        Sources version, Set<String> ids, Scoring scoring, Optional<VersionRunner> runner) {
+        Sources version, Set<String> ids, String position, Scoring scoring, VersionRunner runner) {
       String whole = Records.print(testsPrint, version.files(), version.problem());
       String print =
           ids.containsAll(tests.exercises()) ? whole : Records.print(whole, new TreeSet<>(ids));
@@ -223,7 +227,14 @@ final class Grading {
           .filter(known -> covers(known, needed))
           .findFirst()
           .orElseGet(() -> {
-            Judged judged = runner.orElseThrow().run(version, ids, print);
+            hasRun = true;
+            if (!position.isEmpty()) {
+              progress.step(submission.name() + ": testing earlier version " + position);
+            }
+            if (runs.incrementAndGet() == MANY) {
+              runner.court().startFaster(records.classList());
+            }
+            Judged judged = runner.run(version, ids, print);
             records.keep(submission.name(), judged);
             return judged;
           });
@@ -234,19 +245,6 @@ final class Grading {
   private static boolean covers(Judged known, List<String> needed) {
     return !known.problem().isEmpty()
         || known.results().stream().map(TestResult::test).toList().containsAll(needed);
-  }
-
-  /// Adds that the work is on the other track, which says more than that the sources are missing.
-  private static Judged explained(Judged judged, Sources sources, Optional<String> otherTrack) {
-    if (otherTrack.isEmpty()) {
-      return judged;
-    }
-    if (sources.files().isEmpty() && sources.problem().isEmpty()) {
-      return new Judged(judged.print(), judged.results(), otherTrack.get(), judged.notes());
-    }
-    var notes = new ArrayList<>(judged.notes());
-    notes.add(otherTrack.get());
-    return new Judged(judged.print(), judged.results(), judged.problem(), notes, judged.broken());
   }
 
   private String testsPrint() {
@@ -264,30 +262,19 @@ final class Grading {
     return Records.print(texts, settings.limits(), draws);
   }
 
-  private Map<String, String> tryOut(Court court) {
-    var known = records.tried(testsPrint);
-    if (known.isPresent()) {
-      court.remember(known.get().open(), known.get().faults());
-      return known.get().faults();
-    }
+  private Tried tryOut(Court court) {
     progress.says(module.name() + ": running its tests on the reference solution");
     Map<String, String> faults = GraderFailure.retryOnce(() -> court.tryOut(records.classList()));
-    records.keep(new Tried(testsPrint, court.openTests(), faults));
-    return faults;
+    var tried = new Tried(testsPrint, court.openTests(), faults);
+    records.keep(tried);
+    return tried;
   }
 
   /// Puts the modules of each submission together.
   static List<Grades> together(List<Submission> submissions, List<List<WeekGrade>> weeks) {
-    Map<String, List<WeekGrade>> bySubmission = new LinkedHashMap<>();
-    for (int i = 0; i < submissions.size(); i++) {
-      var own =
-          bySubmission.computeIfAbsent(submissions.get(i).name(), unused -> new ArrayList<>());
-      for (List<WeekGrade> week : weeks) {
-        own.add(week.get(i));
-      }
-    }
-    return bySubmission.entrySet().stream()
-        .map(entry -> new Grades(entry.getKey(), List.copyOf(entry.getValue())))
+    return IntStream.range(0, submissions.size())
+        .mapToObj(i ->
+            new Grades(submissions.get(i).name(), weeks.stream().map(week -> week.get(i)).toList()))
         .toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
@@ -51,7 +52,12 @@ final class OtherTrack {
   static boolean hasWork(Submission submission, CourseModule module) {
     Map<String, Path> starter = ModuleSources.of(module.home()).files();
     Set<String> shared = SharedRaft.givenSources(module.root()).keySet();
-    Submission.Sources sources = submission.sources(module);
+    Submission.Sources sources;
+    try {
+      sources = submission.sources(module);
+    } catch (GraderFailure unreadable) {
+      return true;
+    }
     return !sources.problem().isEmpty()
         || sources.files().entrySet().stream()
             .filter(file -> !shared.contains(file.getKey()))

@@ -41,17 +41,16 @@ final class Progress {
     known += wasKnown ? 1 : 0;
     int full = WIDTH * done / all;
     String bar = "#".repeat(full) + "-".repeat(WIDTH - full);
-    String line =
-        String.format(Locale.ROOT, "[%s] %d of %d  %s%s", bar, done, all, left(), shown(name));
-    if (isTerminal) {
-      out.print("\r" + line + " ".repeat(Math.max(0, 78 - line.length())));
-      if (done == all) {
-        out.println();
-      }
+    step(String.format(Locale.ROOT, "[%s] %d of %d  %s%s", bar, done, all, left(), shown(name)));
+  }
+
+  /// Shows a line that the next one replaces on a terminal.
+  synchronized void step(String line) {
+    if (isTerminal && done < all) {
+      out.printf(Locale.ROOT, "\r%-78.78s", line).flush();
     } else {
-      out.println(line);
+      says(line);
     }
-    out.flush();
   }
 
   private static String shown(String name) {

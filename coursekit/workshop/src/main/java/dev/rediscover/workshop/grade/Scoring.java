@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
@@ -10,7 +11,6 @@ import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,11 +29,13 @@ record Scoring(
     GradedTests tests,
     Set<String> excluded) {
 
-  /// The points that each graded exercise can earn.
-  Map<String, Double> pointsMax() {
-    var points = new LinkedHashMap<String, Double>();
-    tests.exercises().forEach(id -> points.put(id, counting(id).isEmpty() ? 0 : points(id)));
-    return points;
+  /// The graded exercises of the core path that can earn points.
+  Set<String> core() {
+    var syllabus = new Syllabus(module.home(), assignment.rules().points());
+    return tests.exercises().stream()
+        .filter(id -> !counting(id).isEmpty() && points(id) > 0)
+        .filter(id -> module.firstWeek() == 0 || !syllabus.isOptional(id))
+        .collect(Collectors.toSet());
   }
 
   /// The names of an exercise's tests that are not excluded.

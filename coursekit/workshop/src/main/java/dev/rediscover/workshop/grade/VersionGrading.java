@@ -1,172 +1,185 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.Syllabus;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
-import dev.rediscover.workshop.dating.GradedCode;
-import dev.rediscover.workshop.grade.BestVersion.Choice;
 import dev.rediscover.workshop.grade.Versions.Version;
-import dev.rediscover.workshop.roster.Lateness;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.WeekGrade;
-import dev.rediscover.workshop.starter.StarterTree;
-import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
+import dev.rediscover.workshop.submission.SubmissionTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Grades one module of a submission by its best versions: one for the core path as a whole, and
-/// one for each optional exercise, so that finishing it late costs only its own points.
+/// Grades one module of a submission: each exercise earns the points of its best version, less that
+/// version's penalty. A further version can therefore never lower a grade.
 @NullMarked
 final class VersionGrading {
-  /// @param files the version that counted for the core path
-  /// @param byExercise the version that counted for each exercise
-  record Outcome(
-      WeekGrade grade, Map<String, String> files, Map<String, Map<String, String>> byExercise) {
-    Map<String, String> filesOf(ExerciseGrade exercise) {
-      return byExercise.getOrDefault(exercise.exercise(), files);
+  /// Grades some exercises of one version, without a penalty.
+  interface Tester {
+    /// @param position such as `3 of 40` for an earlier version, and empty for the latest
+    WeekGrade grade(Sources version, Set<String> exercises, String position);
+  }
+
+  /// @param files the version that counted for each exercise
+  record Outcome(WeekGrade grade, Map<ExerciseGrade, Map<String, String>> files) {}
+
+  private record Choice(
+      Version version, ExerciseGrade grade, LatePenalty penalty, List<String> notes) {
+    /// Rounding keeps 70% of 10 points equal to 7.
+    boolean losesTo(double points, LatePenalty other) {
+      long gain = Math.round(1e6 * (points * other.share() - grade.points() * penalty.share()));
+      return gain > 0 || (gain == 0 && points > 0 && LATENESS.compare(other, penalty) < 0);
     }
   }
 
-  /// Runs each version once.
+  /// Everything that an exercise's points depend on.
+  private record Attempt(String exercise, Map<String, String> code, double daysLate) {}
+
+  private static final Comparator<LatePenalty> LATENESS =
+      Comparator.comparingDouble(LatePenalty::days).thenComparing(one -> !one.doubt().isEmpty());
+
+  private final Versions history;
+  private final Function<SubmissionTime, LatePenalty> policy;
+  private final Map<String, Choice> best = new LinkedHashMap<>();
+  private final Set<Attempt> failed = new HashSet<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  VersionGrading(Versions history, Function<SubmissionTime, LatePenalty> policy) {
+    this.history = history;
+    var known = new HashMap<SubmissionTime, LatePenalty>();
+    this.policy = time -> known.computeIfAbsent(time, policy);
+  }
+
+  /// Tests all of the latest version, and then those exercises of each earlier one that could gain.
   ///
-  /// @param grader grades some exercises of these sources, without a penalty
-  private record Tests(
-      Sources submitted,
-      Set<String> all,
-      BiFunction<Sources, Set<String>, WeekGrade> grader,
-      Map<Map<String, String>, WeekGrade> known)
-      implements BestVersion.Tester {
-    WeekGrade grade(Version version) {
-      return known.computeIfAbsent(version.files(), _ -> grader.apply(sources(version), all));
-    }
-
-    @Override
-    public Map<String, Double> points(Version version) {
-      return pointsOf(grade(version));
-    }
-
-    @Override
-    public Map<String, Double> points(Version version, Set<String> exercises) {
-      return known.containsKey(version.files()) || exercises.equals(all)
-          ? points(version)
-          : pointsOf(grader.apply(sources(version), exercises));
-    }
-
-    private Sources sources(Version version) {
-      if (version.files().equals(submitted.files())) {
-        return submitted;
+  /// @param seconds how long the earlier versions may take together
+  Outcome grade(Sources submitted, Set<String> exercises, Tester tester, double seconds) {
+    var versions = new ArrayList<>(history.newestFirst());
+    // Full marks in a punctual version leave nothing to gain in the late ones.
+    ToDoubleFunction<Version> days =
+        one -> exercises.stream().map(one.time()).map(policy).mapToDouble(LatePenalty::days).sum();
+    versions.subList(1, versions.size()).sort(Comparator.comparingDouble(days));
+    WeekGrade latest = tester.grade(submitted, exercises, "");
+    keepBetter(versions.getFirst(), latest);
+    long start = System.nanoTime();
+    for (int i = 1; i < versions.size(); i++) {
+      Version version = versions.get(i);
+      var open = new TreeSet<String>();
+      best.values().stream()
+          .filter(one -> mayLoseTo(one, version))
+          .forEach(one -> open.add(one.grade.exercise()));
+      if (open.isEmpty()) {
+        continue;
       }
-      var notes = new ArrayList<>(submitted.notes());
-      if (!submitted.problem().isEmpty()) {
-        notes.add("The latest version could not be graded: " + submitted.problem());
+      if (System.nanoTime() - start >= seconds * 1e9) {
+        warnings.add(
+            "review the grade of "
+                + latest.week()
+                + ", which may be too low: its versions exceeded total-seconds, with "
+                + (versions.size() - i)
+                + " left. Grade again to continue with them");
+        break;
       }
-      return new Sources(version.files(), submitted.handedIn(), submitted.origin(), "", notes);
+      var sources = new Sources(version.files(), submitted.origin(), List.of());
+      keepBetter(version, tester.grade(sources, open, i + " of " + (versions.size() - 1)));
     }
+    return outcome(latest);
+  }
 
-    private static Map<String, Double> pointsOf(WeekGrade grade) {
-      return grade.exercises().stream()
-          .collect(Collectors.toMap(ExerciseGrade::exercise, ExerciseGrade::points));
+  /// The first condition keeps the history of punctual full marks from being parsed.
+  private boolean mayLoseTo(Choice choice, Version version) {
+    String id = choice.grade.exercise();
+    return choice.losesTo(choice.grade.pointsMax(), LatePenalty.NONE)
+        && history.code(version.files()).isStarted(id)
+        && choice.losesTo(choice.grade.pointsMax(), penalty(version, id))
+        && !failed.contains(attempt(version, id));
+  }
+
+  private void keepBetter(Version version, WeekGrade run) {
+    for (ExerciseGrade grade : run.exercises()) {
+      String id = grade.exercise();
+      var choice = new Choice(version, grade, penalty(version, id), run.notes());
+      best.merge(
+          id, choice, (old, _) -> old.losesTo(grade.points(), choice.penalty) ? choice : old);
+      // Another exercise may have used up the time, or made the grader refuse the whole version.
+      boolean hasRun =
+          run.problem().isEmpty() && grade.results().stream().anyMatch(test -> test.runs() > 0);
+      if (hasRun && grade.points() < grade.pointsMax()) {
+        failed.add(attempt(version, id));
+      }
     }
   }
 
-  private final CourseModule module;
-  private final StarterTree tree;
-  private final Lateness lateness;
-  private final Map<String, Double> pointsMax;
-  private final Set<String> core;
-
-  /// @param pointsMax the points of each graded exercise
-  VersionGrading(
-      CourseModule module, StarterTree tree, Lateness lateness, Map<String, Double> pointsMax) {
-    this.module = module;
-    this.tree = tree;
-    this.lateness = lateness;
-    this.pointsMax = pointsMax;
-    var syllabus = new Syllabus(module.home(), PointLists.forGrading(module.root()));
-    core =
-        pointsMax.entrySet().stream()
-            .filter(one -> one.getValue() > 0)
-            .map(Map.Entry::getKey)
-            .filter(id -> module.firstWeek() == 0 || !syllabus.isOptional(id))
-            .collect(Collectors.toSet());
+  private Attempt attempt(Version version, String id) {
+    return new Attempt(id, history.reachable(id, version), penalty(version, id).days());
   }
 
-  /// Throws a `GraderFailure` if git or the tests cannot run.
-  ///
-  /// @param grader grades some exercises of one version, without a penalty
-  Outcome grade(
-      Submission submission, Sources sources, BiFunction<Sources, Set<String>, WeekGrade> grader) {
-    var history = new Versions(module, tree, sources);
-    List<Version> versions = history.all();
-    var tests = new Tests(sources, pointsMax.keySet(), grader, new HashMap<>());
-    var search =
-        new BestVersion(versions, pointsMax, time -> lateness.of(submission, module, time), tests);
-    Choice main = search.of(core).orElseGet(() -> search.latest(core));
-    WeekGrade grade = tests.grade(main.version());
+  /// A version is only as late as the first one with the same code for this exercise, which may
+  /// have failed only because of another exercise.
+  private LatePenalty penalty(Version version, String id) {
+    Function<Version, LatePenalty> own = one -> policy.apply(one.time().apply(id));
+    return own.apply(
+        Stream.concat(Stream.of(version), history.newestFirst().stream())
+            .filter(Version::isDated)
+            .sorted(Comparator.comparing(own, LATENESS))
+            .filter(history.withCodeOf(id, version.files()))
+            .findFirst()
+            .orElse(version));
+  }
 
-    var exercises = new ArrayList<ExerciseGrade>();
+  private Outcome outcome(WeekGrade latest) {
+    List<ExerciseGrade> grades = best.values().stream().map(Choice::grade).toList();
+    boolean hasPoints = grades.stream().anyMatch(one -> one.points() > 0);
+    var notes = new LinkedHashSet<>(latest.notes());
+    if (hasPoints && !latest.problem().isEmpty()) {
+      notes.add("The latest version could not be graded: " + latest.problem());
+    }
     var penalties = new LinkedHashMap<String, LatePenalty>();
-    var files = new HashMap<String, Map<String, String>>();
-    var doubts = new LinkedHashSet<String>();
-    for (ExerciseGrade inMain : grade.exercises()) {
-      String id = inMain.exercise();
-      Choice own = core.contains(id) ? main : search.of(Set.of(id)).orElse(main);
-      ExerciseGrade exercise = tests.grade(own.version()).exercises().get(exercises.size());
-      exercises.add(exercise);
-      files.put(id, own.version().files());
-      if (exercise.points() > 0) {
-        doubts.add(own.penalty().doubt());
-        if (!own.version().equals(main.version())
-            || own.penalty().days() != main.penalty().days()) {
-          penalties.put(id, shown(own.penalty(), versions));
-        }
+    var files = new LinkedHashMap<ExerciseGrade, Map<String, String>>();
+    best.forEach((id, choice) -> {
+      files.put(choice.grade, choice.version.files());
+      notes.addAll(choice.notes);
+      // A late attempt that failed does not make a student with punctual points late.
+      if (hasPoints ? choice.grade.points() > 0 : !choice.version.files().isEmpty()) {
+        penalties.put(id, shown(choice.penalty));
       }
-    }
-    doubts.remove("");
+    });
     List<String> unmerged =
-        history.unmerged().entrySet().stream()
-            .filter(branch -> hasMissingWork(branch.getValue(), exercises, versions))
-            .map(Map.Entry::getKey)
-            .toList();
-    var notes = new ArrayList<>(grade.notes());
-    LatePenalty penalty = Penalties.NONE.core();
-    if (!main.version().files().isEmpty()) {
-      lateness.note(submission, module).ifPresent(notes::add);
-      penalty = shown(main.penalty(), versions);
+        history.unmerged(
+            grades.stream()
+                .filter(one -> one.points() < one.pointsMax())
+                .map(ExerciseGrade::exercise)
+                .toList());
+    if (!unmerged.isEmpty()) {
+      warnings.add(
+          "graded code of "
+              + latest.week()
+              + " earns nothing, because its branch is not merged: "
+              + String.join(", ", unmerged));
     }
-    var late = new Penalties(penalty, penalties, List.copyOf(doubts), unmerged);
+    String problem = hasPoints ? "" : latest.problem();
+    var late = new Penalties(penalties, warnings);
     return new Outcome(
-        new WeekGrade(grade.week(), grade.weight(), exercises, grade.problem(), notes, late),
-        main.version().files(),
+        new WeekGrade(latest.week(), latest.weight(), grades, problem, List.copyOf(notes), late),
         files);
   }
 
   /// The time of a punctual version is of interest only if there are others.
-  private static LatePenalty shown(LatePenalty penalty, List<Version> versions) {
-    return penalty.days() > 0 || versions.size() > 1
+  private LatePenalty shown(LatePenalty penalty) {
+    return penalty.days() > 0 || history.newestFirst().size() > 1
         ? penalty
         : new LatePenalty(penalty.time(), 0, 1, "", penalty.doubt());
-  }
-
-  /// Whether a branch has code for an unfinished exercise that no graded version has.
-  private static boolean hasMissingWork(
-      GradedCode branch, List<ExerciseGrade> exercises, List<Version> versions) {
-    return exercises.stream()
-        .filter(one -> one.points() < one.pointsMax() && branch.isStarted(one.exercise()))
-        .map(one -> Set.of(one.exercise()))
-        .anyMatch(id ->
-            versions.stream()
-                .noneMatch(one -> one.code().comparable(id).equals(branch.comparable(id))));
   }
 }

@@ -13,6 +13,7 @@ import dev.rediscover.workshop.submission.ProjectIntake;
 import dev.rediscover.workshop.submission.ServerSources;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.Workpiece;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,9 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Compiles one version of a submission and runs its tests.
 ///
@@ -30,19 +33,28 @@ final class VersionRunner implements AutoCloseable {
   private final CourseModule module;
   private final StarterTree tree;
   private final GradedTests tests;
-  private final Court court;
-  private final Kit kit;
+  private final Supplier<Court> opener;
   private final boolean isCohort;
   private final Queue<Compiler> compilers = new ConcurrentLinkedQueue<>();
+  private @Nullable Court court;
 
   VersionRunner(
-      CourseModule module, StarterTree tree, GradedTests tests, Court court, boolean isCohort) {
+      CourseModule module,
+      StarterTree tree,
+      GradedTests tests,
+      Supplier<Court> opener,
+      boolean isCohort) {
     this.module = module;
     this.tree = tree;
     this.tests = tests;
-    this.court = court;
+    this.opener = opener;
     this.isCohort = isCohort;
-    kit = court.kit();
+  }
+
+  /// Opens the court on first use, because a run that finds all its [Records] needs none.
+  synchronized Court court() {
+    court = Objects.requireNonNullElseGet(court, opener);
+    return court;
   }
 
   /// Runs the tests of these exercises.
@@ -68,13 +80,14 @@ final class VersionRunner implements AutoCloseable {
         .forEach(omitted::add);
     ServerSources server = ServerSources.in(sources.files());
     if (!server.files().isEmpty()) {
-      return StageGrading.judge(court, piece, server, exercises, omitted, print);
+      return StageGrading.judge(court(), piece, server, exercises, omitted, print);
     }
-    Map<String, TestResult> results = court.judge(piece.classes(), piece.server(), omitted);
+    Map<String, TestResult> results = court().judge(piece.classes(), piece.server(), omitted);
     return new Judged(print, List.copyOf(results.values()), "", piece.notes(), piece.broken());
   }
 
   private Workpiece compile(Map<String, String> files) {
+    Kit kit = court().kit();
     Compiler compiler =
         Objects.requireNonNullElseGet(compilers.poll(), () -> new Compiler(kit.compileClasspath()));
     try {
@@ -90,7 +103,10 @@ final class VersionRunner implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() throws IOException {
     compilers.forEach(Compiler::close);
+    if (court != null) {
+      court.close();
+    }
   }
 }

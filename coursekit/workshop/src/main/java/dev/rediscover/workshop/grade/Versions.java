@@ -6,22 +6,24 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GitObjects.Unreadable;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.dating.FileDates;
+import dev.rediscover.workshop.dating.Fragment;
 import dev.rediscover.workshop.dating.GradedCode;
-import dev.rediscover.workshop.dating.SubmissionTime;
+import dev.rediscover.workshop.dating.SourceFile;
 import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.CloneHistory;
 import dev.rediscover.workshop.submission.CloneHistory.Commit;
 import dev.rediscover.workshop.submission.Origin;
 import dev.rediscover.workshop.submission.Submission.Sources;
+import dev.rediscover.workshop.submission.SubmissionTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// The versions of one module that a submission contains: its commits or earlier attempts, and the
@@ -29,71 +31,91 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Versions {
   /// @param files texts as in [Sources#files]
-  /// @param time when some exercises were submitted in this version
+  /// @param time when an exercise was submitted in this version
   /// @param isDated false for the files of a clone, whose time only a commit can give
   record Version(
-      Map<String, String> files,
-      GradedCode code,
-      Function<Set<String>, SubmissionTime> time,
-      boolean isDated) {}
+      Map<String, String> files, Function<String, SubmissionTime> time, boolean isDated) {}
 
   private final CourseModule module;
   private final StarterTree tree;
+  private final Map<String, String> tests;
   private final List<Version> all = new ArrayList<>();
-  private final Map<String, GradedCode> unmerged = new TreeMap<>();
+  private final Map<String, Map<String, String>> unmerged = new TreeMap<>();
+  private final SourceFile.Parser parser = new SourceFile.Parser();
 
   /// Most commits leave a module as it was.
   private final Map<Map<String, String>, GradedCode> parsed = new HashMap<>();
 
   /// Reads the history, and throws a `GraderFailure` if git cannot run.
-  Versions(CourseModule module, StarterTree tree, Sources submitted) {
+  ///
+  /// @param core see [FileDates#of]
+  Versions(CourseModule module, StarterTree tree, Sources submitted, Set<String> core) {
     this.module = module;
     this.tree = tree;
-    submitted.earlier().stream().sorted(Comparator.comparing(Sources::handedIn)).forEach(this::add);
-    add(submitted);
+    tests = Texts.read(module.testSources());
+    submitted.earlier().forEach(attempt -> add(attempt, core));
+    add(submitted, core);
   }
 
-  /// Oldest first, so the last one is the files that were handed in.
-  List<Version> all() {
-    return all;
+  /// The first one is the files that were handed in.
+  List<Version> newestFirst() {
+    return all.reversed();
   }
 
-  /// The code of each branch that the submitted commit does not contain.
-  Map<String, GradedCode> unmerged() {
-    return unmerged;
+  /// The unmerged branches that have code for one of these exercises which no version has.
+  List<String> unmerged(List<String> ids) {
+    return unmerged.entrySet().stream()
+        .filter(branch -> ids.stream().anyMatch(id -> isMissing(id, branch.getValue())))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
-  private void add(Sources sources) {
-    GradedCode code = code(sources.files());
-    Function<Set<String>, SubmissionTime> time =
-        switch (sources.origin()) {
-          case Origin.Clone(Path git) -> always(addCommits(git));
-          case Origin.Uploaded(var upload) -> always(SubmissionTime.at(upload, "upload"));
-          case Origin.FileTimes(var times) -> new FileDates(code, times)::of;
-        };
-    all.add(new Version(sources.files(), code, time, !(sources.origin() instanceof Origin.Clone)));
+  private boolean isMissing(String id, Map<String, String> files) {
+    return code(files).isStarted(id) && all.stream().noneMatch(withCodeOf(id, files));
   }
 
-  /// Returns the time of work that none of the commits has.
-  private SubmissionTime addCommits(Path git) {
-    try {
-      CloneHistory history = CloneHistory.read(git, module);
-      for (Commit commit : history.commits()) {
-        var time = always(SubmissionTime.of(commit));
-        all.add(new Version(commit.files(), code(commit.files()), time, true));
+  /// Selects the versions in which an exercise has the same code as in these files.
+  Predicate<Version> withCodeOf(String id, Map<String, String> files) {
+    Set<Fragment> own = code(files).comparable(id);
+    return other ->
+        other.files.equals(files)
+            || (!own.isEmpty() && own.equals(code(other.files).comparable(id)));
+  }
+
+  Map<String, String> reachable(String id, Version version) {
+    return code(version.files).reachable(id, tests);
+  }
+
+  private void add(Sources sources, Set<String> core) {
+    Map<String, String> files = sources.files();
+    switch (sources.origin()) {
+      case Origin.Clone(Path git) -> {
+        SubmissionTime time = SubmissionTime.unknown(addCommits(git));
+        all.add(new Version(files, _ -> time, false));
       }
-      history.unmerged().forEach((branch, files) -> unmerged.put(branch, code(files)));
-      return SubmissionTime.unknown("graded code is not committed");
-    } catch (Unreadable e) {
-      return SubmissionTime.unknown(String.valueOf(e.getMessage()));
+      case Origin.Uploaded(var time) ->
+          all.add(new Version(files, _ -> SubmissionTime.at(time, "upload"), true));
+      case Origin.FileTimes(var times) ->
+          all.add(new Version(files, id -> new FileDates(code(files), times).of(id, core), true));
     }
   }
 
-  private static Function<Set<String>, SubmissionTime> always(SubmissionTime time) {
-    return _ -> time;
+  /// Returns why work that none of the commits has is undated.
+  private String addCommits(Path git) {
+    try {
+      CloneHistory history = CloneHistory.read(git, module);
+      for (Commit commit : history.commits()) {
+        all.add(new Version(commit.files(), _ -> commit.time(), true));
+      }
+      unmerged.putAll(history.unmerged());
+      return "graded code is not committed";
+    } catch (Unreadable e) {
+      return String.valueOf(e.getMessage());
+    }
   }
 
-  private GradedCode code(Map<String, String> files) {
+  /// Parses a version when it is first needed.
+  GradedCode code(Map<String, String> files) {
     return parsed.computeIfAbsent(files, this::parse);
   }
 
@@ -101,10 +123,10 @@ final class Versions {
   private GradedCode parse(Map<String, String> files) {
     if (!module.isProject()) {
       var retired = new RetiredGrading(module, files);
-      return new GradedCode(retired.submitted(), retired.addTo(tree).starterTexts());
+      return new GradedCode(retired.submitted(), retired.addTo(tree).starterTexts(), parser);
     }
     var own = new TreeMap<>(files);
     own.keySet().removeAll(SharedRaft.givenSources(module.root()).keySet());
-    return new GradedCode(own, Texts.read(ModuleSources.of(module.home()).files()));
+    return new GradedCode(own, Texts.read(ModuleSources.of(module.home()).files()), parser);
   }
 }

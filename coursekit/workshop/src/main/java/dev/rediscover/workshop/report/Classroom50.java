@@ -3,6 +3,7 @@ package dev.rediscover.workshop.report;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
 import java.time.Instant;
@@ -26,7 +27,8 @@ final class Classroom50 {
         variables.containsKey("SUBMISSION_TAG") ? variables : Map.of();
     Instant time =
         grades.weeks().stream()
-            .map(week -> week.late().core().time())
+            .flatMap(week -> week.late().byExercise().values().stream())
+            .map(LatePenalty::time)
             .max(Instant::compareTo)
             .orElse(Instant.EPOCH)
             .truncatedTo(ChronoUnit.SECONDS);

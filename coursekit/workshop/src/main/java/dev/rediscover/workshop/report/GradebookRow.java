@@ -71,22 +71,16 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
   List<String> doubts() {
     var reasons = new ArrayList<String>();
     for (WeekGrade week : grades.weeks()) {
-      if (!week.late().doubts().isEmpty()) {
+      if (!week.doubts().isEmpty()) {
         reasons.add(
             "the submission time of "
                 + week.week()
                 + " is unknown, so "
                 + (week.daysLate() > 0 ? "only the certain late days count" : "it has no penalty")
                 + ": "
-                + String.join("; ", week.late().doubts()));
+                + String.join("; ", week.doubts()));
       }
-      if (!week.late().unmerged().isEmpty()) {
-        reasons.add(
-            "graded code of "
-                + week.week()
-                + " earns nothing, because its branch is not merged: "
-                + String.join(", ", week.late().unmerged()));
-      }
+      reasons.addAll(week.late().warnings());
     }
     return List.copyOf(reasons);
   }

@@ -60,7 +60,7 @@ final class LearnerPage {
           Html.text(exercise.exercise()),
           Html.style(exercise.state().word()),
           exercise.state().word(),
-          Grades.number(exercise.points()),
+          Grades.number(week.points(exercise)),
           Grades.number(exercise.pointsMax()),
           exercise.passed(),
           exercise.results().size());

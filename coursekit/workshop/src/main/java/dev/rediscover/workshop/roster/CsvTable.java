@@ -1,13 +1,13 @@
 package dev.rediscover.workshop.roster;
 
 import dev.rediscover.lessons.TextDecoder;
+import dev.rediscover.workshop.course.Refusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.csv.CSVFormat;
@@ -146,12 +146,10 @@ record CsvTable(List<String> header, List<Row> rows) {
           continue;
         }
         if (i >= columns.size()) {
-          throw new IllegalArgumentException(
-              String.format(
-                  Locale.ROOT,
-                  "line %d has more cells than the header; put quotes around a cell"
-                      + " with a delimiter",
-                  line.number()));
+          throw Refusal.of(
+              "line %d has more cells than the header; put quotes around a cell"
+                  + " with a delimiter",
+              line.number());
         }
         Column column = columns.get(i).orElse(null);
         String earlier = column == null ? null : cells.putIfAbsent(column, cell);
@@ -159,13 +157,9 @@ record CsvTable(List<String> header, List<Row> rows) {
             && column.affectsLateness()
             && earlier != null
             && !earlier.equals(cell)) {
-          throw new IllegalArgumentException(
-              String.format(
-                  Locale.ROOT,
-                  "line %d: the columns \"%s\" and \"%s\" mean the same, but differ; keep one",
-                  line.number(),
-                  header.get(columns.indexOf(columns.get(i))),
-                  header.get(i)));
+          throw Refusal.of(
+              "line %d: the columns \"%s\" and \"%s\" mean the same, but differ; keep one",
+              line.number(), header.get(columns.indexOf(columns.get(i))), header.get(i));
         }
       }
       if (!cells.isEmpty() && !line.cells().equals(header)) {

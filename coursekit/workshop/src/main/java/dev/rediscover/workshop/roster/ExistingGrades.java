@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.roster;
 
+import dev.rediscover.workshop.course.Refusal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,11 +52,9 @@ public final class ExistingGrades {
     String header = "(?iu)" + quoted + "(" + COLUMN_ID + ")?|Assignment: " + quoted + " \\(Real\\)";
     List<String> found = roster.header().stream().filter(cell -> cell.matches(header)).toList();
     if (found.size() > 1) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "the roster has the columns \"%s\"; set assignment: to the whole header of one",
-              String.join("\" and \"", found)));
+      throw Refusal.of(
+          "the roster has the columns \"%s\"; set assignment: to the whole header of one",
+          String.join("\" and \"", found));
     }
     this.column = found.stream().findFirst();
   }

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.roster;
 
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.roster.CsvTable.Row;
 import dev.rediscover.workshop.score.Settings;
 import java.nio.file.Path;
@@ -131,16 +132,12 @@ public final class Extensions {
     }
     List<Student> found = find(named, roster);
     if (found.size() > 1) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "\"%s\" matches %s; identify one of them by ID",
-              named.describe(),
-              Roster.describe(found)));
+      throw Refusal.of(
+          "\"%s\" matches %s; identify one of them by ID",
+          named.describe(), Roster.describe(found));
     }
     if (found.isEmpty() && roster.isProvided()) {
-      throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "\"%s\" is not on the roster", named.describe()));
+      throw Refusal.of("\"%s\" is not on the roster", named.describe());
     }
     if (found.isEmpty()) {
       // Without a roster, this may be a student who has not submitted yet.
@@ -152,11 +149,7 @@ public final class Extensions {
     for (CourseModule module : submission.isEmpty() ? List.<CourseModule>of() : modules) {
       Extension earlier = granted.putIfAbsent(new Key(submission, module.key()), extension);
       if (earlier != null && !earlier.equals(extension)) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "\"%s\" has a different extension in an earlier row",
-                named.describe()));
+        throw Refusal.of("\"%s\" has a different extension in an earlier row", named.describe());
       }
     }
   }
@@ -185,8 +178,7 @@ public final class Extensions {
       return graded;
     }
     if (course.stream().noneMatch(module -> isNamed(module, week))) {
-      throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "there is no week \"%s\"", week));
+      throw Refusal.of("there is no week \"%s\"", week);
     }
     return graded.stream().filter(module -> isNamed(module, week)).toList();
   }
@@ -213,14 +205,12 @@ public final class Extensions {
       boolean isOriginal =
           other == Column.DUE && isSameDay(due, settings.due().orElseThrow(), settings);
       if (!isOriginal && !isSameDay(due, extended, settings)) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "%s \"%s\" and %s \"%s\" give different deadlines; keep one",
-                Names.key(columns.getFirst().name()),
-                row.get(columns.getFirst()),
-                Names.key(other.name()),
-                row.get(other)));
+        throw Refusal.of(
+            "%s \"%s\" and %s \"%s\" give different deadlines; keep one",
+            Names.key(columns.getFirst().name()),
+            row.get(columns.getFirst()),
+            Names.key(other.name()),
+            row.get(other));
       }
     }
     return first;
@@ -241,8 +231,7 @@ public final class Extensions {
     boolean isDateColumn = column == Column.DUE || column == Column.EXTENSION;
     days = days.filter(value -> !isDateColumn || value % 1 == 0);
     if (!isDateColumn && days.isEmpty()) {
-      throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "\"%s\" is not a number of days", cell));
+      throw Refusal.of("\"%s\" is not a number of days", cell);
     }
     if (column == Column.DAYS_LATE) {
       return new DaysLate(days.orElseThrow());
@@ -266,9 +255,7 @@ public final class Extensions {
     }
     Instant deadline = date.toInstant(settings.zone(), END_OF_DAY);
     if (deadline.isBefore(due.toInstant())) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT, "\"%s\" is before the deadline %s", cell, due.toLocalDateTime()));
+      throw Refusal.of("\"%s\" is before the deadline %s", cell, due.toLocalDateTime());
     }
     return new Deadline(deadline);
   }

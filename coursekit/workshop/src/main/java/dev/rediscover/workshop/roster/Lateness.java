@@ -1,14 +1,16 @@
 package dev.rediscover.workshop.roster;
 
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.dating.SubmissionTime;
+import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.roster.Extensions.DaysLate;
 import dev.rediscover.workshop.roster.Extensions.Deadline;
 import dev.rediscover.workshop.roster.Extensions.Extension;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.submission.Submission;
+import dev.rediscover.workshop.submission.SubmissionTime;
 import dev.rediscover.workshop.submission.Upload.Platform;
+import dev.rediscover.workshop.submission.Upload.Sender;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -49,12 +51,8 @@ public final class Lateness {
         .forEach((name, days) -> {
           List<Student> found = roster.find(name);
           if (found.size() > 1) {
-            throw new IllegalArgumentException(
-                String.format(
-                    Locale.ROOT,
-                    "late: days: \"%s\" matches %s; use an ID",
-                    name,
-                    Roster.describe(found)));
+            throw Refusal.of(
+                "late: days: \"%s\" matches %s; use an ID", name, Roster.describe(found));
           }
           if (found.isEmpty()) {
             warnings.add("late: days: no submission has this name: " + name);
@@ -116,6 +114,11 @@ public final class Lateness {
   public LatePenalty of(Submission submission, CourseModule module, SubmissionTime written) {
     String name = submission.name();
     Instant listed = recorded.get(name);
+    Platform platform = submission.sender().map(Sender::platform).orElse(null);
+    // The roster has one time, but Blackboard has recorded one for each earlier attempt.
+    if (platform == Platform.BLACKBOARD && listed != null && written.latest().isBefore(listed)) {
+      listed = null;
+    }
     // A time from elsewhere does not say which version counted.
     String version = written.source().isEmpty() ? "" : ", " + written.source();
     SubmissionTime time = listed == null ? written : SubmissionTime.at(listed, "roster" + version);
@@ -128,24 +131,22 @@ public final class Lateness {
       return penalty(time, days, "set in the extensions" + version, "");
     }
     Settings policy = extension instanceof Deadline(Instant due) ? settings.withDue(due) : settings;
-    double days = policy.daysLate(name, time.earliest());
+    double days = policy.daysLate(time.earliest());
     String basis =
         time.earliest().equals(Instant.EPOCH)
             ? time.source()
             : TIME.format(time.earliest().atZone(settings.zone())) + ", " + time.source();
-    var canvas = submission.sender().filter(sender -> sender.platform() == Platform.CANVAS);
-    if (canvas.isPresent() && !canvas.get().isMarkedLate()) {
+    if (platform == Platform.CANVAS && !submission.sender().orElseThrow().isMarkedLate()) {
       return penalty(time, 0, basis, "");
     }
-    if (canvas.isPresent() && listed == null) {
+    if (platform == Platform.CANVAS && listed == null) {
       // The marker and the times in an archive are only lower bounds.
       String doubt = "Canvas marked it as late, but does not say by how much";
       return days == 0 && extension == null
           ? penalty(time, 1, "Canvas' LATE marker", doubt)
           : penalty(time, days, basis, doubt);
     }
-    return penalty(
-        time, days, basis, policy.daysLate(name, time.latest()) > days ? time.doubt() : "");
+    return penalty(time, days, basis, policy.daysLate(time.latest()) > days ? time.doubt() : "");
   }
 
   private LatePenalty penalty(SubmissionTime time, double days, String basis, String doubt) {

@@ -29,6 +29,12 @@ final class Names {
     return isRotation(one, key(other)) || isRotation(other, key(one));
   }
 
+  /// Whether two names share no word apart from initials, so that they are not one person's.
+  static boolean contradict(String one, String other) {
+    return !isSameName(one, other)
+        && words(one).stream().noneMatch(word -> word.length() > 1 && words(other).contains(word));
+  }
+
   private static boolean isRotation(String name, String key) {
     var words = new ArrayList<>(words(name));
     for (int i = 0; i < words.size() && !key.isEmpty(); i++) {

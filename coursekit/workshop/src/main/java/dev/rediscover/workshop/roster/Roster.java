@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.roster;
 
 import dev.rediscover.lessons.TextDecoder;
+import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -78,11 +78,9 @@ public record Roster(
   /// In an ASCII locale, Java replaces the other letters of a file name, so it matches no row.
   private static void requireDecodedName(Student submitter) {
     if (submitter.submissionName().indexOf('\uFFFD') >= 0) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "the name of the submission %s cannot be decoded; set LC_ALL=C.UTF-8, or rename it",
-              submitter.submissionName()));
+      throw Refusal.of(
+          "the name of the submission %s cannot be decoded; set LC_ALL=C.UTF-8, or rename it",
+          submitter.submissionName());
     }
   }
 
@@ -100,24 +98,17 @@ public record Roster(
         continue;
       }
       if (found.size() > 1) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "the submission %s matches %s; add its ID to the right row, or rename it",
-                submitter.submissionName(),
-                describe(found)));
+        throw Refusal.of(
+            "the submission %s matches %s; add its ID to the right row, or rename it",
+            submitter.submissionName(), describe(found));
       }
       int index = before.indexOf(found.getFirst());
       Student entry = students.get(index);
       if (entry.submission().isPresent()) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "the submissions %s and %s both match %s; add an ID to the row, or"
-                    + " remove one of them",
-                entry.submissionName(),
-                submitter.submissionName(),
-                entry.name()));
+        throw Refusal.of(
+            "the submissions %s and %s both match %s; add an ID to the row, or"
+                + " remove one of them",
+            entry.submissionName(), submitter.submissionName(), entry.name());
       }
       students.set(index, entry.with(submitter));
     }
@@ -131,7 +122,16 @@ public record Roster(
             .filter(entry -> entry.hasId(id) && !entry.conflicts(submitter, Column.CANVAS_ID))
             .toList();
     List<Student> named = byName(students, submitter);
-    if (named.isEmpty() || (found.size() == 1 && sharesPlatformId(found.getFirst(), submitter))) {
+    if (found.size() == 1 && found.getFirst().contradicts(submitter)) {
+      if (named.isEmpty()) {
+        requireDecodedName(submitter);
+        throw Refusal.of(
+            "the submission %s has the number of %s, but another name; if it is a group's,"
+                + " replace it with a copy for each member, named after that member",
+            submitter.submissionName(), describe(found));
+      }
+    } else if (named.isEmpty()
+        || (found.size() == 1 && sharesPlatformId(found.getFirst(), submitter))) {
       return found;
     }
     // The roster's IDs may come from another system, and agree only by coincidence.

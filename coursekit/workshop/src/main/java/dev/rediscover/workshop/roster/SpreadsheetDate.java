@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.roster;
 
+import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.score.Settings.DateOrder;
 import java.text.Normalizer;
 import java.time.DateTimeException;
@@ -146,14 +147,10 @@ record SpreadsheetDate(LocalDate date, Optional<LocalTime> time, Optional<ZoneOf
     LocalDate dayFirst = LocalDate.of(year, second, first);
     boolean isDotted = text.matches(".*\\d\\. ?\\d+\\..*");
     if (order == DateOrder.UNKNOWN && !isDotted && first <= 12 && first != second) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "\"%s\" is ambiguous: it can be %s or %s. Write it in that form, or set date-order to"
-                  + " day-first or month-first under late: in the grading file",
-              cell,
-              dayFirst,
-              LocalDate.of(year, first, second)));
+      throw Refusal.of(
+          "\"%s\" is ambiguous: it can be %s or %s. Write it in that form, or set date-order to"
+              + " day-first or month-first under late: in the grading file",
+          cell, dayFirst, LocalDate.of(year, first, second));
     }
     return dayFirst;
   }

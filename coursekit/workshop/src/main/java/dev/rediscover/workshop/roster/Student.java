@@ -108,6 +108,15 @@ public record Student(
         && !Names.isSameId(get(column), other.get(column));
   }
 
+  /// Whether a Moodle submission has another name than this entry. Moodle numbers groups, and the
+  /// participants of each assignment, separately. It calls an anonymous student `Participant`.
+  boolean contradicts(Student submitter) {
+    return submitter.fields.containsKey(Column.MOODLE_ID)
+        && fields.containsKey(Column.NAME)
+        && !submitter.name().startsWith("Participant")
+        && Names.contradict(name(), submitter.name());
+  }
+
   /// The name and the ID, for messages.
   public String describe() {
     return id().isEmpty() || id().equals(name()) ? name() : name() + " (" + id() + ")";

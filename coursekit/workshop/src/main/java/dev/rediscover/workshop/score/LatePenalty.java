@@ -11,6 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param doubt why the work may be later than `days`, or the empty string
 @NullMarked
 public record LatePenalty(Instant time, double days, double share, String basis, String doubt) {
+  public static final LatePenalty NONE = new LatePenalty(Instant.EPOCH, 0, 1, "", "");
+
   /// Such as `2 days late (2027-02-03 10:15:00 +01:00, commit 1a2b3c4d5): 80% of the points count`.
   public String describe() {
     if (days == 0) {

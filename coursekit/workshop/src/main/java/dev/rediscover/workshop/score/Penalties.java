@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.score;
 
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -9,44 +9,27 @@ import org.jspecify.annotations.NullMarked;
 
 /// The lateness of one module of a submission.
 ///
-/// @param core applies to every exercise that is not in `optional`
-/// @param optional the optional exercises for which another version counts, by their IDs
-/// @param doubts why work that earned points may be later than this
-/// @param unmerged the branches with graded code that did not count
+/// @param byExercise the penalty of the version that counts, by the exercise's ID
+/// @param warnings why work may be missing from the grade
 @NullMarked
-public record Penalties(
-    LatePenalty core,
-    Map<String, LatePenalty> optional,
-    List<String> doubts,
-    List<String> unmerged) {
+public record Penalties(Map<String, LatePenalty> byExercise, List<String> warnings) {
   /// For work that has not been dated.
-  public static final Penalties NONE = new Penalties(new LatePenalty(Instant.EPOCH, 0, 1, "", ""));
-
-  /// The same penalty for all exercises.
-  public Penalties(LatePenalty core) {
-    this(core, Map.of(), List.of(), List.of());
-  }
+  public static final Penalties NONE = new Penalties(Map.of(), List.of());
 
   public LatePenalty of(ExerciseGrade exercise) {
-    return optional.getOrDefault(exercise.exercise(), core);
-  }
-
-  /// The days of the latest part.
-  public double days() {
-    return optional.values().stream().mapToDouble(LatePenalty::days).reduce(core.days(), Math::max);
+    return byExercise.getOrDefault(exercise.exercise(), LatePenalty.NONE);
   }
 
   /// One line for each version that is late or was chosen among several.
   public List<String> lines(Function<LatePenalty, String> text) {
-    var lines = new ArrayList<String>();
-    if (!core.basis().isEmpty()) {
-      lines.add(text.apply(core));
-    }
-    optional.forEach((id, penalty) -> {
-      if (!penalty.basis().isEmpty()) {
-        lines.add(id + " only: " + text.apply(penalty));
-      }
+    var groups = new LinkedHashMap<String, List<String>>();
+    byExercise.forEach((id, penalty) -> {
+      String line = penalty.basis().isEmpty() ? "" : text.apply(penalty);
+      groups.computeIfAbsent(line, _ -> new ArrayList<>()).add(id);
     });
-    return lines;
+    return groups.keySet().stream()
+        .filter(line -> !line.isEmpty())
+        .map(line -> groups.size() == 1 ? line : String.join(", ", groups.get(line)) + ": " + line)
+        .toList();
   }
 }

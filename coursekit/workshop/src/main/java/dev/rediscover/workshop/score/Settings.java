@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.score;
 
 import dev.rediscover.lessons.TextDecoder;
+import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.judge.Limits;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -203,12 +204,8 @@ public record Settings(
     Map<String, Object> named = new TreeMap<>();
     map.forEach((key, each) -> {
       if (key instanceof Double) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "%s: write \"%s\" in quotes, since 2.1 and 2.10 are the same number",
-                where,
-                key));
+        throw Refusal.of(
+            "%s: write \"%s\" in quotes, since 2.1 and 2.10 are the same number", where, key);
       }
       named.put(String.valueOf(key), each);
     });
@@ -253,12 +250,8 @@ public record Settings(
   }
 
   /// How many days late a submission is: begun days count.
-  public double daysLate(String submission, Instant handedIn) {
-    Double said = lateDays.get(submission);
-    if (said != null || due.isEmpty()) {
-      return said == null ? 0 : said;
-    }
-    double days = Duration.between(due.get(), handedIn).toSeconds() / 86_400.0;
+  public double daysLate(Instant handedIn) {
+    double days = Duration.between(due.orElse(handedIn), handedIn).toSeconds() / 86_400.0;
     return Math.max(0, Math.ceil(days));
   }
 

@@ -36,7 +36,17 @@ public record WeekGrade(
 
   /// How many days late its latest part was.
   public double daysLate() {
-    return late.days();
+    return late.byExercise().values().stream().mapToDouble(LatePenalty::days).max().orElse(0);
+  }
+
+  /// Why work that earned points may be later than it was graded.
+  public List<String> doubts() {
+    return exercises.stream()
+        .filter(one -> one.points() > 0)
+        .map(one -> late.of(one).doubt())
+        .filter(doubt -> !doubt.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /// The points that it could earn.

@@ -42,7 +42,7 @@ final class Attempts {
   }
 
   static Sources read(List<Upload> uploads, CourseModule module, ZoneId zone) throws IOException {
-    Map<Instant, List<Upload>> attempts = new TreeMap<>(Comparator.reverseOrder());
+    Map<Instant, List<Upload>> attempts = new TreeMap<>();
     uploads.stream()
         .filter(upload -> !upload.isReceipt())
         .sorted(Comparator.comparingLong(Upload::sequence))
@@ -51,15 +51,10 @@ final class Attempts {
                 .computeIfAbsent(upload.attempt().orElse(Instant.EPOCH), _ -> new ArrayList<>())
                 .add(upload));
     var reader = new Attempts(module, zone);
-    Sources best = Submission.nothing("");
     var leftOut = new ArrayList<String>();
     var all = new ArrayList<Sources>();
     for (List<Upload> attempt : attempts.values()) {
-      Sources found = reader.readAttempt(attempt);
-      all.add(found);
-      if (best.files().isEmpty() && (!found.files().isEmpty() || best.problem().isEmpty())) {
-        best = found;
-      }
+      all.add(reader.readAttempt(attempt));
       for (Upload upload : attempt) {
         for (Path file : parts(upload)) {
           if (!reader.used.contains(file)) {
@@ -69,7 +64,7 @@ final class Attempts {
         }
       }
     }
-    return best.withOthers(all, leftOut);
+    return Sources.newest(all, true, leftOut);
   }
 
   /// Names a file that was not read, and says why.
@@ -120,7 +115,7 @@ final class Attempts {
     }
     Optional<Instant> time = attempt.getFirst().attempt();
     if (time.isPresent()) {
-      return new Sources(files, time.get(), new Origin.Uploaded(time.get()), "", notes);
+      return new Sources(files, new Origin.Uploaded(time.get()), notes);
     }
     if (loose.files().isEmpty()) {
       return archived;
@@ -132,30 +127,25 @@ final class Attempts {
       times.keySet().removeAll(loose.files().keySet());
       origin = new Origin.FileTimes(times);
     }
-    return new Sources(files, archived.handedIn(), origin, "", notes)
-        .withOthers(List.of(archived), List.of());
+    var merged = new Sources(files, origin, notes);
+    return Sources.newest(List.of(archived, merged), true, List.of());
   }
 
   private Sources readArchives(List<Upload> attempt) throws IOException {
-    Sources best = Submission.nothing("");
     var all = new ArrayList<Sources>();
     for (Upload upload : attempt) {
       for (Path part : parts(upload)) {
         if (!Files.isDirectory(part) && !FileNames.isArchive(UploadNames.fileName(part))) {
           continue;
         }
-        Sources found = new Submission("", part, List.of(), zone).readSources(module);
-        boolean isNewer = upload.sequence() > 0 || !found.handedIn().isBefore(best.handedIn());
+        Sources found = new Submission("", part, List.of(), zone).sources(module);
+        all.add(found);
         if (!found.files().isEmpty()) {
-          best = best.files().isEmpty() || isNewer ? found : best;
-          all.add(found);
           used.add(part);
-        } else if (best.files().isEmpty() && best.problem().isEmpty()) {
-          best = found;
         }
       }
     }
-    return best.withOthers(all, List.of());
+    return Sources.newest(all, attempt.getLast().sequence() > 0, List.of());
   }
 
   private Sources readLoose(List<Upload> attempt) throws IOException {
@@ -182,7 +172,7 @@ final class Attempts {
           used.add(file);
         }
       });
-      return new Sources(SourceFinder.texts(items), Instant.EPOCH, Origin.NONE, "", finder.notes());
+      return new Sources(SourceFinder.texts(items), Origin.NONE, finder.notes());
     }
   }
 }

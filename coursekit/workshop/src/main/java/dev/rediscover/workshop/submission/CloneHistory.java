@@ -27,16 +27,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param unmerged the sources of each branch that HEAD does not contain
 @NullMarked
 public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>> unmerged) {
-  /// @param isBeforeAncestor whether one of its ancestors has a later commit date
-  /// @param isShallow whether the clone lacks its parents
   /// @param files texts as in [Submission.Sources#files]
-  public record Commit(
-      String id,
-      Instant authored,
-      Instant committed,
-      boolean isBeforeAncestor,
-      boolean isShallow,
-      Map<String, String> files) {}
+  public record Commit(SubmissionTime time, Map<String, String> files) {}
 
   /// Reads the clone with this `.git` entry, and throws a `GraderFailure` if git cannot run.
   public static CloneHistory read(Path dotGit, CourseModule module) throws Unreadable {
@@ -84,13 +76,7 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
         latest.put(id, last);
         if (!course.contains(id)) {
           commits.add(
-              new Commit(
-                  id,
-                  Instant.ofEpochSecond(Long.parseLong(words.get(1))),
-                  Instant.ofEpochSecond(committed),
-                  last > committed,
-                  git.isShallow(id),
-                  files(id)));
+              new Commit(time(id, Long.parseLong(words.get(1)), committed, last), files(id)));
         }
       }
       var unmerged = new TreeMap<String, Map<String, String>>();
@@ -100,6 +86,22 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
         }
       }
       return new CloneHistory(commits, unmerged);
+    }
+
+    /// A rebase or an amend renews the commit date but not the author date, so the earlier counts.
+    private SubmissionTime time(String id, long authored, long committed, long lastAncestor) {
+      String source = "commit " + id.substring(0, 9);
+      Instant earliest = Instant.ofEpochSecond(Math.min(authored, committed));
+      Instant latest = Instant.ofEpochSecond(committed);
+      String doubt = source + " has a later commit date than author date, as after a rebase";
+      if (git.isShallow(id)) {
+        earliest = Instant.EPOCH;
+        doubt = "it is a shallow clone, which git fetch --unshallow completes";
+      } else if (lastAncestor > committed) {
+        latest = Instant.MAX;
+        doubt = source + " is dated before a commit that it follows";
+      }
+      return new SubmissionTime(earliest, latest, source, earliest.equals(latest) ? "" : doubt);
     }
 
     /// A clone of the full course includes the course's own commits, which are not the student's

@@ -44,11 +44,6 @@ public record ServerSources(Map<String, String> files) {
     return java;
   }
 
-  /// The path of a submission's source in its server's folder or source root.
-  public static String withoutPrefix(String path) {
-    return path.startsWith(PREFIX) ? path.substring(PREFIX.length()) : path;
-  }
-
   /// Whether week 7 tests the Java class `Raft` instead of this server.
   public boolean isRaftInJava() {
     return isRaftInJava(files.getOrDefault(ServerConfig.FILE, ""));

@@ -3,7 +3,6 @@ package dev.rediscover.workshop.submission;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GraderFailure;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.submission.Contents.Item;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -45,44 +45,50 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   ///
   /// @param files texts by path under `src/main/java`, and any [ServerSources]; none if
   ///     the submission has no such module
-  /// @param handedIn the time of the attempt or of the newest source, which orders a student's
-  ///     archives; the epoch if it is unknown
   /// @param origin what the files are dated by
-  /// @param earlier the attempts and archives that these sources replace
+  /// @param earlier the attempts and archives that these sources replace, oldest first
   /// @param problem why it can't be read; empty if it can
   /// @param notes what was handed in besides, and doesn't count
   /// @param leftOut the uploads that were not read for this module, each with the reason
-  /// @param isGraderFailure whether the problem lies with this machine instead of the submission
   public record Sources(
       Map<String, String> files,
-      Instant handedIn,
       Origin origin,
       List<Sources> earlier,
       String problem,
       List<String> notes,
-      List<String> leftOut,
-      boolean isGraderFailure) {
+      List<String> leftOut) {
     /// Sources for which every upload was read.
-    public Sources(
-        Map<String, String> files,
-        Instant handedIn,
-        Origin origin,
-        String problem,
-        List<String> notes) {
-      this(files, handedIn, origin, List.of(), problem, notes, List.of(), false);
+    public Sources(Map<String, String> files, Origin origin, List<String> notes) {
+      this(files, origin, List.of(), "", notes, List.of());
     }
 
-    /// Adds those of the other attempts that have files.
-    Sources withOthers(List<Sources> attempts, List<String> unread) {
-      var all = new ArrayList<>(earlier);
-      for (Sources attempt : attempts) {
-        if (!attempt.equals(this) && !attempt.files.isEmpty()) {
-          all.addAll(attempt.earlier);
-          all.add(attempt);
-        }
-      }
-      return new Sources(
-          files, handedIn, origin, List.copyOf(all), problem, notes, List.copyOf(unread), false);
+    /// The time of the attempt or of the newest file, or the epoch if it is unknown.
+    Instant handedIn() {
+      return switch (origin) {
+        case Origin.Uploaded(Instant time) -> time;
+        case Origin.FileTimes(var times) when !times.isEmpty() -> Collections.max(times.values());
+        default -> Instant.EPOCH;
+      };
+    }
+
+    /// The newest of some attempts or archives that has files, with the others as its earlier
+    /// versions. If none has files, the newest problem is reported.
+    ///
+    /// @param isOrdered whether they are oldest first already, whatever the times of their files
+    static Sources newest(List<Sources> attempts, boolean isOrdered, List<String> unread) {
+      var all = new ArrayList<Sources>();
+      attempts.stream()
+          .sorted(
+              Comparator.comparing((Sources one) -> !one.files.isEmpty())
+                  .thenComparing(one -> !one.problem.isEmpty())
+                  .thenComparing(one -> isOrdered ? Instant.EPOCH : one.handedIn()))
+          .forEach(one -> {
+            all.addAll(one.earlier);
+            all.add(one);
+          });
+      Sources last = all.isEmpty() ? nothing("") : all.removeLast();
+      all.removeIf(one -> one.files.isEmpty());
+      return new Sources(last.files, last.origin, all, last.problem, last.notes, unread);
     }
   }
 
@@ -149,24 +155,9 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   /// Reads what it has of a module.
+  ///
+  /// @throws GraderFailure if a file cannot be opened, so that no older upload stands in for it
   public Sources sources(CourseModule module) {
-    try {
-      return GraderFailure.retryOnce(() -> readSources(module));
-    } catch (GraderFailure e) {
-      return new Sources(
-          Map.of(),
-          Instant.EPOCH,
-          Origin.NONE,
-          List.of(),
-          e.getMessage(),
-          List.of(),
-          List.of(),
-          true);
-    }
-  }
-
-  /// Throws a [GraderFailure], so that an older upload never stands in for an unreadable one.
-  Sources readSources(CourseModule module) {
     if (!uploads.isEmpty()) {
       return sourcesOfUploads(module);
     }
@@ -190,8 +181,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
       }
       // An earlier commit may have the module.
       var clone = new Origin.Clone(git.get());
-      return new Sources(Map.of(), Instant.EPOCH, clone, found.problem(), List.of())
-          .withOthers(List.of(), found.leftOut());
+      return new Sources(Map.of(), clone, List.of(), found.problem(), List.of(), found.leftOut());
     } catch (IllegalArgumentException tooMuch) {
       return nothing(tooMuch.getMessage());
     } catch (ZipException | EOFException e) {
@@ -210,8 +200,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     }
   }
 
-  static Sources nothing(String problem) {
-    return new Sources(Map.of(), Instant.EPOCH, Origin.NONE, problem, List.of());
+  public static Sources nothing(String problem) {
+    return new Sources(Map.of(), Origin.NONE, List.of(), problem, List.of(), List.of());
   }
 
   /// Some platforms hand out a folder for each person with the uploaded zips in it: one for each week, or a
@@ -221,26 +211,16 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
         FileBytes.list(place).stream()
             .filter(one -> Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS) && isArchive(one))
             .toList();
-    Sources best = nothing("");
     var all = new ArrayList<Sources>();
     var unread = new ArrayList<String>();
     for (Path archive : archives) {
-      Sources found = new Submission(name, archive, List.of(), zone).readSources(module);
-      boolean isFirst = best.files().isEmpty() && !found.files().isEmpty();
-      boolean isNewer = !found.files().isEmpty() && found.handedIn().isAfter(best.handedIn());
-      boolean saysMore = best.files().isEmpty() && best.problem().isEmpty();
-      best = isFirst || isNewer || saysMore ? found : best;
+      Sources found = new Submission(name, archive, List.of(), zone).sources(module);
       all.add(found);
       if (found.files().isEmpty()) {
         unread.add(name + "/" + Attempts.describe(archive.getFileName()));
       }
     }
-    return best.withOthers(all, unread);
-  }
-
-  /// An unchanged given file has the time of the last course update, not of the student's work.
-  private static boolean isAsGiven(Path given, String text) {
-    return given != null && Texts.read(given).equals(text);
+    return Sources.newest(all, false, unread);
   }
 
   private static Origin origin(Contents contents, Map<String, Item> items) {
@@ -256,25 +236,15 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
 
   private Sources read(Contents contents, CourseModule module) throws IOException {
     var finder = new SourceFinder(module, contents);
-    Map<String, Item> items;
-    Map<String, String> texts;
     try {
-      items = finder.find();
-      texts = SourceFinder.texts(items);
+      Map<String, Item> items = finder.find();
+      if (items.isEmpty() && contents.link().isPresent()) {
+        return nothing(
+            contents.link().get() + " is a link to another folder, and no link is followed");
+      }
+      return new Sources(SourceFinder.texts(items), origin(contents, items), finder.notes());
     } catch (IllegalArgumentException unusable) {
       return nothing(unusable.getMessage());
     }
-    if (items.isEmpty() && contents.link().isPresent()) {
-      return nothing(
-          contents.link().get() + " is a link to another folder, and no link is followed");
-    }
-    Map<String, Path> given = CourseModule.files(module.starterGiven().resolve("java"));
-    Instant newest =
-        items.entrySet().stream()
-            .filter(file -> !isAsGiven(given.get(file.getKey()), texts.get(file.getKey())))
-            .map(file -> file.getValue().time())
-            .max(Comparator.naturalOrder())
-            .orElse(Instant.EPOCH);
-    return new Sources(texts, newest, origin(contents, items), "", finder.notes());
   }
 }

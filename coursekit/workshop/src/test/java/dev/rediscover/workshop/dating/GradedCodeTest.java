@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.starter.SolvedSources;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -22,7 +24,7 @@ class GradedCodeTest {
   private static GradedCode solved(StarterTree tree, Set<String> ids) {
     var files = new HashMap<>(tree.starterTexts());
     files.putAll(SolvedSources.of(tree, ids));
-    return new GradedCode(files, tree.starterTexts());
+    return new GradedCode(files, tree.starterTexts(), new SourceFile.Parser());
   }
 
   @ParameterizedTest
@@ -53,6 +55,25 @@ class GradedCodeTest {
   }
 
   @Test
+  void reachableCode_includesTheExercisesThatALessonNeeds() {
+    for (CourseModule module : Course.at(Repository.root()).taught()) {
+      StarterTree tree = StarterTree.of(module);
+      GradedCode code = solved(tree, tree.exercises().keySet());
+      Map<String, String> tests = Texts.read(module.testSources());
+      module
+          .pages()
+          .forEach((id, page) -> {
+            Set<String> reached = code.reachable(id, tests).keySet();
+            for (String needed : LessonPage.read(page).needs()) {
+              assertThat(code.of(Set.of(needed)))
+                  .as("%s needs %s", id, needed)
+                  .anyMatch(one -> reached.contains(one.file()));
+            }
+          });
+    }
+  }
+
+  @Test
   void ownHelpers_countOnlyForTheExercisesThatUseThem() {
     String starter =
         "class A { void run() {"
@@ -63,7 +84,9 @@ class GradedCodeTest {
             "Own.java", "class Own { void used() {} void unused() {} @Override int hashCode() {} }",
             "Next.java", "class Next { void used() {} }");
 
-    assertThat(new GradedCode(files, Map.of("A.java", starter)).of(Set.of("3.1")))
+    assertThat(
+            new GradedCode(files, Map.of("A.java", starter), new SourceFile.Parser())
+                .of(Set.of("3.1")))
         .extracting(one -> one.key().type() + "." + one.key().name())
         .containsExactlyInAnyOrder("A.run", "Own.used", "Own.hashCode");
   }
@@ -78,7 +101,7 @@ class GradedCodeTest {
             "p/Util.java", "class Util { int size; }",
             "@server/NOTES.md", "Raft");
 
-    assertThat(new GradedCode(files, Map.of()).of(Set.of(stage)))
+    assertThat(new GradedCode(files, Map.of(), new SourceFile.Parser()).of(Set.of(stage)))
         .extracting(fragment -> fragment.key().type())
         .hasSameElementsAs(List.of(classes.split(" ")));
   }

@@ -177,7 +177,27 @@ class AutograderTest {
 
     assertThat(results().get("score").getAsDouble()).isEqualTo(7);
     assertThat(results().get("output").getAsString())
-        .contains("earns 5.25 points", "upload of 2027-02-01T10:00");
+        .contains("The total keeps its score of 7", "upload of 2027-02-01T10:00");
+  }
+
+  @Test
+  void eachExercise_keepsItsBestUpload() throws Exception {
+    Path metadata = home.resolve("submission_metadata.json");
+    String attempts =
+        """
+        [{"submission_time": "2027-02-01T10:00:00.087023-07:00", "score": 6.0,
+          "results": {"tests": [{"number": "1.1", "score": 6.0}, {"number": "1.2", "score": 0}]}},
+         {"submission_time": "2027-02-04T10:00:00-07:00", "score": 6.0,
+          "results": {"tests": [{"number": "1.4", "score": 1.0}]}}]\
+        """;
+    Texts.write(metadata, Texts.read(metadata).replace("[]", attempts));
+    Texts.write(home.resolve("submission/Counter.java"), counter);
+
+    runOffline("./run_autograder");
+
+    assertThat(results().get("score").getAsDouble()).as("1.2 and 1.4 are late").isEqualTo(7.5);
+    assertThat(results().get("output").getAsString())
+        .contains("1.1 keeps its score of 6 ", "1.4 keeps its score of 0.75 ");
   }
 
   @Test

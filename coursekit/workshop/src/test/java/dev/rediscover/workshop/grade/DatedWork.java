@@ -1,11 +1,12 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.roster.Extensions;
 import dev.rediscover.workshop.roster.Lateness;
 import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.ExerciseGrade;
-import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
@@ -13,10 +14,8 @@ import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.Submission;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /// Chooses a submission's versions as the grader does, with a predicate in place of the tests.
 public final class DatedWork {
@@ -32,24 +31,26 @@ public final class DatedWork {
       Set<String> ids,
       BiPredicate<Map<String, String>, String> passes) {
     var lateness = new Lateness(settings, Roster.of(List.of(submission)), Extensions.NONE);
-    Map<String, Double> points = ids.stream().collect(Collectors.toMap(id -> id, _ -> 10.0));
-    return new VersionGrading(module, StarterTree.of(module), lateness, points)
+    Submission.Sources submitted = submission.sources(module);
+    var history = new Versions(module, StarterTree.of(module), submitted, ids);
+    return new VersionGrading(history, time -> lateness.of(submission, module, time))
         .grade(
-            submission,
-            submission.sources(module),
-            (sources, wanted) -> {
+            submitted,
+            ids,
+            (sources, wanted, _) -> {
               List<ExerciseGrade> exercises =
                   wanted.stream()
                       .sorted()
                       .map(id -> grade(id, passes.test(sources.files(), id)))
                       .toList();
               return new WeekGrade("week", 1, exercises, "", sources.notes(), Penalties.NONE);
-            })
+            },
+            settings.limits().totalSeconds())
         .grade();
   }
 
   private static ExerciseGrade grade(String id, boolean passes) {
-    State state = passes ? State.DONE : State.WRONG;
-    return new ExerciseGrade(id, state, passes ? 10 : 0, 10, List.of(), Optional.empty());
+    var result = new TestResult("Test#test", passes ? Verdict.PASSED : Verdict.WRONG, "", "", 1);
+    return ExerciseGrade.of(id, 10, List.of(result), 0);
   }
 }

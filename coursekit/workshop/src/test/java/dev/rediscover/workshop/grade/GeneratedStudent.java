@@ -4,7 +4,10 @@ import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /// A student of the toy course who makes random commits, and knows what they should earn at 10% per
@@ -36,7 +39,10 @@ final class GeneratedStudent {
   private final List<String> story = new ArrayList<>();
   private boolean hasPrint = true;
   private double day = -2;
-  private double earned;
+  private final double[] earned = new double[work.length];
+
+  /// The share of the first commit with each exercise's code.
+  private final Map<String, Double> shares = new HashMap<>();
 
   GeneratedStudent(Path folder, long seed) throws IOException {
     random = new Random(seed);
@@ -62,7 +68,11 @@ final class GeneratedStudent {
     write();
     clone.commit(day);
     story.add("day " + day + ": " + List.of(work) + (hasPrint ? " with a print" : ""));
-    earned = Math.max(earned, points() * (1 - Math.max(0, Math.ceil(day)) / 10));
+    for (int i = 0; i < work.length; i++) {
+      String code = i + " " + work[i] + " " + hasPrint;
+      shares.putIfAbsent(code, 1 - Math.max(0, Math.ceil(day)) / 10);
+      earned[i] = Math.max(earned[i], passes(i) ? shares.get(code) : 0);
+    }
     if (random.nextInt(4) == 0) {
       clone.git(day, "switch", "course");
       Texts.write(clone.folder().resolve("NEWS.md"), "Day " + day);
@@ -72,15 +82,14 @@ final class GeneratedStudent {
     }
   }
 
-  /// The most that one commit earns.
+  /// The sum of what each exercise earns in its best commit.
   double earned() {
-    return earned;
+    return Arrays.stream(earned).sum();
   }
 
   /// The tests of 1.2 call `add`, but with no negative number.
-  private int points() {
-    boolean isFull = work[2] == Work.RIGHT && work[1] != Work.NONE;
-    return (work[0] == Work.RIGHT ? 1 : 0) + (work[1] == Work.RIGHT ? 1 : 0) + (isFull ? 1 : 0);
+  private boolean passes(int exercise) {
+    return work[exercise] == Work.RIGHT && (exercise != 2 || work[1] != Work.NONE);
   }
 
   private void write() {

@@ -1,8 +1,10 @@
 package dev.rediscover.workshop.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
 import dev.rediscover.workshop.score.ExerciseGrade;
@@ -102,6 +104,7 @@ class MachineFailureTest {
   @Test
   void fileThatCannotBeOpened_isNotADamagedZip() {
     var gone = new Submission("ann", submissions.resolve("ann.zip"));
-    assertThat(gone.sources(toy.course().taught().getFirst()).isGraderFailure()).isTrue();
+    assertThatThrownBy(() -> gone.sources(toy.course().taught().getFirst()))
+        .isInstanceOf(GraderFailure.class);
   }
 }

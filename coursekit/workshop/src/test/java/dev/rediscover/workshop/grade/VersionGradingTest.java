@@ -9,6 +9,7 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -66,30 +67,66 @@ class VersionGradingTest {
   }
 
   @Test
-  void lateTidying_costsNothing_andIsNotTested() throws IOException {
+  void lateTidying_costsNothing() throws IOException {
     edit("Ring", "String\\[] copies\\) \\{", "$0 System.out.println();", -9);
     String punctual = commitPunctualWork();
     edit("Ring", "System.out.println\\(\\);", "", 3);
     clone.commit(3);
+    edit("Ring", "solved", "tidy(); solved", 4);
+    clone.commit(4);
 
     assertCounts("in", punctual, 20);
-    assertThat(tested).containsExactly("5.0", "5.5");
+    assertThat(tested).containsExactly("5.0", "5.5", "5.5");
   }
 
   @Test
-  void lateWork_countsOnlyIfItEarnsMore() throws IOException {
+  void lateCoreExercise_losesOnlyItsOwnPoints() throws IOException {
     clone.git(0, "init");
     solve("Ring", "5.5", 9);
     String punctual = clone.commit(-1);
     solve("FirstShards", "5.0", 9);
-    clone.commit(6);
-    assertCounts("in", punctual, 10);
+    String late = clone.commit(3);
 
-    clone.git(3, "commit", "--amend", "--reset-author", "-m", "Update the course");
-    assertThat(grade("in").late().core().describe())
-        .isEqualTo(
-            "3 days late (2020-02-04 12:00:00 +00:00, commit %s): 70%% of the points count",
-            clone.git(0, "rev-parse", "--short=9", "HEAD"));
+    WeekGrade grade = grade("in");
+    assertThat(grade.exercises()).map(grade::points).containsExactly(7.0, 10.0);
+    assertThat(grade.late().lines(LatePenalty::describe))
+        .containsExactly(
+            "5.0: 3 days late (2020-02-04 12:00:00 +00:00, " + late + "): 70% of the points count",
+            "5.5: The version that counts: 2020-01-31 12:00:00 +00:00, " + punctual);
+    assertThat(tested).containsExactly("5.0", "5.5");
+  }
+
+  @Test
+  void failingExercise_runsAgainOnlyIfCodeThatItCanUseChanged() throws IOException {
+    clone.git(0, "init");
+    solve("FirstShards", "5.0", 9);
+    edit("FirstShards", "solved", "Own.wrong", 9);
+    solve("Ring", "5.5", 9);
+    Path helper = file("FirstShards").resolveSibling("Helpers.java");
+    Texts.write(helper, "class Own { int size; }");
+    for (int i = 0; i < 10; i++) {
+      edit("Ring", "solved", "tidy(); solved", 9);
+      clone.commit(-2);
+    }
+    grade("in");
+    assertThat(tested).containsExactly("5.0", "5.5");
+
+    tested.clear();
+    Texts.write(helper, "class Own { long size; }");
+    grade("in");
+    assertThat(tested).containsExactly("5.0", "5.5", "5.0");
+  }
+
+  @Test
+  void versionsBeyondTheTimeLimit_areListedForReview() throws IOException {
+    Texts.write(folder.resolve("policy.yaml"), "limits: {total-seconds: 0}");
+    commitPunctualWork();
+    assertThat(grade("in").late().warnings()).isEmpty();
+    edit("Ring", "solved", "wrong", 9);
+
+    WeekGrade grade = grade("in");
+    assertThat(grade.points()).isEqualTo(10);
+    assertThat(grade.late().warnings()).singleElement().asString().contains("review", "2 left");
   }
 
   @ParameterizedTest
@@ -98,12 +135,12 @@ class VersionGradingTest {
     String punctual = commitPunctualWork();
     edit("Ring", "solved", "wrong", 9);
     clone.commit(day);
-    assertCounts("in", punctual, 20);
+    assertRingCounts(punctual);
 
     TemporaryFiles.delete(work.resolve(MODULE.name()));
     Texts.write(work.resolve("README.md"), "Moved.");
     clone.commit(day);
-    assertCounts("in", punctual, 20);
+    assertRingCounts(punctual);
   }
 
   @Test
@@ -112,14 +149,13 @@ class VersionGradingTest {
     solve("FirstShards", "5.0", 9);
     solve("Ring", "5.5", 9);
     edit("Ring", "solved", "wrong", 9);
-    String first = clone.commit(-3);
+    clone.commit(-3);
     solve("Slots", "6.1", 9);
     edit("Ring", "\n", "\r\n  // A comment.\r\n\t", 9);
     clone.commit(-2);
     Files.move(work.resolve(MODULE.name()), work.resolve("moved"));
-    clone.commit(-1);
 
-    assertCounts("in", first, 10);
+    assertCounts("in", clone.commit(-1), 10);
     assertThat(tested).containsExactly("5.0", "5.5");
   }
 
@@ -168,7 +204,7 @@ class VersionGradingTest {
     clone.git(3, "rebase", "course");
 
     assertUnknown("in", "as after a rebase");
-    assertThat(grade("in").late().unmerged()).isEmpty();
+    assertThat(grade("in").late().warnings()).isEmpty();
   }
 
   @Test
@@ -196,8 +232,14 @@ class VersionGradingTest {
     clone.git(0, "switch", "main");
     clone.git(0, "clone", ".", "../../cloned/ann");
 
-    assertThat(grade("in").late().unmerged()).containsExactly("work");
-    assertThat(grade("cloned").late().unmerged()).containsExactly("origin/work");
+    assertThat(grade("in").late().warnings())
+        .singleElement()
+        .asString()
+        .endsWith("not merged: work");
+    assertThat(grade("cloned").late().warnings())
+        .singleElement()
+        .asString()
+        .endsWith("not merged: origin/work");
     assertThat(grade("cloned").points()).isZero();
   }
 
@@ -209,7 +251,7 @@ class VersionGradingTest {
     clone.commit(2);
     clone.git(0, "clone", "--depth=1", work.toUri().toString(), "../../late/ann");
 
-    assertThat(grade("early").late().doubts()).isEmpty();
+    assertThat(grade("early").doubts()).isEmpty();
     assertUnknown("late", "shallow clone");
   }
 
@@ -240,14 +282,16 @@ class VersionGradingTest {
     solve("FirstShards", "5.0", -2);
     solve("Ring", "5.5", -1);
     solve("Slots", "6.1", 5);
-    assertThat(grade("in").late().core().time()).isEqualTo(day(-1));
+    assertThat(grade("in").late().byExercise().get("5.5").time()).isEqualTo(day(-1));
 
     solve("Ring", "5.4", 4);
     assertUnknown("in", "Ring.java also has other work");
 
     edit("FirstShards", "solved", "tidy(); solved", 2);
-    assertThat(grade("in").late().core().describe())
-        .startsWith("2 days late (2020-02-03 12:00:00 +00:00, file time of FirstShards.java)");
+    assertThat(grade("in").late().lines(LatePenalty::describe))
+        .singleElement()
+        .asString()
+        .startsWith("5.0: 2 days late (2020-02-03 12:00:00 +00:00, file time of FirstShards.java)");
   }
 
   @Test
@@ -298,16 +342,24 @@ class VersionGradingTest {
   private void assertCounts(String submissions, String version, double points) {
     WeekGrade grade = grade(submissions);
     assertThat(grade.points()).isEqualTo(points);
-    assertThat(grade.late().core().describe())
+    assertThat(grade.late().lines(LatePenalty::describe))
+        .singleElement()
+        .asString()
         .startsWith("The version that counts: ")
         .endsWith(version);
-    assertThat(grade.late().doubts()).isEmpty();
+    assertThat(grade.doubts()).isEmpty();
+  }
+
+  private void assertRingCounts(String version) {
+    WeekGrade grade = grade("in");
+    assertThat(grade.points()).isEqualTo(20);
+    assertThat(grade.late().byExercise().get("5.5").basis()).endsWith(version);
   }
 
   private void assertUnknown(String submissions, String reason) {
     WeekGrade grade = grade(submissions);
     assertThat(grade.points()).isEqualTo(20);
-    assertThat(grade.late().doubts()).singleElement().asString().contains(reason);
+    assertThat(grade.doubts()).singleElement().asString().contains(reason);
   }
 
   /// Grades 5.0, 5.5 and the optional exercises.

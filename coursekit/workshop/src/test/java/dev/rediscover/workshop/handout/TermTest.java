@@ -72,7 +72,8 @@ class TermTest {
     checkMachineFailureGivesNoGrade();
     at("course", NEXT_WEEK).succeed(manual("grading", "--roster"));
 
-    String late = Grades.number(0.8 * ben);
+    // Only the one point of 3.0 was on time.
+    String late = Grades.number(1 + 0.8 * (ben - 1));
     for (String system : List.of("canvas", "moodle", "blackboard")) {
       List<List<String>> rows =
           report("gradebook-" + system + ".csv")

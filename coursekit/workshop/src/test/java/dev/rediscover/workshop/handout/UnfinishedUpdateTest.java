@@ -88,9 +88,10 @@ class UnfinishedUpdateTest {
         var submission = new Submission(name, folder.resolve(name));
         Set<String> ids = StarterTree.of(module).exercises().keySet();
         WeekGrade grade = DatedWork.grade(submission, module, policy, ids, (_, _) -> true);
-        assertThat(grade.late().core().basis())
+        assertThat(grade.late().byExercise().values())
             .as("%s in %s", module.name(), name)
-            .endsWith(solved);
+            .isNotEmpty()
+            .allMatch(penalty -> penalty.basis().endsWith(solved));
       }
     }
   }

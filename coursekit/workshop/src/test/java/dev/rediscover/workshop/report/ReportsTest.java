@@ -48,6 +48,7 @@ class ReportsTest {
                 0),
             ExerciseGrade.of("1.2", 2, List.of(result("full", Verdict.TIMED_OUT, "=1+1")), 0));
     Instant time = Instant.parse("2027-02-01T10:00:00.5Z");
+    var late = new LatePenalty(time, 1, share, "roster", "");
     var week =
         new WeekGrade(
             "week01-toy",
@@ -55,7 +56,7 @@ class ReportsTest {
             exercises,
             "",
             List.of("a note"),
-            new Penalties(new LatePenalty(time, 1, share, "roster", "")));
+            new Penalties(Map.of("1.0", late, "1.1", late, "1.2", late), List.of()));
     return new Grades("ann", List.of(week));
   }
 
@@ -192,7 +193,7 @@ class ReportsTest {
             List.of(),
             "it's <odd>",
             List.of(),
-            new Penalties(new LatePenalty(time, 0, 1, "", "")));
+            new Penalties(Map.of("1.0", new LatePenalty(time, 0, 1, "", "")), List.of()));
     var all = List.of(ann(1), new Grades("ben", List.of(odd)));
     var submissions = all.stream().map(one -> new Submission(one.submission(), folder)).toList();
     var none = new ClassFindings(Roster.of(submissions), Map.of(), List.of(), List.of(), List.of());

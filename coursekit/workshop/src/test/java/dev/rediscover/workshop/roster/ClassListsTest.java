@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.dating.SubmissionTime;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.submission.Submission;
+import dev.rediscover.workshop.submission.SubmissionTime;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -175,6 +175,33 @@ class ClassListsTest {
   void quotedNumber_isCalledText() {
     Path file = write("grading.yaml", DUE + "late: {percent-per-day: '10'}");
     assertThatThrownBy(() -> Settings.read(file)).hasMessageContaining("it is the text \"10\"");
+  }
+
+  @Test
+  void blackboardAttempts_keepTheirTimesDespiteTheRoster() {
+    Roster roster =
+        roster(
+            "username,submitted\nann,2027-02-05 13:00", "W_ann_attempt_2027-02-05-13-00-00_a.zip");
+    Instant punctual = Instant.parse("2027-02-01T12:00:00Z");
+    assertThat(daysLate(roster, DUE, "name,due", punctual)).containsExactly(0.0);
+    assertThat(daysLate(roster, DUE, "name,due", HANDED_IN)).containsExactly(4.0);
+  }
+
+  @Test
+  void moodleNumber_matchesOnlyIfTheNameDoesNotContradictIt() {
+    String csv =
+        """
+        Identifier,Full name
+        Participant 11,Al Roe
+        Participant 12,Jane A. Doe
+        Participant 13,Bo Poe
+        Participant 14,Cy Moe
+        """;
+    String end = "_assignsubmission_file/a";
+    assertThat(rows(roster(csv, "Group B-Al Roe_11" + end, "Cy Moe_13" + end)))
+        .containsExactly("Al Roe=Group B-Al Roe_11", "Jane A. Doe=", "Bo Poe=", "Cy Moe=Cy Moe_13");
+    assertThatThrownBy(() -> roster(csv, "Group A_12" + end))
+        .hasMessageContaining("Group A_12 has the number of Jane A. Doe (12), but another name");
   }
 
   @Test

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.dating.SubmissionTime;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.submission.Submission;
+import dev.rediscover.workshop.submission.SubmissionTime;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -59,10 +59,10 @@ class SettingsTest {
             late: {free-days: 1, percent-per-day: 25, days: {ann: 0}}
             """);
     Instant due = Instant.parse("2027-02-01T22:59:00Z");
-    assertThat(settings.daysLate("ben", due)).isZero();
-    assertThat(settings.daysLate("ben", due.plusSeconds(1))).isEqualTo(1);
-    assertThat(settings.daysLate("ben", due.plusSeconds(86_401))).isEqualTo(2);
-    assertThat(settings.daysLate("ann", due.plusSeconds(86_401))).isZero();
+    assertThat(settings.daysLate(due)).isZero();
+    assertThat(settings.daysLate(due.plusSeconds(1))).isEqualTo(1);
+    assertThat(settings.daysLate(due.plusSeconds(86_401))).isEqualTo(2);
+    assertThat(settings.lateDays()).containsEntry("ann", 0.0);
     assertThat(settings.share(1)).isEqualTo(1);
     assertThat(settings.share(2)).isEqualTo(0.75);
     assertThat(settings.share(99)).isZero();

@@ -171,19 +171,6 @@ class SubmissionTest {
   }
 
   @Test
-  void handedIn_ofAFolder_countsAGivenFileOnlyIfChanged() throws IOException {
-    Path dict = folder.resolve("ann/" + DICT);
-    Path slice = folder.resolve("ann/src/given/java/" + SLICE);
-    Texts.write(dict, "class Dict {}");
-    Files.setLastModifiedTime(dict, FileTime.fromMillis(1_000_000));
-    Texts.write(slice, Texts.read(week.starterGiven().resolve("java/" + SLICE)));
-    assertThat(sources("ann").handedIn()).isEqualTo(Instant.ofEpochMilli(1_000_000));
-
-    Texts.write(slice, "class Slice {}");
-    assertThat(sources("ann").handedIn()).isEqualTo(Files.getLastModifiedTime(slice).toInstant());
-  }
-
-  @Test
   void sources_ofAnotherWeek_areNotTaken() {
     String other = "src/main/java/dev/rediscover/expiry/Deadlines.java";
     Texts.write(folder.resolve("ann/" + other), "class Deadlines {}");
