@@ -1,6 +1,9 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.grade.Versions.Version;
+import dev.rediscover.workshop.judge.FaultSymptoms;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Penalties;
@@ -15,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -54,7 +58,7 @@ final class VersionGrading {
   private final Function<SubmissionTime, LatePenalty> policy;
   private final Map<String, Choice> best = new LinkedHashMap<>();
   private final Set<Attempt> failed = new HashSet<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   VersionGrading(Versions history, Function<SubmissionTime, LatePenalty> policy) {
     this.history = history;
@@ -72,6 +76,10 @@ final class VersionGrading {
         one -> exercises.stream().map(one.time()).map(policy).mapToDouble(LatePenalty::days).sum();
     versions.subList(1, versions.size()).sort(Comparator.comparingDouble(days));
     WeekGrade latest = tester.grade(submitted, exercises, "");
+    Optional<String> unlinked = linkError(latest);
+    if (unlinked.isPresent()) {
+      throw new GraderFailure(unlinked.get());
+    }
     keepBetter(versions.getFirst(), latest);
     long start = System.nanoTime();
     for (int i = 1; i < versions.size(); i++) {
@@ -93,9 +101,27 @@ final class VersionGrading {
         break;
       }
       var sources = new Sources(version.files(), submitted.origin(), List.of());
-      keepBetter(version, tester.grade(sources, open, i + " of " + (versions.size() - 1)));
+      WeekGrade earlier = tester.grade(sources, open, i + " of " + (versions.size() - 1));
+      linkError(earlier).ifPresent(why -> warnings.add("review an earlier version, where " + why));
+      keepBetter(version, earlier);
     }
     return outcome(latest);
+  }
+
+  /// A test that cannot call the submission says nothing about whether its code is correct.
+  private static Optional<String> linkError(WeekGrade run) {
+    for (ExerciseGrade grade : run.exercises()) {
+      for (TestResult test : grade.results()) {
+        if (FaultSymptoms.isUnlinked(test.message())) {
+          return Optional.of(
+              "the tests of "
+                  + grade.exercise()
+                  + " do not link, because a declaration differs from the starter's: "
+                  + test.message());
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /// The first condition keeps the history of punctual full marks from being parsed.
@@ -170,7 +196,7 @@ final class VersionGrading {
               + String.join(", ", unmerged));
     }
     String problem = hasPoints ? "" : latest.problem();
-    var late = new Penalties(penalties, warnings);
+    var late = new Penalties(penalties, List.copyOf(warnings));
     return new Outcome(
         new WeekGrade(latest.week(), latest.weight(), grades, problem, List.copyOf(notes), late),
         files);
