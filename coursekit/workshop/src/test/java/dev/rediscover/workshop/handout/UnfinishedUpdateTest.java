@@ -82,12 +82,16 @@ class UnfinishedUpdateTest {
     String due = student.git("log", "-1", "--format=%cI", solved.substring("commit ".length()));
     Texts.write(folder.resolve("policy.yaml"), "due: " + due);
     Settings policy = Settings.read(folder.resolve("policy.yaml"));
+    // The student has not solved the exercises that later releases added.
+    String old = student.git("grep", "-ho", "exercise [^ ]*:", "5f4f6251", "--", "*.java");
 
     for (CourseModule module : Course.at(CourseCopy.ORIGINAL).taught()) {
       for (String name : List.of("clone", "student")) {
         var submission = new Submission(name, folder.resolve(name));
         Set<String> ids = StarterTree.of(module).exercises().keySet();
-        WeekGrade grade = DatedWork.grade(submission, module, policy, ids, (_, _) -> true);
+        WeekGrade grade =
+            DatedWork.grade(
+                submission, module, policy, ids, (_, id) -> old.contains(" " + id + ":"));
         assertThat(grade.late().byExercise().values())
             .as("%s in %s", module.name(), name)
             .isNotEmpty()
