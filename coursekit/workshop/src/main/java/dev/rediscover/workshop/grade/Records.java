@@ -18,6 +18,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// What was found out about each submission, on the disk: a run that was interrupted goes on from there,
@@ -42,6 +43,11 @@ final class Records {
       String problem,
       List<String> notes,
       List<BrokenFile> broken) {
+    Judged {
+      // The records of version 1 lack this field.
+      broken = Objects.requireNonNullElse(broken, List.of());
+    }
+
     Judged(String print, List<TestResult> results, String problem, List<String> notes) {
       this(print, results, problem, notes, List.of());
     }

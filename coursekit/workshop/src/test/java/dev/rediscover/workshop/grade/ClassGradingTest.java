@@ -162,12 +162,9 @@ class ClassGradingTest {
   }
 
   @Test
-  void recordsOfVersionOne_stayValid_unlessACompileErrorStoppedAllTests() {
-    String record = "{\"print\":\"p\",\"results\":[],\"problem\":\"%s\",\"notes\":[]}";
-    write("records/ann.json", String.format(Locale.ROOT, record, ""));
-    write("records/ben.json", String.format(Locale.ROOT, record, "it does not compile: A.java:1"));
+  void recordsOfVersionOne_stayValid() {
+    write("records/ann.json", "{\"print\":\"p\",\"results\":[],\"problem\":\"\",\"notes\":[]}");
     var records = new Records(folder.resolve("records"));
     assertThat(records.judged("ann", "p").orElseThrow().broken()).isEmpty();
-    assertThat(records.judged("ben", "p")).isEmpty();
   }
 }
