@@ -34,6 +34,7 @@ class LinkFailureTest {
 
     assertThat(grades.get(0).points()).isPositive().isEqualTo(grades.get(0).pointsMax());
     assertThat(grades.get(1).failure().orElseThrow()).contains("1.2 do not link", "isFull");
+    assertThat(grader.said()).contains("cleo: testing earlier version");
     assertThat(grades.get(2).failure()).as("an earlier commit does not block a grade").isEmpty();
     assertThat(grades.get(2).weeks().getFirst().late().warnings())
         .singleElement()
