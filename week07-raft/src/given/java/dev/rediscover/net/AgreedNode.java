@@ -192,6 +192,9 @@ public final class AgreedNode implements Leadership, AgreedCommands.Group, AutoC
   /// @param arguments its own `host:port`, its folder, and those of all members; only the first two for a node that is
   ///     to be added
   public static void main(String... arguments) throws IOException, InterruptedException {
+    if (arguments.length < 2) {
+      throw Terminal.refuse("Usage: ./course lab agreed-node HOST:PORT FOLDER [MEMBER...]");
+    }
     Quiet.please();
     Member self = Member.parse(arguments[0]).getFirst();
     List<Member> members =
