@@ -12,7 +12,8 @@ export function testsOf(module) {
 const CLASS = 'coursekit/class-points.txt';
 const readIfPresent = path => exists(path) ? read(path) : '';
 const choice = readIfPresent(CLASS);
-const release = choice.match(/^\s*release\s+([\d.]+)/m)?.[1];
+const hasOnlyOldChecks = /^(\s*checks\s+1(\.[1-5]\.0)?)+\s*$/.test(choice.replace(/#.*/g, ''));
+const release = hasOnlyOldChecks ? '1.3.0' : choice.match(/^\s*release\s+([\d.]+)/m)?.[1];
 const list = release ? readIfPresent(`coursekit/${/^1(\.[123]\.0)?$/.test(release) ? 'released-points' : `points/${release}`}.txt`) : choice;
 const classPoints = new Map([...list.matchAll(/^([\w.-]+) (\d+) /gm)]
   .map(([, id, points]) => [id, Number(points)]));

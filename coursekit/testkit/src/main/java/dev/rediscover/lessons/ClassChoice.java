@@ -15,6 +15,9 @@ public record ClassChoice(Path root, String text) {
   /// The last release whose handouts had no list of their own.
   public static final String LAST_WITHOUT_LIST = "1.3.0";
 
+  /// The last release that gave those points to a class without a handout.
+  private static final String LAST_WITH_OLD_DEFAULT = "1.5.0";
+
   public static ClassChoice of(Path root) {
     Path file = root.resolve(ClassPoints.FILE);
     return new ClassChoice(root, Files.exists(file) ? TextDecoder.read(file) : "");
@@ -37,7 +40,7 @@ public record ClassChoice(Path root, String text) {
     return ClassPoints.parse(text);
   }
 
-  /// Whether the file asks for the list of a new handout, which only the instructor's tools compute.
+  /// Whether the file asks for the list of a new handout, which the board cannot compute.
   public boolean asksForCurrent() {
     return text.lines().map(String::strip).anyMatch(ClassPoints.CURRENT::equals);
   }
@@ -61,11 +64,14 @@ public record ClassChoice(Path root, String text) {
     return release().isPresent() || !listed().entries().isEmpty();
   }
 
-  /// The class's exercises. A `checks` line by itself marks a class without a handout, which had
-  /// the points of 1.3.0.
+  /// The class's exercises. An earlier release's `checks` line by itself marks a class without a
+  /// handout, which had the points of 1.3.0.
   public ClassPoints points() {
     ClassPoints listed = listed();
-    boolean hasOnlyChecks = namesChecks() && !asksForCurrent() && listed.entries().isEmpty();
+    boolean hasOldChecks =
+        ClassReleases.named("checks", text).stream()
+            .anyMatch(one -> CheckHistory.OLDEST_FIRST.compare(one, LAST_WITH_OLD_DEFAULT) <= 0);
+    boolean hasOnlyChecks = hasOldChecks && !asksForCurrent() && listed.entries().isEmpty();
     return release()
         .or(() -> Optional.of(LAST_WITHOUT_LIST).filter(_ -> hasOnlyChecks))
         .map(release -> pointsOf(root, release))
@@ -82,6 +88,6 @@ public record ClassChoice(Path root, String text) {
   }
 
   private boolean namesChecks() {
-    return !ClassReleases.named("checks", text).isEmpty();
+    return ClassReleases.isRecordedIn(text) || !ClassReleases.named("checks", text).isEmpty();
   }
 }
