@@ -45,7 +45,7 @@ class RunVerdictTest {
   static class OwnTestWaits extends CoreSolved {
     @Test
     void mine() {
-      optional();
+      throw new UnsupportedOperationException("exercise 1.2: list the words");
     }
   }
 

@@ -102,8 +102,12 @@ public final class Autograder {
   }
 
   private static String kept(String what, double points, Attempt attempt) {
-    String text = "%s keeps its score of %s from your upload of %s.%n";
-    return String.format(Locale.ROOT, text, what, Grades.number(points), attempt.submissionTime());
+    return String.format(
+        Locale.ROOT,
+        "%s keeps its score of %s from your upload of %s.%n",
+        what,
+        Grades.number(points),
+        attempt.submissionTime());
   }
 
   private static void prepare(Path home) throws IOException {

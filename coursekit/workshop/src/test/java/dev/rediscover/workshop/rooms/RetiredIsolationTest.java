@@ -40,7 +40,7 @@ class RetiredIsolationTest {
             "Surroundings",
             "WholeModule",
             "RetiredWork",
-            "Update",
+            "CourseMerge",
             "ChecksAreMarked",
             "TestInventory");
   }
