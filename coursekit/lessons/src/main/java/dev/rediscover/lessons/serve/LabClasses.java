@@ -64,8 +64,8 @@ public final class LabClasses {
       }
     }
 
-    mine.addBridgesTo(reference);
     var graft = new ReferenceGraft(mine, reference, starter);
+    graft.addMissingMethods();
     starter
         .exercises()
         .forEach((method, id) -> {

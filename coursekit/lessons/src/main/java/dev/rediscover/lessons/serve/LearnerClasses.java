@@ -115,8 +115,8 @@ public final class LearnerClasses {
     // The check of the source misses a placeholder in a method that the learner has renamed.
     mine.constants(StringEntry.class)
         .forEach(text -> PlaceholderText.exercise(text.stringValue()).ifPresent(states::remove));
-    mine.addBridgesTo(reference);
     var graft = new ReferenceGraft(mine, reference, starter);
+    graft.addMissingMethods();
     for (Map.Entry<MemberId, String> entry : starter.exercises().entrySet()) {
       MemberId method = entry.getKey();
       String id = entry.getValue();

@@ -69,6 +69,25 @@ final class ReferenceGraft {
     }
   }
 
+  /// Lets code that was compiled against the reference link to the learner's classes. They get
+  /// bridges for changed signatures, and the given methods that a file of an older release lacks,
+  /// unless it also lacks the base class that those methods need.
+  void addMissingMethods() {
+    mine.addBridgesTo(reference);
+    for (MemberId id : starter.given()) {
+      if (!id.name().startsWith("<")
+          && mine.method(id).isEmpty()
+          && reference
+              .method(id)
+              .filter(m -> !m.flags().has(AccessFlag.PRIVATE))
+              .flatMap(MethodModel::code)
+              .isPresent()
+          && mine.superclassOf(id.owner()).equals(reference.superclassOf(id.owner()))) {
+        replace(id);
+      }
+    }
+  }
+
   /// Restores the given methods of a class `X extends XBase`. Some of them were exercises in an
   /// earlier release, so an updated file may still have the learner's unfinished versions.
   void restoreGiven(String owner) {
