@@ -76,7 +76,7 @@ step term-and-update journeys
 step first-use journeys
   paths '*'
   clones
-  tests StartHereTest FirstCheckpointTest acceptance/LauncherTest
+  tests StartHereTest FirstWeekTest acceptance/LauncherTest
 
 step project project
   paths "${base[@]}" coursekit/lessons/src/main {exercises,solutions,coursekit/retired}/project

@@ -42,12 +42,9 @@ final class FirstSession {
   }
 
   /// Puts the server's jars into a fresh clone, unless `./serve` is to build them.
-  static void provideServer(Path clone) throws IOException {
+  static void provideServer(Path clone) {
     if (!IS_STANDALONE) {
-      Path target = Files.createDirectories(clone.resolve("final/target"));
-      ExternalCommand.of("cp", "-R", "rediscover.jar", "lib", target)
-          .in(ReleaseBuild.get().sources().resolve("final/target"))
-          .succeed();
+      ReleaseBuild.get().copyServerTo(clone);
     }
   }
 
@@ -119,8 +116,8 @@ final class FirstSession {
           starter
               .replaceFirst(PLACEHOLDER, "values.put(key, value);")
               .replaceFirst(PLACEHOLDER, "return values.get(key);"));
-      watch.awaitOutput("Next is 1.1");
-      String done = Checkout.codeBlock("START-HERE.md", "Next is");
+      watch.awaitOutput("continue with 1.1");
+      String done = Checkout.codeBlock("START-HERE.md", "Press n");
       done.lines().forEach(line -> assertShows(watch.output(), line));
       watch.type("q");
       watch.awaitExit().successfulOutput();

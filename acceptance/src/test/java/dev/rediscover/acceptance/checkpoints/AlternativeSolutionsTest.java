@@ -3,10 +3,10 @@ package dev.rediscover.acceptance.checkpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// with the reference in all other exercises.
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock(PageValues.PORTS)
 final class AlternativeSolutionsTest {
-  private final LearnerClone clone = new LearnerClone();
+  @AutoClose private final LearnerClone clone = new LearnerClone();
+  private final Editor editor = new Editor(clone);
 
   @ParameterizedTest
   @CsvSource({
@@ -33,7 +33,7 @@ final class AlternativeSolutionsTest {
   void solutionsThatPassTheirTests_surviveTheSession(int week, String file) throws IOException {
     pass(file);
 
-    assertThat(new WrapUp(clone).followAsSolved(week))
+    assertThat(new Checkpoint(clone, week).follow())
         .contains("Your code")
         .doesNotContain("None of this server's code", "Yours", "They cannot run", ") threw ");
   }
@@ -42,7 +42,7 @@ final class AlternativeSolutionsTest {
   void solutionThatFailsWithTheReference_isExplainedAndReplaced() throws IOException {
     pass("stale-mask.txt");
 
-    assertThat(new WrapUp(clone).followAsSolved(1))
+    assertThat(new Checkpoint(clone, 1).follow())
         .containsSubsequence(
             "Running the tests of 1.2 on your 1.1",
             " fails:",
@@ -58,7 +58,7 @@ final class AlternativeSolutionsTest {
     assertThat(clone.type("./course serve --version").succeed())
         .doesNotContain("Running the tests");
 
-    clone.edit("Dict", "private int without(", "int without(");
+    editor.edit("Dict", "private int without(", "int without(");
     clone.type("./course test 1.1").succeed();
     assertThat(clone.type("./course serve --version").succeed())
         .contains("Running the tests of 1.2", "Running the tests of 1.3")
@@ -67,7 +67,7 @@ final class AlternativeSolutionsTest {
 
   private void pass(String file) throws IOException {
     var solution = new AlternativeSolution(file);
-    clone.solve(solution.exercises(), solution::rewrite);
+    editor.solve(solution.exercises(), solution::rewrite);
     clone.type("./course test " + String.join(" ", solution.exercises())).succeed();
   }
 }

@@ -38,6 +38,14 @@ public final class ReleaseBuild {
     return directory.resolve("clone");
   }
 
+  /// Saves another clone from building the server.
+  public void copyServerTo(Path clone) {
+    ExternalCommand.shell("mkdir -p \"$0\"; cp -R rediscover.jar lib \"$0\"")
+        .with(clone.resolve("final/target"))
+        .in(sources().resolve("final/target"))
+        .succeed();
+  }
+
   /// The private Maven repository.
   public Path repository() {
     return directory.resolve("repository");
