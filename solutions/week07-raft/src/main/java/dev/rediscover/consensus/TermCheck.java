@@ -12,6 +12,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer.Division;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.NullMarked;
 
 /// Confirms before a read that no newer leader exists, by asking a majority for their terms.
@@ -58,7 +59,7 @@ final class TermCheck {
       if (hasMajority(members.getCurrentPeers()) && hasMajority(members.getPreviousPeers())) {
         result.complete(null);
       }
-    } catch (IOException unreachable) {
+    } catch (IOException | StatusRuntimeException unreachable) {
       // The other members may still form a majority.
     } finally {
       if (unanswered.decrementAndGet() == 0 && !result.isDone()) {
