@@ -55,6 +55,7 @@ step server server
 step learner-tools course
   paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator} '*/workshop/serve'
   paths '!week*/src/test' "!$fingerprints/tests/week*"
+  paths '*/workshop/'{starter/ReleasedWork,handout/TestShell,format/Repository}.java
   tests coursekit/{testkit,lessons,raft,simulator} workshop/serve
 
 # Also those tests of the learner's tools that read the weeks' tests.
