@@ -72,7 +72,7 @@ step grader course
 step term-and-update journeys
   paths '*'
   clones
-  tests TermTest LastRelease{Update,Grading}Test ReleasedLinkTest
+  tests TermTest LastRelease{Update,Grading}Test
 
 step first-use journeys
   paths '*'
@@ -142,7 +142,7 @@ step upgrades compatibility
 
 step released-grades compatibility
   paths '*'
-  tests AllReleasesGradingTest
+  tests AllReleasesGradingTest ReleasedLinkTest
 
 step platforms compatibility
   paths '*'
