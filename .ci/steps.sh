@@ -138,11 +138,7 @@ step upgrades compatibility
   paths '*'
   clones
   tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout,Programs}Test
-  tests SplitStarterTest
-
-step released-grades compatibility
-  paths '*'
-  tests AllReleasesGradingTest ReleasedLinkTest
+  tests SplitStarterTest AllReleasesGradingTest ReleasedLinkTest
 
 step platforms compatibility
   paths '*'
