@@ -75,8 +75,7 @@ final class ReferenceGraft {
   void addMissingMethods() {
     mine.addBridgesTo(reference);
     for (MemberId id : starter.given()) {
-      if (!id.name().startsWith("<")
-          && mine.method(id).isEmpty()
+      if (mine.method(id).isEmpty()
           && reference
               .method(id)
               .filter(m -> !m.flags().has(AccessFlag.PRIVATE))

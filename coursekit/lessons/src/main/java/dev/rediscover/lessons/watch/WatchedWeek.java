@@ -227,7 +227,7 @@ final class WatchedWeek {
     } else if (next.isEmpty() || path.hasPagesFirst()) {
       // The run's board names those pages, so it stays on the screen.
       hands.say("");
-      sayDone(message);
+      hands.say(message);
       hands.say(
           next.map(exercise -> "Press n to continue with " + exercise + ".")
               .orElseGet(() -> endOfModule(path)));
@@ -255,14 +255,6 @@ final class WatchedWeek {
         .orElse("No core exercise is left after this one.");
   }
 
-  private void sayDone(String message) {
-    hands.say(message);
-    if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
-      hands.say(
-          Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
-    }
-  }
-
   private String advice(String done) {
     return ProjectTrack.isStage(done) || HandoutLayout.isHandout(workspace.root())
         ? "Remember to commit it."
@@ -272,7 +264,11 @@ final class WatchedWeek {
   /// @param optional the exercises to offer beside the next one
   private void advance(String next, String message, List<String> optional) {
     hands.clear();
-    sayDone(message);
+    hands.say(message);
+    if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
+      hands.say(
+          Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
+    }
     if (!optional.isEmpty()) {
       String command = CourseCommand.of("watch", optional.getFirst()) + layers();
       hands.say(Layout.row("optional", String.join(", ", optional) + "\n" + command));

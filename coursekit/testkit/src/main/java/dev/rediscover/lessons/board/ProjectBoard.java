@@ -185,9 +185,6 @@ final class ProjectBoard {
     String position = tested.isEmpty() ? "" : tested.lastKey();
     List<String> open =
         required().stream().filter(stage -> !isDone(stage) && !isSkipped(stage)).toList();
-    return open.stream()
-        .filter(stage -> stage.compareTo(position) >= 0)
-        .findFirst()
-        .or(() -> open.stream().findFirst());
+    return new CoursePath(run.folder(), position, open).next().map(CoursePath.Stop::exercise);
   }
 }

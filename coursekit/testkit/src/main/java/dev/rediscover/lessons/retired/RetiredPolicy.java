@@ -2,6 +2,7 @@ package dev.rediscover.lessons.retired;
 
 import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.ClassChoice;
+import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.RetiredSources;
 import java.io.IOException;
@@ -60,7 +61,10 @@ public record RetiredPolicy(Set<String> entries) {
     }
     return new RetiredPolicy(
         CheckHistory.OLDEST_FIRST.compare(release.get(), LAST_RELEASE) <= 0
-            ? Set.of("week03-replication", "week07-raft")
+            ? ExercisePages.modules(root).stream()
+                .filter(module -> Files.isDirectory(new RetiredSources(module).home()))
+                .map(module -> String.valueOf(module.getFileName()))
+                .collect(Collectors.toSet())
             : written.listed());
   }
 

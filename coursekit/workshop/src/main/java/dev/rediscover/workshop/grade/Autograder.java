@@ -134,7 +134,7 @@ public final class Autograder {
     Settings settings = metadata.due().map(written::withDue).orElse(written);
     Course course = Course.at(source.resolve(AutograderPackage.COURSE));
     Path report = source.resolve(AutograderPackage.REPORT);
-    ClassRules rules = ClassRules.of(course, settings, report);
+    ClassRules rules = ClassRules.keptIn(report);
     Assignment assignment =
         Assignment.of(course, settings, rules, name -> options.getProperty(name, ""));
     List<CourseModule> modules = assignment.modules();

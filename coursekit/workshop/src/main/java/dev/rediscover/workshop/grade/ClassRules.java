@@ -45,31 +45,35 @@ record ClassRules(ClassPoints points, ClassReleases releases, List<String> withh
             .toList());
   }
 
-  /// The rules of a report folder, which are this copy's if the folder is new.
-  static ClassRules of(Course course, Settings settings, Path report) {
+  /// The rules that [#keepIn] has stored.
+  static ClassRules keptIn(Path report) {
+    String text = TextDecoder.read(report.resolve(FILE));
+    return new ClassRules(
+        ClassPoints.parse(text),
+        ClassReleases.parse(text),
+        text.lines()
+            .filter(line -> line.startsWith(WITHHELD))
+            .map(line -> line.substring(WITHHELD.length()))
+            .toList());
+  }
+
+  /// The rules of a report folder, which are these rules of the course if the folder is new.
+  ClassRules orThoseOf(Path report, Course course, Settings settings) {
     if (Files.exists(report.resolve(FILE))) {
-      String text = TextDecoder.read(report.resolve(FILE));
-      return new ClassRules(
-          ClassPoints.parse(text),
-          ClassReleases.parse(text),
-          text.lines()
-              .filter(line -> line.startsWith(WITHHELD))
-              .map(line -> line.substring(WITHHELD.length()))
-              .toList());
+      return keptIn(report);
     }
-    ClassRules own = of(course);
     Optional<String> checks = Records.checksOfEarlierGrader(report.resolve("records"));
     if (checks.isEmpty()) {
-      return own;
+      return this;
     }
     // Releases up to 1.5.0 did not store their rules, and had no `release` line.
     ClassChoice choice = ClassChoice.of(course.root());
     String list = choice.text();
     return new ClassRules(
-        earlierPoints(choice, own.points(), settings, report.resolve("grades.csv")),
+        earlierPoints(choice, points, settings, report.resolve("grades.csv")),
         ClassReleases.parse(
             ClassReleases.isRecordedIn(list) ? list : list + "\nchecks " + checks.get()),
-        own.withheld().stream()
+        withheld.stream()
             .filter(name -> course.find(name).orElseThrow().retired().isUnlisted())
             .toList());
   }

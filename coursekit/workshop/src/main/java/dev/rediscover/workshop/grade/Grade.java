@@ -52,14 +52,15 @@ public final class Grade {
       Path submissions = Options.path(course.root(), Options.needed("submissions"));
       Path report = Options.path(course.root(), Options.needed("report"));
       Settings settings = settings(course, optionalFile(course, "grading"));
-      ClassRules rules = ClassRules.of(course, settings, report);
+      ClassRules own = ClassRules.of(course);
+      ClassRules rules = own.orThoseOf(report, course, settings);
       Assignment assignment =
           Assignment.of(course, settings, rules, name -> Options.text(name, ""));
       List<CourseModule> modules = assignment.modules();
       if (modules.stream().noneMatch(CourseModule::isProject)) {
         Options.warnIfGiven("only the project track has stages", "from", "stage");
       }
-      if (!rules.equals(ClassRules.of(course))) {
+      if (!rules.equals(own)) {
         System.out.println(
             "This report folder keeps the points and checks with which it was first graded."
                 + " To apply those of this clone, use a new folder.");

@@ -29,7 +29,8 @@ class ClassRulesTest {
   }
 
   private ClassRules ofReport(String lines) throws IOException {
-    return ClassRules.of(course(lines), Settings.USUAL, folder.resolve("report"));
+    Course course = course(lines);
+    return ClassRules.of(course).orThoseOf(folder.resolve("report"), course, Settings.USUAL);
   }
 
   @ParameterizedTest
@@ -72,6 +73,21 @@ class ClassRulesTest {
   })
   void unclearFile_isRefused(String lines, String message) {
     assertThatThrownBy(() -> ClassRules.of(course(lines))).hasMessageContaining(message);
+  }
+
+  @Test
+  void missingListOfARelease_isRefused() {
+    Texts.write(folder.resolve(ClassPoints.FILE), "release 1.4.0");
+
+    assertThatThrownBy(ClassChoice.of(folder)::points)
+        .hasMessageContaining("points/1.4.0.txt is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"checks 1.4.0, true", "current;checks 1.4.0, false", "'', false"})
+  void classWithOldPoints_isRunningAtItsFirstHandout(String lines, boolean isRunning)
+      throws IOException {
+    assertThat(ClassChoice.of(course(lines).root()).isRunningClass()).isEqualTo(isRunning);
   }
 
   @Test

@@ -43,6 +43,7 @@ class EarnedPointsTest {
     var folder = new GradingFolder(root);
     var toy = new ToyCourse(folder.course());
     toy.write(ClassPoints.FILE, "release 1");
+    toy.write("coursekit/released-points.txt", "");
     Texts.write(folder.policy(), "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
     var seeds = new SplittableRandom(SEED);
     var students = new TreeMap<String, GeneratedStudent>();
@@ -111,7 +112,7 @@ class EarnedPointsTest {
         Assignment.of(
             course,
             settings,
-            ClassRules.of(course, settings, folder.report()),
+            ClassRules.of(course).orThoseOf(folder.report(), course, settings),
             option -> option.equals("week") ? "1" : "");
     var out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     return assignment

@@ -67,6 +67,10 @@ class ReleasedGradingTest {
       }
     }
     folder = new GradingFolder(root);
+    // An update brings these lists. In the toy course, every release has the tests' points.
+    for (String list : List.of("released-points", "points/1.4.0", "points/1.5.0")) {
+      Texts.write(folder.course().resolve("coursekit/" + list + ".txt"), "");
+    }
     records = folder.report().resolve("records");
   }
 
@@ -90,7 +94,8 @@ class ReleasedGradingTest {
 
   @Test
   void folderKeepsTheChecksThatItsGraderRequired() {
-    ClassRules rules = ClassRules.of(Course.at(folder.course()), Settings.USUAL, folder.report());
+    Course course = Course.at(folder.course());
+    ClassRules rules = ClassRules.of(course).orThoseOf(folder.report(), course, Settings.USUAL);
 
     assertThat(rules.releases().byWeek()).containsOnly(release.equals("1.5.0") ? "1" : release);
   }
