@@ -24,6 +24,10 @@ import org.jspecify.annotations.NullMarked;
 /// manifest of a jar, whose URLs are ASCII.
 @NullMarked
 public final class JavaCommand {
+  /// The launcher of this JDK.
+  public static final String PROGRAM =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
   private static final int ARGUMENT_MAX = 24_000;
 
   private JavaCommand() {}
@@ -35,7 +39,7 @@ public final class JavaCommand {
   public static List<String> of(List<String> flags, List<Path> classPath, Path folder, Path scratch)
       throws IOException {
     var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(PROGRAM);
     command.addAll(flags);
     command.add("-cp");
     String joined = join(classPath);

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,11 +46,7 @@ public record Course(Path root, List<CourseModule> modules) {
   }
 
   private static int weekOf(String folder) {
-    Matcher week = WEEK.matcher(folder);
-    if (!week.matches()) {
-      throw new IllegalArgumentException(folder + " is no week");
-    }
-    return Integer.parseInt(week.group(1));
+    return Integer.parseInt(WEEK.matcher(folder).replaceFirst("$1"));
   }
 
   /// The same course with the system design labs, if it has them. They are proved, but neither
@@ -68,6 +63,11 @@ public record Course(Path root, List<CourseModule> modules) {
   /// The modules with exercises: all but the server.
   public List<CourseModule> taught() {
     return modules.stream().filter(module -> !module.isServer()).toList();
+  }
+
+  /// The modules with exercises, and the project track.
+  public List<CourseModule> graded() {
+    return Stream.concat(taught().stream(), Stream.of(CourseModule.project(root))).toList();
   }
 
   /// The module with this name or short name: `week01`, `week01-cache`.

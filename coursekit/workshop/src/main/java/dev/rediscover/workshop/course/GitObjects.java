@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 /// Runs git on the objects of a student's clone. A clone's own settings can make git run programs,
 /// so the commands run in an empty repository that borrows the objects.
 @NullMarked
-public final class GitObjects implements AutoCloseable {
+public final class GitObjects {
   private static final long LIMIT_SECONDS = 120;
   private static final int BYTES_MAX = 128 << 20;
   private static final int MESSAGE_BYTES = 500;
@@ -33,21 +33,27 @@ public final class GitObjects implements AutoCloseable {
     }
   }
 
-  private final Map<String, String> refs;
-  private final String shallow;
-  private final Path own;
+  private final Path git;
+  private Map<String, String> refs = Map.of();
+  private String head = "";
+  private String shallow = "";
 
-  /// Opens the clone that has this `.git` entry.
-  public GitObjects(Path git) throws IOException, Unreadable {
+  /// The clone that has this `.git` entry. The first command reads its refs.
+  public GitObjects(Path git) {
+    this.git = git;
+  }
+
+  private void borrowInto(Path own) throws IOException, Unreadable {
     if (!Files.isDirectory(git, NOFOLLOW_LINKS)
         || !Files.isDirectory(git.resolve("objects"), NOFOLLOW_LINKS)) {
       throw new Unreadable("its .git does not contain the history");
     }
     Path real = git.toRealPath();
-    refs = refs(real);
-    String head = head(real);
-    shallow = text(real.resolve("shallow"));
-    own = Files.createTempDirectory("rediscover-commit");
+    if (head.isEmpty()) {
+      refs = refs(real);
+      shallow = text(real.resolve("shallow"));
+      head = head(real);
+    }
     Files.createDirectory(own.resolve("refs"));
     Path info = Files.createDirectories(own.resolve("objects/info"));
     Files.writeString(info.resolve("alternates"), real.resolve("objects") + "\n");
@@ -82,6 +88,16 @@ public final class GitObjects implements AutoCloseable {
 
   /// Returns the output of a command.
   public byte[] run(String arguments) throws IOException, Unreadable {
+    Path own = Files.createTempDirectory("rediscover-commit");
+    try {
+      borrowInto(own);
+      return runIn(own, arguments);
+    } finally {
+      TemporaryFiles.delete(own);
+    }
+  }
+
+  private static byte[] runIn(Path own, String arguments) throws IOException, Unreadable {
     Path errors = own.resolve("errors");
     Process process =
         GitProcess.isolated(own, arguments.split(" ")).redirectError(errors.toFile()).start();
@@ -112,10 +128,8 @@ public final class GitObjects implements AutoCloseable {
 
   /// The beginning of Git's message in parentheses, or nothing if it printed none.
   private static String quote(Path errors) throws IOException {
-    try (var in = Files.newInputStream(errors)) {
-      String message = new String(in.readNBytes(MESSAGE_BYTES), UTF_8).strip();
-      return message.isEmpty() ? "" : " (" + message.replaceAll("\\p{Cntrl}+", " ") + ")";
-    }
+    String message = Texts.beginning(errors, MESSAGE_BYTES);
+    return message.isEmpty() ? "" : " (" + message.replaceAll("\\p{Cntrl}+", " ") + ")";
   }
 
   private String head(Path git) throws IOException, Unreadable {
@@ -150,10 +164,5 @@ public final class GitObjects implements AutoCloseable {
     return Files.isRegularFile(file, NOFOLLOW_LINKS)
         ? new String(Files.readAllBytes(file), UTF_8)
         : "";
-  }
-
-  @Override
-  public void close() {
-    TemporaryFiles.delete(own);
   }
 }

@@ -6,7 +6,6 @@ import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,9 +38,7 @@ public final class PointLists {
 
   private static ClassPoints list(Path root, boolean isByTime) {
     var entries = new TreeMap<String, ClassPoints.Entry>(ExerciseId.IN_ORDER);
-    var modules = new ArrayList<>(Course.at(root).taught());
-    modules.add(CourseModule.project(root));
-    for (CourseModule module : modules) {
+    for (CourseModule module : Course.at(root).graded()) {
       Map<String, Path> pages = module.pages();
       pointsInTests(module)
           .forEach((id, inTests) -> {

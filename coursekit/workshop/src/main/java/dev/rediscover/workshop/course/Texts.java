@@ -3,6 +3,7 @@ package dev.rediscover.workshop.course;
 import dev.rediscover.lessons.FileBytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -30,6 +31,18 @@ public final class Texts {
     var texts = new TreeMap<String, String>();
     files.forEach((path, file) -> texts.put(path, read(file)));
     return texts;
+  }
+
+  /// The first bytes of a file of any size, without the space around them.
+  public static String beginning(Path file, int bytes) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(bytes), StandardCharsets.UTF_8).strip();
+    }
+  }
+
+  /// The last name in a path with forward slashes.
+  public static String fileName(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /// Writes a text, and makes the folders that it needs.

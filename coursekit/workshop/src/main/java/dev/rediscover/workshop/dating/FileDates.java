@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.dating;
 
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.submission.SubmissionTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ public record FileDates(GradedCode code, Map<String, Instant> times) {
       return SubmissionTime.notAfter(latest, "all its files have the time of a copy or download");
     }
     String doubt =
-        fileName(newest)
+        Texts.fileName(newest)
             + (times.containsKey(newest) ? " also has other work" : " came without a time");
     files.removeAll(filesOf(code.solvedApartFrom(core.contains(id) ? code.of(core) : work)));
     return files.stream()
@@ -48,7 +49,7 @@ public record FileDates(GradedCode code, Map<String, Instant> times) {
             new SubmissionTime(
                 time.apply(file),
                 latest,
-                "file time of " + fileName(file),
+                "file time of " + Texts.fileName(file),
                 file.equals(newest) ? "" : doubt))
         .orElse(SubmissionTime.notAfter(latest, doubt));
   }
@@ -61,9 +62,5 @@ public record FileDates(GradedCode code, Map<String, Instant> times) {
 
   private static Set<String> filesOf(List<Fragment> fragments) {
     return fragments.stream().map(Fragment::file).collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static String fileName(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
   }
 }

@@ -147,9 +147,7 @@ public final class AutograderPackage {
   private void addModules(List<CourseModule> graded) throws IOException {
     // The grader tells the weeks and tracks apart by their files, and the pages say what is
     // optional.
-    var all = new ArrayList<>(course.taught());
-    all.add(CourseModule.project(course.root()));
-    for (CourseModule module : all) {
+    for (CourseModule module : course.graded()) {
       add(module.home().resolve("pom.xml"));
       add(module.solutionMain());
       add(module.starterMain());

@@ -4,6 +4,7 @@ import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.grade.VersionGrading.Outcome;
+import dev.rediscover.workshop.report.Alike;
 import dev.rediscover.workshop.report.ClassFindings;
 import dev.rediscover.workshop.report.Mistakes;
 import dev.rediscover.workshop.roster.Extensions;
@@ -17,14 +18,15 @@ import dev.rediscover.workshop.similarity.ReferenceSimilarity.Match;
 import dev.rediscover.workshop.submission.ServerSources;
 import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +49,10 @@ final class ClassReview {
   /// The uploads that every module so far has left out, by submission.
   private final Map<String, List<String>> unused = new TreeMap<>();
 
-  private final Map<CourseModule, Map<String, Map<String, String>>> counted = new HashMap<>();
+  private final Map<CourseModule, Map<String, Map<String, String>>> counted = new LinkedHashMap<>();
+  private final Map<List<Object>, Sources> read = new ConcurrentHashMap<>();
+  private final List<Alike> alike = new ArrayList<>();
+  private String sandbox = "";
 
   /// Starts a review.
   ///
@@ -121,17 +126,24 @@ final class ClassReview {
     return Optional.ofNullable(otherTrack.get(submission.name()));
   }
 
-  /// The version that counted for the exercise with the most points, by submission.
-  Map<String, Map<String, String>> counted(CourseModule module) {
-    return counted.getOrDefault(module, Map.of());
+  /// A submission's sources, which a run reads only once.
+  Sources sources(Submission submission, CourseModule module) {
+    return read.computeIfAbsent(List.of(submission, module), _ -> submission.sources(module));
+  }
+
+  /// Compares the submissions in the version that counted for the exercise with the most points.
+  void findSimilar() throws IOException {
+    for (var module : counted.entrySet()) {
+      alike.addAll(Resemblance.find(module.getKey().root(), module.getKey(), module.getValue()));
+    }
   }
 
   Lateness lateness() {
     return lateness;
   }
 
-  Mistakes mistakes() {
-    return mistakes;
+  void setSandbox(String description) {
+    sandbox = description;
   }
 
   List<String> warnings() {
@@ -149,6 +161,7 @@ final class ClassReview {
       String track = otherTrack.get(name);
       leftOut.addAll(track == null ? files : List.of(name + ": " + track));
     });
-    return new ClassFindings(roster, copies, leftOut, warnings(), excluded);
+    return new ClassFindings(
+        roster, copies, leftOut, warnings(), excluded, mistakes, sandbox, alike);
   }
 }

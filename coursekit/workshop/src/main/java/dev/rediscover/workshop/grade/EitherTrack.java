@@ -26,7 +26,8 @@ record EitherTrack(List<WeekGrade> guided, List<WeekGrade> project) {
   }
 
   /// The grade that counts for each submission.
-  List<WeekGrade> choose(List<Submission> submissions, List<CourseModule> modules) {
+  List<WeekGrade> choose(
+      List<Submission> submissions, List<CourseModule> modules, OtherTrack tracks) {
     if (guided.stream().allMatch(WeekGrade::isUngraded)) {
       // The maximum to which the stages are scaled is unknown.
       return guided;
@@ -38,9 +39,9 @@ record EitherTrack(List<WeekGrade> guided, List<WeekGrade> project) {
       WeekGrade stages = project.get(i);
       // The points may come from an earlier commit than the submitted files.
       boolean hasExercises =
-          exercises.points() > 0 || OtherTrack.hasWork(submissions.get(i), modules.getFirst());
+          exercises.points() > 0 || tracks.hasWork(submissions.get(i), modules.getFirst());
       boolean hasStages =
-          stages.points() > 0 || OtherTrack.hasWork(submissions.get(i), modules.getLast());
+          stages.points() > 0 || tracks.hasWork(submissions.get(i), modules.getLast());
       if (hasStages && (!hasExercises || rank(stages) > rank(exercises))) {
         String note = "Graded on the project track.";
         chosen.add(with(stages, weight, hasExercises ? note + other("guided", exercises) : note));

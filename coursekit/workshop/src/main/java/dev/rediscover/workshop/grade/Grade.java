@@ -10,7 +10,6 @@ import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.Workbench;
-import dev.rediscover.workshop.report.Alike;
 import dev.rediscover.workshop.report.Reports;
 import dev.rediscover.workshop.report.TestCode;
 import dev.rediscover.workshop.roster.Extensions;
@@ -73,7 +72,7 @@ public final class Grade {
       if (!Options.text("alike", "no").matches("(?i)no|false")) {
         // It may fail, without a network for example: the grades are there already.
         System.out.println("checking submissions for similarity");
-        run.compare();
+        run.review.findSimilar();
         run.write(grades);
       }
       long failed = grades.stream().filter(one -> one.failure().isPresent()).count();
@@ -99,7 +98,8 @@ public final class Grade {
   /// Reads the grading file, and checks that the course has what it names.
   static Settings settings(Course course, Optional<Path> file) {
     Settings settings = file.map(Settings::read).orElse(Settings.USUAL);
-    settings.check(exercises(course, settings), keys(course));
+    Set<String> keys = course.graded().stream().map(CourseModule::key).collect(Collectors.toSet());
+    settings.check(exercises(course, settings), keys);
     return settings;
   }
 
@@ -112,9 +112,7 @@ public final class Grade {
     if (!week.isEmpty()) {
       return course.only(week).modules();
     }
-    return settings.weights().containsKey(project.key())
-        ? Stream.concat(course.taught().stream(), Stream.of(project)).toList()
-        : course.taught();
+    return settings.weights().containsKey(project.key()) ? course.graded() : course.taught();
   }
 
   static List<String> stages(Course course) {
@@ -132,12 +130,6 @@ public final class Grade {
             .collect(Collectors.toCollection(() -> new TreeSet<>(ExerciseId.IN_ORDER)));
   }
 
-  private static Set<String> keys(Course course) {
-    return Stream.concat(course.taught().stream(), Stream.of(CourseModule.project(course.root())))
-        .map(CourseModule::key)
-        .collect(Collectors.toSet());
-  }
-
   /// One run of the grader.
   static final class Run {
     private final Course course;
@@ -146,8 +138,7 @@ public final class Grade {
     private final Path report;
     private final Assignment assignment;
     private final List<CourseModule> modules;
-    private final List<Alike> alike = new ArrayList<>();
-    private String held = "";
+
     private Optional<Path> rosterFile = Optional.empty();
     private Optional<Path> extensionsFile = Optional.empty();
     private ClassReview review;
@@ -190,12 +181,11 @@ public final class Grade {
       }
       Roster roster =
           rosterFile.map(file -> Roster.read(file, submissions)).orElse(Roster.of(submissions));
-      var all = new ArrayList<>(course.taught());
-      all.add(CourseModule.project(course.root()));
+
       List<CourseModule> graded = assignment.gradedWeeks();
       Extensions extensions =
           extensionsFile
-              .map(file -> Extensions.read(file, roster, settings, all, graded))
+              .map(file -> Extensions.read(file, roster, settings, course.graded(), graded))
               .orElse(Extensions.NONE);
       var started = new ClassReview(modules, settings, roster, extensions, leftOut);
       started.warnings().forEach(out::println);
@@ -213,7 +203,8 @@ public final class Grade {
       this.review = review;
       assignment.rules().keepIn(report);
       int week = assignment.week();
-      review.findOtherTrack(new OtherTrack(course, modules), submissions).forEach(out::println);
+      var other = new OtherTrack(course, modules, review::sources);
+      review.findOtherTrack(other, submissions).forEach(out::println);
       var weeks = new ArrayList<List<WeekGrade>>();
       Map<String, String> draws = draws();
       try (var bench = new Workbench(course, workers, LIST_SECONDS)) {
@@ -226,14 +217,13 @@ public final class Grade {
           var progress = new Progress(out, isTerminal, submissions.size());
           var grading = new Grading(module, bench, settings, draws, report, progress, assignment);
           weeks.add(grading.grade(submissions, review, workers));
-          held = grading.held().isEmpty() ? held : grading.held();
         }
       }
       if (assignment.isEitherTrack()) {
         var tracks = new EitherTrack(weeks.getFirst(), weeks.getLast());
         // Classroom 50's unit depends on whether any weight is fractional.
         settings = settings.withWeight(modules.getLast().key(), tracks.projectWeight());
-        return Grading.together(submissions, List.of(tracks.choose(submissions, modules)));
+        return Grading.together(submissions, List.of(tracks.choose(submissions, modules, other)));
       }
       return Grading.together(submissions, weeks);
     }
@@ -262,18 +252,9 @@ public final class Grade {
       return new TreeMap<>(Map.of(Cohort.PROPERTY, cohort, Cohort.HIDDEN, Texts.read(hidden)));
     }
 
-    /// Looks for submissions that resemble each other.
-    void compare() throws IOException {
-      for (CourseModule module : modules) {
-        alike.addAll(Resemblance.find(course.root(), module, review.counted(module)));
-      }
-    }
-
     /// Writes the reports, and returns what the instructor should know before an import.
     List<String> write(List<Grades> grades) {
-      var code = new TestCode(modules);
-      return Reports.write(
-          report, grades, settings, review.mistakes(), held, alike, review.findings(), code);
+      return Reports.write(report, grades, settings, review.findings(), new TestCode(modules));
     }
   }
 }

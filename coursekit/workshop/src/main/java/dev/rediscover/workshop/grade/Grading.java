@@ -57,7 +57,6 @@ final class Grading {
   private final Workbench bench;
   private final String testsPrint;
   private final AtomicInteger runs = new AtomicInteger();
-  private String held = "";
 
   /// @param draws the words that tests draw their numbers from: see [dev.rediscover.lessons.Cohort]
   /// @param report the folder of the reports; what was found out is kept there, too
@@ -84,11 +83,6 @@ final class Grading {
     testsPrint = testsPrint();
   }
 
-  /// What submissions are kept from here, in a sentence; empty if nobody had to run.
-  String held() {
-    return held;
-  }
-
   /// Grades them, as many at once as there are workers.
   List<WeekGrade> grade(List<Submission> submissions, ClassReview review, int workers)
       throws IOException {
@@ -96,7 +90,8 @@ final class Grading {
     Map<String, String> faults = Map.of();
     Files.createDirectories(report);
     try (var runner =
-        new VersionRunner(module, bench.tree(module), tests, () -> open(submissions), isCohort)) {
+        new VersionRunner(
+            module, bench.tree(module), tests, () -> open(submissions, review), isCohort)) {
       faults = records.tried(testsPrint).orElseGet(() -> tryOut(runner.court())).faults();
       progress.begins();
       gradeAll(students, scoring(faults), runner, workers);
@@ -132,25 +127,19 @@ final class Grading {
     return new Scoring(module, settings, advisory, assignment, tests, faults.keySet());
   }
 
-  private Court open(List<Submission> submissions) {
-    Court court = court(submissions.getFirst().place().toAbsolutePath().getParent());
-    held = court.sandbox().describe();
+  private Court open(List<Submission> submissions, ClassReview review) {
+    List<Path> hidden =
+        List.of(report, submissions.getFirst().place().toAbsolutePath().getParent());
+    List<Listed> order =
+        module.isProject() ? tests.current() : advisory.inRunOrder(tests.withRetired());
+    Path classes = bench.testClasses(module);
+    Court court =
+        module.isProject()
+            ? StageGrading.court(module, order, classes, settings.limits(), draws, hidden)
+            : new Court(module, order, classes, settings.limits(), draws, hidden);
+    review.setSandbox(court.sandbox().describe());
     records.tried(testsPrint).ifPresent(known -> court.remember(known.open(), known.faults()));
     return court;
-  }
-
-  private Court court(Path submissions) {
-    List<Path> hidden = List.of(report, submissions);
-    Path classes = bench.testClasses(module);
-    return module.isProject()
-        ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
-        : new Court(
-            module,
-            advisory.inRunOrder(tests.withRetired()),
-            classes,
-            settings.limits(),
-            draws,
-            hidden);
   }
 
   private static void gradeAll(
@@ -180,7 +169,7 @@ final class Grading {
     void grade(Scoring scoring, VersionRunner runner) {
       boolean isRetry = !failure.isEmpty();
       try {
-        sources = submission.sources(module);
+        sources = review.sources(submission, module);
         var history = new Versions(module, bench.tree(module), sources, scoring.core());
         Tester tester =
             (version, ids, position) -> {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,10 +22,15 @@ import org.jspecify.annotations.NullMarked;
 final class OtherTrack {
   private static final Pattern COMMENTS_AND_SPACE = Pattern.compile("//.*|\\s+");
 
+  private final BiFunction<Submission, CourseModule, Submission.Sources> reader;
   private final List<CourseModule> graded;
   private final List<CourseModule> others = new ArrayList<>();
 
-  OtherTrack(Course course, List<CourseModule> graded) {
+  OtherTrack(
+      Course course,
+      List<CourseModule> graded,
+      BiFunction<Submission, CourseModule, Submission.Sources> reader) {
+    this.reader = reader;
     this.graded = graded;
     if (graded.stream().noneMatch(CourseModule::isProject)) {
       others.add(CourseModule.project(course.root()));
@@ -49,12 +55,12 @@ final class OtherTrack {
 
   /// A clone has the starters of both tracks, so only a file that differs from them is work.
   /// Sources that cannot be read count as work, so that the report gives the reason.
-  static boolean hasWork(Submission submission, CourseModule module) {
+  boolean hasWork(Submission submission, CourseModule module) {
     Map<String, Path> starter = ModuleSources.of(module.home()).files();
     Set<String> shared = SharedRaft.givenSources(module.root()).keySet();
     Submission.Sources sources;
     try {
-      sources = submission.sources(module);
+      sources = reader.apply(submission, module);
     } catch (GraderFailure unreadable) {
       return true;
     }

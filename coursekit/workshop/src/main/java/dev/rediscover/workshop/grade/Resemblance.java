@@ -2,6 +2,7 @@ package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.report.Alike;
@@ -60,11 +61,11 @@ final class Resemblance {
               "dependency:build-classpath",
               "-Dmdep.outputFile=" + classpath),
           "Maven can't fetch JPlag");
-      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
       List<String> lines =
           run(
               List.of(
-                  java,
+                  JavaCommand.PROGRAM,
                   "-cp",
                   Files.readString(classpath).strip(),
                   program.resolve("Similar.java").toString(),

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.grade;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.GitObjects;
 import dev.rediscover.workshop.course.GitObjects.Unreadable;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.dating.FileDates;
@@ -15,7 +16,6 @@ import dev.rediscover.workshop.submission.CloneHistory.Commit;
 import dev.rediscover.workshop.submission.Origin;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.SubmissionTime;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +89,7 @@ final class Versions {
   private void add(Sources sources, Set<String> core) {
     Map<String, String> files = sources.files();
     switch (sources.origin()) {
-      case Origin.Clone(Path git) -> {
+      case Origin.Clone(GitObjects git) -> {
         SubmissionTime time = SubmissionTime.unknown(addCommits(git));
         all.add(new Version(files, _ -> time, false));
       }
@@ -101,7 +101,7 @@ final class Versions {
   }
 
   /// Returns why work that none of the commits has is undated.
-  private String addCommits(Path git) {
+  private String addCommits(GitObjects git) {
     try {
       CloneHistory history = CloneHistory.read(git, module);
       for (Commit commit : history.commits()) {

@@ -1,12 +1,11 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.worker.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// An archive of the classes that the tests load, as the JVM wants them in memory. With it, each further
 /// process starts with two thirds of the work.
@@ -65,13 +64,13 @@ final class Archive {
   /// Makes the archive, if there is a list.
   ///
   /// @param classpath of all processes, without a submission
-  void make(Path list, Path java, String modulePath, String classpath) {
+  void make(Path list, String modulePath, String classpath) {
     if (!Files.exists(list)) {
       return;
     }
     List<String> command =
         List.of(
-            java.toString(),
+            JavaCommand.PROGRAM,
             "-Xshare:dump",
             "-XX:+UseSerialGC",
             "-XX:SharedClassListFile=" + list,
@@ -81,24 +80,7 @@ final class Archive {
             "--add-modules=java.se," + Kit.MODULE,
             "-cp",
             classpath);
-    Optional<Process> process = Optional.empty();
-    try {
-      process =
-          Optional.of(
-              new ProcessBuilder(command)
-                  .redirectErrorStream(true)
-                  .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                  .start());
-      isMade =
-          process.get().waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)
-              && process.get().exitValue() == 0
-              && Files.exists(file);
-    } catch (IOException noArchive) {
-      isMade = false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      process.ifPresent(Process::destroyForcibly);
-    }
+    var dump = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    isMade = Launch.succeeds(dump, LIMIT_SECONDS) && Files.exists(file);
   }
 }

@@ -7,7 +7,6 @@ import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,18 +58,9 @@ public record BuiltServer(Path folder, String error) implements AutoCloseable {
     }
     // Outside the folder, so that the build cannot replace it with a link.
     Path log = folder.resolveSibling(folder.getFileName() + ".log");
-    List<String> command =
-        List.of(
-            launch.java().toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-Xmx64m",
-            "-Dstdout.encoding=UTF-8",
-            "-cp",
-            launch.kit().classpath(),
-            ServerBuild.class.getName(),
-            SOURCES);
+    List<String> command = Launch.java(64);
+    command.addAll(List.of("-Dstdout.encoding=UTF-8", "-cp", launch.kit().classpath()));
+    command.addAll(List.of(ServerBuild.class.getName(), SOURCES));
     Process process =
         launch
             .inSandbox(command, folder)
@@ -90,10 +80,7 @@ public record BuiltServer(Path folder, String error) implements AutoCloseable {
   }
 
   private static String explain(int status, Path log) throws IOException {
-    String output;
-    try (var in = Files.newInputStream(log)) {
-      output = new String(in.readNBytes(MESSAGE_BYTES), StandardCharsets.UTF_8).strip();
-    }
+    String output = Texts.beginning(log, MESSAGE_BYTES);
     if (status == ServerBuild.MISSING_PROGRAM) {
       throw new GraderFailure(
           output + " The instructor must install it outside the home folder and grade again.");

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.judge;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.limits.MachineLoad;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.LincheckUse;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
@@ -59,23 +60,22 @@ public final class Court implements AutoCloseable {
       scratch = Scratch.make();
       Launch.show(scratch);
       Path folder = Files.createDirectory(scratch.resolve("kit"));
-      kit = new Kit(module.root(), module, testClasses, folder);
+      kit = new Kit(module, testClasses, folder);
       Path writable = Files.createDirectory(scratch.resolve("probe"));
       Launch.open(writable);
-      Path java = Launch.javaProgram();
+
       Path forbidden = Files.createDirectory(scratch.resolve("forbidden"));
       Launch.open(forbidden);
-      var sandbox =
-          Sandbox.find(
-              Launch.probe(java, kit, writable, forbidden), writable, hidden(hidden, java));
-      launch = new Launch(java, kit, limits, sandbox, settings);
+      var sandbox = Sandbox.find(Launch.probe(kit, writable, forbidden), writable, hidden(hidden));
+      launch = new Launch(kit, limits, sandbox, settings);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create the grader's working directory", e);
     }
   }
 
   /// The grader's own folders: what a submission reads there could get into its author's page.
-  private List<Path> hidden(List<Path> more, Path java) throws IOException {
+  private List<Path> hidden(List<Path> more) throws IOException {
+    Path java = Path.of(JavaCommand.PROGRAM);
     var all = new ArrayList<Path>(more);
     all.addAll(List.of(module.root(), Path.of(System.getProperty("user.home"))));
     var hidden = new ArrayList<Path>();
@@ -162,7 +162,7 @@ public final class Court implements AutoCloseable {
   ///
   /// @param classList what [#tryOut(Path)] has written, now or in an earlier run
   public void startFaster(Path classList) {
-    kit.archive().make(classList, launch.java(), kit.modulePath(), kit.classpath());
+    kit.archive().make(classList, kit.modulePath(), kit.classpath());
   }
 
   /// Takes what an earlier [#tryOut(Path)] of the same tests has found.

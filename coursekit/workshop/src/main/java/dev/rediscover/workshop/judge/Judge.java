@@ -3,7 +3,6 @@ package dev.rediscover.workshop.judge;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
-import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.judge.Trial.Outcome;
 import dev.rediscover.workshop.referee.Order;
 import java.io.IOException;
@@ -102,9 +101,7 @@ final class Judge {
       end += (long) (outcome.lostSeconds() * 1e9);
       launch.kit().archive().learned(folder);
       TemporaryFiles.delete(folder);
-      if (!outcome.isReady()) {
-        throw new GraderFailure("the test process failed to start: " + outcome.reason());
-      }
+
       results.putAll(outcome.counted());
       left.removeIf(part -> outcome.done().contains(part.name()));
       if (!left.isEmpty() && !outcome.reason().isEmpty()) {

@@ -37,10 +37,9 @@ public final class Kit implements AutoCloseable {
 
   /// Packs one.
   ///
-  /// @param root the root of the repository
   /// @param testClasses the compiled tests
   /// @param folder where to, a folder that exists
-  public Kit(Path root, CourseModule module, Path testClasses, Path folder) {
+  public Kit(CourseModule module, Path testClasses, Path folder) {
     referee = folder.resolve("referee.jar");
     archive = new Archive(folder);
     isProject = module.isProject();
@@ -59,7 +58,7 @@ public final class Kit implements AutoCloseable {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       Path path = Path.of(entry).toAbsolutePath().normalize();
       boolean isRaft = isGivenRaft(path);
-      if (isRaft || (!path.equals(workshop) && isNeeded(path, root))) {
+      if (isRaft || (!path.equals(workshop) && isNeeded(path, module.root()))) {
         Path jar = copy(path, folder, classpath.size());
         classpath.add(jar);
         boolean isDeclared = !isProject || path.getFileName().toString().matches(PROJECT_JARS);

@@ -1,5 +1,7 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.worker.JavaCommand;
+import dev.rediscover.lessons.worker.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /// Starts the processes in which tests run on a submission.
 ///
-/// @param java the program
 /// @param kit what they run on
 /// @param limits what they may take
 /// @param sandbox what keeps them from the rest of the machine
 /// @param settings system properties of the tests: whose variants of the exercises these are
-record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, String> settings) {
+record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> settings) {
   /// The jar beside a submission's jar from which the stages start its server.
   static final String SERVER_JAR = "server.jar";
 
@@ -31,14 +33,16 @@ record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, St
     OPEN
   }
 
-  static Path javaProgram() {
-    return Path.of(System.getProperty("java.home"), "bin", "java");
+  /// The start of the command of a JVM that runs only briefly.
+  static List<String> java(int heapMb) {
+    var command = new ArrayList<>(List.of(JavaCommand.PROGRAM, "-Xmx" + heapMb + "m"));
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
+    return command;
   }
 
   /// The command of a process that only tries what it is kept from.
-  static List<String> probe(Path java, Kit kit, Path writable, Path forbidden) {
-    var command = new ArrayList<String>(List.of(java.toString(), "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m", "-XX:-UsePerfData"));
+  static List<String> probe(Kit kit, Path writable, Path forbidden) {
+    List<String> command = java(64);
     command.addAll(referee(kit));
     command.addAll(List.of("-cp", kit.classpath(writable), "-m", mainClass()));
     command.addAll(List.of("probe", writable.toString(), forbidden.toString()));
@@ -67,9 +71,7 @@ record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, St
     Path temporary = folder.resolve(TEMPORARY);
     // The learner's working directory has this folder, so it is a common place for a trace file.
     open(Files.createDirectories(folder.resolve("target")));
-    var command = new ArrayList<String>(List.of(java.toString()));
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
-    command.add("-Xmx" + limits.memoryMb() + "m");
+    List<String> command = java(limits.memoryMb());
     command.add("-XX:MaxDirectMemorySize=" + limits.memoryMb() / 2 + "m");
     command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-CreateCoredumpOnCrash"));
     // The JVM's own warnings would go to the referee's pipe.
@@ -111,7 +113,7 @@ record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, St
   Launch with(Map<String, String> properties) {
     var all = new TreeMap<>(settings);
     all.putAll(properties);
-    return new Launch(java, kit, limits, sandbox, all);
+    return new Launch(kit, limits, sandbox, all);
   }
 
   /// Prepares a process that runs in a folder, and may write only there.
@@ -132,6 +134,21 @@ record Launch(Path java, Kit kit, Limits limits, Sandbox sandbox, Map<String, St
       environment.put(name, temporary.toString());
     }
     return builder.directory(folder.toFile());
+  }
+
+  /// Runs one of the grader's own commands, and returns whether it succeeds in time.
+  static boolean succeeds(ProcessBuilder command, long seconds) {
+    try {
+      Process process = command.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      process.getOutputStream().close();
+      if (process.onExit().completeOnTimeout(process, seconds, TimeUnit.SECONDS).join().isAlive()) {
+        Processes.killTree(process.toHandle());
+        return false;
+      }
+      return process.exitValue() == 0;
+    } catch (IOException notInstalled) {
+      return false;
+    }
   }
 
   /// Lets a process write into a folder, though it may run as another user.

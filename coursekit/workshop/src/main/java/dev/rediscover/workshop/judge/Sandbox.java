@@ -1,14 +1,11 @@
 package dev.rediscover.workshop.judge;
 
-import dev.rediscover.lessons.worker.Processes;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /// What stands before the command of a submission's process, so that the system keeps it from the network,
 /// the disk and other processes.
@@ -93,25 +90,9 @@ public final class Sandbox {
 
   private static Set<String> tells(List<String> command, Path folder) {
     Path out = folder.resolve("probe.txt");
-    try {
-      Process process =
-          new ProcessBuilder(command)
-              .directory(folder.toFile())
-              .redirectOutput(out.toFile())
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      process.getOutputStream().close();
-      if (!process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        Processes.killTree(process.toHandle());
-        return new TreeSet<>();
-      }
-      return new TreeSet<>(Files.readAllLines(out));
-    } catch (IOException notThere) {
-      return new TreeSet<>();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new TreeSet<>();
-    }
+    var probe = new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(out.toFile());
+    String output = Launch.succeeds(probe, PROBE_SECONDS) ? Texts.read(out) : "";
+    return new TreeSet<>(output.lines().toList());
   }
 
   /// What submissions are kept from here: `disk`, `memory`, `network`.

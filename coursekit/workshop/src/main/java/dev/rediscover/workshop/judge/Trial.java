@@ -70,7 +70,6 @@ final class Trial {
   /// @param counted the results of the parts that it says are done
   /// @param open the results so far of the part that was running
   /// @param done the names of the parts that are done
-  /// @param isReady whether the referee was there at all: if not, it's our fault
   /// @param running the test that the process died in; empty if it died between two tests
   /// @param isLate whether it was ended because of a time limit
   /// @param reason why it ended; empty if it did all that it was told
@@ -79,7 +78,6 @@ final class Trial {
       Map<String, TestResult> counted,
       Map<String, TestResult> open,
       List<String> done,
-      boolean isReady,
       String running,
       boolean isLate,
       String reason,
@@ -110,6 +108,9 @@ final class Trial {
           new Order(secret, launch.waitSeconds(), limits.threads(), launch.settings(), parts);
       trial.listen(order, testSeconds);
       watch.requireDiskSpace();
+      if (!trial.isReady) {
+        throw new GraderFailure("the test process failed to start: " + trial.reason);
+      }
       return trial.outcome();
     }
   }
@@ -184,8 +185,7 @@ final class Trial {
   }
 
   private Outcome outcome() {
-    return new Outcome(
-        counted, open, done, isReady, running, watch.isLate(), reason, watch.lostSeconds());
+    return new Outcome(counted, open, done, running, watch.isLate(), reason, watch.lostSeconds());
   }
 
   private String lastWords() {

@@ -12,10 +12,14 @@ import org.jspecify.annotations.NullMarked;
 /// @param leftOut the files that were not graded, each with the reason
 /// @param warnings names in the instructor's files that match no student, and the reverse
 /// @param excluded the tests that fail on the reference solution, each with its failure
+/// @param sandbox what the sandbox blocked, or the empty string if no test ran
 @NullMarked
 public record ClassFindings(
     Roster roster,
     Map<String, List<Match>> copies,
     List<String> leftOut,
     List<String> warnings,
-    List<String> excluded) {}
+    List<String> excluded,
+    Mistakes mistakes,
+    String sandbox,
+    List<Alike> alike) {}

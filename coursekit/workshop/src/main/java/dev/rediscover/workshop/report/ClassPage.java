@@ -16,15 +16,8 @@ import java.util.TreeMap;
 final class ClassPage {
   private ClassPage() {}
 
-  /// @param held what submissions were kept from
-  /// @param alike pairs of submissions that resemble each other; empty where nobody looked
-  static String of(
-      List<Grades> all,
-      Mistakes mistakes,
-      String held,
-      List<Alike> alike,
-      ClassFindings findings,
-      Gradebooks gradebooks) {
+  static String of(List<Grades> all, ClassFindings findings, Gradebooks gradebooks) {
+
     var names = new StudentNames(findings.roster());
     var body = new StringBuilder();
     Html.add(
@@ -49,10 +42,10 @@ final class ClassPage {
     body.append(FindingSections.notes(all, names));
     faults(body, all, names);
     exercises(body, all);
-    mistakes(body, all, mistakes, names);
-    alike(body, alike, names);
-    if (!held.isEmpty()) {
-      Html.add(body, "<p><small>%s</small></p>\n", Html.text(held));
+    mistakes(body, all, findings.mistakes(), names);
+    alike(body, findings.alike(), names);
+    if (!findings.sandbox().isEmpty()) {
+      Html.add(body, "<p><small>%s</small></p>\n", Html.text(findings.sandbox()));
     }
     return Html.page("Grades: " + gradebooks.title(), body.toString());
   }

@@ -26,23 +26,14 @@ public final class Reports {
 
   /// Writes them.
   ///
-  /// @param held what submissions were kept from, in a sentence
-  /// @param alike pairs that resemble each other
   /// @return what the instructor should know before importing a gradebook
   public static List<String> write(
-      Path folder,
-      List<Grades> grades,
-      Settings settings,
-      Mistakes mistakes,
-      String held,
-      List<Alike> alike,
-      ClassFindings findings,
-      TestCode code) {
+      Path folder, List<Grades> grades, Settings settings, ClassFindings findings, TestCode code) {
+
+    Mistakes mistakes = findings.mistakes();
     var gradebooks = new Gradebooks(findings.roster(), grades, settings.assignment());
     var names = new StudentNames(findings.roster());
-    Texts.write(
-        folder.resolve("index.html"),
-        ClassPage.of(grades, mistakes, held, alike, findings, gradebooks));
+    Texts.write(folder.resolve("index.html"), ClassPage.of(grades, findings, gradebooks));
     gradebooks.files().forEach((name, text) -> writeCsv(folder.resolve(name), text));
     // Classroom 50's variables describe one submission.
     Map<String, String> environment = grades.size() == 1 ? System.getenv() : Map.of();

@@ -117,11 +117,10 @@ public final class Extensions {
         && hasOtherName
         && !value.isEmpty()
         && Collections.disjoint(roster.find(value), named)) {
-      throw new IllegalArgumentException(
-          "\""
-              + value
-              + "\" in the column \"Submission\" is not this student's submission; name the column"
-              + " week if it limits the row, or note if it changes no grade");
+      throw Refusal.of(
+          "\"%s\" in the column \"Submission\" is not this student's submission; name the column"
+              + " week if it limits the row, or note if it changes no grade",
+          value);
     }
   }
 

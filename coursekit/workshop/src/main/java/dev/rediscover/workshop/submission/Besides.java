@@ -29,7 +29,7 @@ final class Besides {
     var tests = new ArrayList<String>();
     for (Map.Entry<String, Path> test : module.testSources().entrySet()) {
       if (differs(contents.files().get(home + "src/test/java/" + test.getKey()), test.getValue())) {
-        tests.add(fileName(test.getKey()));
+        tests.add(Texts.fileName(test.getKey()));
       }
     }
     if (!tests.isEmpty()) {
@@ -45,7 +45,7 @@ final class Besides {
     List<String> foreign =
         contents.files().keySet().stream()
             .filter(path -> path.startsWith(root) && OTHER_LANGUAGE.matcher(path).matches())
-            .map(Besides::fileName)
+            .map(Texts::fileName)
             .toList();
     if (!foreign.isEmpty()) {
       notes.add(some(foreign) + ": not read. Only Java sources count.");
@@ -62,10 +62,6 @@ final class Besides {
   private static String plain(String text) {
     // A clone of an earlier release differs in the parent POM's version.
     return text.replace("\r", "").replaceFirst("(?s)<parent>.*?</parent>", "").strip();
-  }
-
-  private static String fileName(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   private static String some(List<String> names) {

@@ -10,7 +10,6 @@ import dev.rediscover.workshop.course.GraderFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,9 +29,9 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
   /// @param files texts as in [Submission.Sources#files]
   public record Commit(SubmissionTime time, Map<String, String> files) {}
 
-  /// Reads the clone with this `.git` entry, and throws a `GraderFailure` if git cannot run.
-  public static CloneHistory read(Path dotGit, CourseModule module) throws Unreadable {
-    try (var git = new GitObjects(dotGit)) {
+  /// Reads a clone, and throws a `GraderFailure` if git cannot run.
+  public static CloneHistory read(GitObjects git, CourseModule module) throws Unreadable {
+    try {
       return new Reader(git, module).read();
     } catch (IOException e) {
       if (e.getCause() instanceof Unreadable cause) {

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.Wire;
 import dev.rediscover.workshop.course.GraderFailure;
 import java.io.BufferedInputStream;
@@ -115,8 +116,7 @@ public final class Compiler implements AutoCloseable {
   }
 
   private void start() {
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    var command = new ArrayList<>(List.of(JavaCommand.PROGRAM));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-Xss4m"));
     // The JVM's own warnings, as on a full disk, must not get into the reply.
     command.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr", "-XX:-UsePerfData"));

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.workshop.course.GitObjects;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,8 +66,8 @@ final class Contents implements Closeable {
 
   private final Map<String, Item> files = new TreeMap<>();
 
-  /// The `.git` entries, by the path of their folder with its trailing slash, innermost first.
-  private final Map<String, Path> repositories = new TreeMap<>(Comparator.reverseOrder());
+  /// The clones, by the path of their folder with its trailing slash, innermost first.
+  private final Map<String, GitObjects> repositories = new TreeMap<>(Comparator.reverseOrder());
 
   private Optional<ZipFile> zip = Optional.empty();
   private Optional<String> link = Optional.empty();
@@ -127,8 +128,8 @@ final class Contents implements Closeable {
     return link;
   }
 
-  /// The `.git` entry of the innermost repository that holds any of these files.
-  Optional<Path> repositoryOf(Collection<Item> items) {
+  /// The innermost repository that holds any of these files.
+  Optional<GitObjects> repositoryOf(Collection<Item> items) {
     Set<Item> wanted = Set.copyOf(items);
     List<String> paths =
         files.keySet().stream().filter(path -> wanted.contains(files.get(path))).toList();
@@ -145,7 +146,7 @@ final class Contents implements Closeable {
           public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
             Path git = path.resolve(".git");
             if (Files.exists(git, LinkOption.NOFOLLOW_LINKS)) {
-              repositories.put(plain(folder.relativize(path) + "/"), git);
+              repositories.put(plain(folder.relativize(path) + "/"), new GitObjects(git));
             }
             return NO_SOURCES.contains(String.valueOf(path.getFileName()))
                 ? FileVisitResult.SKIP_SUBTREE

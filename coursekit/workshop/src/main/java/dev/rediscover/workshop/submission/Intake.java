@@ -64,10 +64,10 @@ public final class Intake {
     compiled.classes().keySet().forEach(name -> own.add(name.replace('.', '/')));
     for (String name : own) {
       if (name.length() > NAME_MAX) {
-        return failed("the name of one of its classes is too long", notes);
+        return new Workpiece("the name of one of its classes is too long", notes);
       }
       if (isTaken.test(name) || isEarlier.test(name)) {
-        return failed("it defines its own replacement for " + name.replace('/', '.'), notes);
+        return new Workpiece("it defines its own replacement for " + name.replace('/', '.'), notes);
       }
     }
     var scan = new Scan(reference, name -> own.contains(name) || isEarlier.test(name), isCohort);
@@ -75,7 +75,7 @@ public final class Intake {
     for (var one : SignatureBridges.addTo(compiled.classes(), reference::type).entrySet()) {
       Scanned scanned = scan.scan(ours(one.getKey().replace('.', '/'), one.getValue()));
       if (!scanned.fatal().isEmpty()) {
-        return failed(scanned.fatal(), notes);
+        return new Workpiece(scanned.fatal(), notes);
       }
       notes.addAll(scanned.notes());
       classes.put(one.getKey(), scanned.bytes());
@@ -93,9 +93,5 @@ public final class Intake {
     return given.contains(name.replaceFirst("\\$.*", "")) && reference.has(name)
         ? GivenClass.restored(theirs, reference.file(name))
         : theirs;
-  }
-
-  private static Workpiece failed(String error, List<String> notes) {
-    return new Workpiece(Map.of(), error, List.copyOf(notes));
   }
 }

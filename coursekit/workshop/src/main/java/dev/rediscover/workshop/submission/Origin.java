@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.submission;
 
-import java.nio.file.Path;
+import dev.rediscover.workshop.course.GitObjects;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -13,9 +13,7 @@ public sealed interface Origin {
   Origin NONE = new FileTimes(Map.of());
 
   /// A clone, whose files have the time of the download.
-  ///
-  /// @param git its `.git` entry
-  record Clone(Path git) implements Origin {}
+  record Clone(GitObjects git) implements Origin {}
 
   /// A folder or zip. A file that was uploaded by itself has no time.
   record FileTimes(Map<String, Instant> times) implements Origin {}

@@ -58,11 +58,10 @@ public final class ProjectIntake {
     for (var type : SignatureBridges.addTo(server, reference::type).entrySet()) {
       String name = type.getKey().replace('.', '/');
       if (name.length() > NAME_MAX) {
-        return new Workpiece(Map.of(), "the name of one of its classes is too long", notes);
+        return new Workpiece("the name of one of its classes is too long", notes);
       }
       if (isTaken.test(name)) {
-        String error = "it defines its own replacement for " + type.getKey();
-        return new Workpiece(Map.of(), error, notes);
+        return new Workpiece("it defines its own replacement for " + type.getKey(), notes);
       }
       Scan.Scanned result = scan.scan(type.getValue());
       if (result.fatal().isEmpty()) {

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.GitObjects;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.submission.Contents.Item;
 import java.io.EOFException;
@@ -175,7 +176,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
         return found;
       }
       found = isFolder && found.problem().isEmpty() ? archiveInside(module) : found;
-      Optional<Path> git = contents.repositoryOf(contents.files().values());
+      Optional<GitObjects> git = contents.repositoryOf(contents.files().values());
       if (git.isEmpty() || !found.files().isEmpty()) {
         return found;
       }
@@ -224,7 +225,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   private static Origin origin(Contents contents, Map<String, Item> items) {
-    Optional<Path> git = contents.repositoryOf(items.values());
+    Optional<GitObjects> git = contents.repositoryOf(items.values());
     if (git.isPresent()) {
       return new Origin.Clone(git.get());
     }

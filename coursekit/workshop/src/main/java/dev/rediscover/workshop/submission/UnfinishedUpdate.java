@@ -104,12 +104,13 @@ final class UnfinishedUpdate {
 
   /// Git ignores `kept`, so a clone has the dropped files only in its history.
   private void readHistory(Map<String, Item> dropped) throws IOException {
-    Optional<Path> repository = contents.repositoryOf(items.values());
+    Optional<GitObjects> repository = contents.repositoryOf(items.values());
     if (repository.isEmpty()) {
       return;
     }
-    try (var git = new GitObjects(repository.get())) {
-      Optional<UpdateMerge> merge = UpdateMerge.find(git, root.substring(clone.length()));
+    try {
+      Optional<UpdateMerge> merge =
+          UpdateMerge.find(repository.get(), root.substring(clone.length()));
       if (merge.isPresent()) {
         merge.get().removed().forEach((path, text) -> dropped.put(path, item(text)));
         merge

@@ -18,8 +18,8 @@ public record Workpiece(
     Map<String, byte[]> server,
     List<BrokenFile> broken) {
 
-  /// A submission without a server.
-  public Workpiece(Map<String, byte[]> classes, String error, List<String> notes) {
-    this(classes, error, notes, Map.of(), List.of());
+  /// A submission that cannot run.
+  Workpiece(String error, List<String> notes) {
+    this(Map.of(), error, notes, Map.of(), List.of());
   }
 }

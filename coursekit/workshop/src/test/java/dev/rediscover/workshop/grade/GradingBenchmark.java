@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.GitObjects;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.ExerciseGrade;
@@ -143,7 +144,7 @@ class GradingBenchmark {
   /// Git's processes are too short to sample, so they run again while no other child does.
   private double gitSeconds(String name) throws Exception {
     double before = CpuMeter.exitedSeconds();
-    CloneHistory.read(folder.resolve("in/" + name + "/.git"), module);
+    CloneHistory.read(new GitObjects(folder.resolve("in/" + name + "/.git")), module);
     return CpuMeter.exitedSeconds() - before;
   }
 

@@ -26,6 +26,9 @@ class TracksTest {
   private static final CourseModule GUIDED = COURSE.find("week01").orElseThrow();
   private static final CourseModule PROJECT = CourseModule.project(COURSE.root());
 
+  private final OtherTrack bothTracks =
+      new OtherTrack(COURSE, List.of(GUIDED, PROJECT), Submission::sources);
+
   @TempDir Path folder;
 
   private Submission clone(String name, CourseModule... workedOn) {
@@ -51,8 +54,8 @@ class TracksTest {
 
   @Test
   void workOnlyOnTheOtherTrack_isNamed() {
-    var guidedRun = new OtherTrack(COURSE, List.of(GUIDED));
-    var projectRun = new OtherTrack(COURSE, List.of(PROJECT));
+    var guidedRun = new OtherTrack(COURSE, List.of(GUIDED), Submission::sources);
+    var projectRun = new OtherTrack(COURSE, List.of(PROJECT), Submission::sources);
     Submission guided = clone("guided", GUIDED);
     Submission project = clone("project", PROJECT);
 
@@ -71,10 +74,10 @@ class TracksTest {
     Path sources = idle.place().resolve(GUIDED.name()).resolve(root);
     CourseModule.files(GUIDED.starterGiven())
         .forEach((path, file) -> Texts.write(sources.resolve(path), Texts.read(file)));
-    assertThat(OtherTrack.hasWork(idle, GUIDED)).isFalse();
+    assertThat(bothTracks.hasWork(idle, GUIDED)).isFalse();
 
     Texts.write(sources.resolve("java/dev/rediscover/bytes/Slice.java"), "class Slice {}");
-    assertThat(OtherTrack.hasWork(idle, GUIDED)).isTrue();
+    assertThat(bothTracks.hasWork(idle, GUIDED)).isTrue();
   }
 
   @Test
@@ -90,7 +93,8 @@ class TracksTest {
     List<WeekGrade> chosen =
         tracks.choose(
             List.of(clone("idle"), clone("project", PROJECT), both, both, both),
-            List.of(GUIDED, PROJECT));
+            List.of(GUIDED, PROJECT),
+            bothTracks);
 
     assertThat(chosen)
         .extracting(one -> one.weight() * one.points())
@@ -103,7 +107,7 @@ class TracksTest {
     assertThat(chosen.getLast().problem()).isEqualTo("no compiler");
 
     var withoutMaximum = new EitherTrack(List.of(ungraded), List.of(grade(4, 4)));
-    assertThat(withoutMaximum.choose(List.of(both), List.of(GUIDED, PROJECT)))
+    assertThat(withoutMaximum.choose(List.of(both), List.of(GUIDED, PROJECT), bothTracks))
         .containsExactly(ungraded);
   }
 }

@@ -187,9 +187,7 @@ class PersonalGitTest {
 
   static final class ReadHistory {
     public static void main(String[] arguments) throws Exception {
-      try (var git = new GitObjects(Path.of(arguments[0]))) {
-        System.out.println(git.ask("rev-list HEAD --"));
-      }
+      System.out.println(new GitObjects(Path.of(arguments[0])).ask("rev-list HEAD --"));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.workshop.course.GraderFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class GermanGraderTest {
 
     var builder =
         new ProcessBuilder(
-            Launch.javaProgram().toString(),
+            JavaCommand.PROGRAM,
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),

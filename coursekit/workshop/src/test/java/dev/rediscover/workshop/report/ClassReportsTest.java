@@ -73,10 +73,15 @@ class ClassReportsTest {
         folder,
         grades,
         Settings.read(write("grading.yaml", "assignment: Week 1")),
-        new Mistakes(List.of()),
-        "",
-        List.of(new Alike(grades.getFirst().submission(), grades.getLast().submission(), 0.9)),
-        new ClassFindings(roster, Map.of(), List.of(), List.of(), List.of()),
+        new ClassFindings(
+            roster,
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            new Mistakes(List.of()),
+            "",
+            List.of(new Alike(grades.getFirst().submission(), grades.getLast().submission(), 0.9))),
         new TestCode(List.of(new CourseModule(folder, "week01", 1, 1, List.of()))));
     return read("index.html");
   }

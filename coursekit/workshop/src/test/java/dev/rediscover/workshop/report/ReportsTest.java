@@ -196,9 +196,17 @@ class ReportsTest {
             new Penalties(Map.of("1.0", new LatePenalty(time, 0, 1, "", "")), List.of()));
     var all = List.of(ann(1), new Grades("ben", List.of(odd)));
     var submissions = all.stream().map(one -> new Submission(one.submission(), folder)).toList();
-    var none = new ClassFindings(Roster.of(submissions), Map.of(), List.of(), List.of(), List.of());
-    Reports.write(
-        folder, all, Settings.USUAL, NONE, "held", List.of(), none, new TestCode(List.of()));
+    var none =
+        new ClassFindings(
+            Roster.of(submissions),
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            NONE,
+            "held",
+            List.of());
+    Reports.write(folder, all, Settings.USUAL, none, new TestCode(List.of()));
     assertThat(Texts.read(folder.resolve("index.html")))
         .contains("ben: 0 points in week01-toy, where no test ran: it's &lt;odd&gt;")
         .contains("<a href=\"learners/ann/index.html\" dir=\"auto\">ann</a>")
