@@ -88,6 +88,10 @@ public record Course(Path root, List<CourseModule> modules) {
     return new Course(root, List.of(one));
   }
 
+  public int lastWeek() {
+    return modules.stream().mapToInt(CourseModule::lastWeek).max().orElse(0);
+  }
+
   private String names() {
     return String.join(", ", modules.stream().map(CourseModule::key).toList());
   }

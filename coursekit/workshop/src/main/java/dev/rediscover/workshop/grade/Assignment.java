@@ -102,7 +102,7 @@ record Assignment(
   }
 
   private static String weeks(Course course) {
-    return "from 1 to " + course.taught().stream().mapToInt(CourseModule::lastWeek).max().orElse(0);
+    return "from 1 to " + course.lastWeek();
   }
 
   /// A run of the grader for this assignment.

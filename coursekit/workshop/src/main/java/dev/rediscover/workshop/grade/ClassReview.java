@@ -134,7 +134,7 @@ final class ClassReview {
   /// Compares the submissions in the version that counted for the exercise with the most points.
   void findSimilar() throws IOException {
     for (var module : counted.entrySet()) {
-      alike.addAll(Resemblance.find(module.getKey().root(), module.getKey(), module.getValue()));
+      alike.addAll(Resemblance.find(module.getKey(), module.getValue()));
     }
   }
 

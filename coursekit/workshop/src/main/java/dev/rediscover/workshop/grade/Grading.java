@@ -33,7 +33,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,8 +40,6 @@ import java.util.stream.Stream;
 ///
 /// Thread: the grader's main thread; each worker has one submission at a time.
 final class Grading {
-  /// From this many test runs on, it pays to prepare their processes.
-  private static final int MANY = 12;
 
   private final CourseModule module;
   private final Assignment assignment;
@@ -56,7 +53,6 @@ final class Grading {
   private final GradedTests tests;
   private final Workbench bench;
   private final String testsPrint;
-  private final AtomicInteger runs = new AtomicInteger();
 
   /// @param draws the words that tests draw their numbers from: see [dev.rediscover.lessons.Cohort]
   /// @param report the folder of the reports; what was found out is kept there, too
@@ -130,13 +126,17 @@ final class Grading {
   private Court open(List<Submission> submissions, ClassReview review) {
     List<Path> hidden =
         List.of(report, submissions.getFirst().place().toAbsolutePath().getParent());
-    List<Listed> order =
-        module.isProject() ? tests.current() : advisory.inRunOrder(tests.withRetired());
     Path classes = bench.testClasses(module);
     Court court =
         module.isProject()
-            ? StageGrading.court(module, order, classes, settings.limits(), draws, hidden)
-            : new Court(module, order, classes, settings.limits(), draws, hidden);
+            ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
+            : new Court(
+                module,
+                advisory.inRunOrder(tests.withRetired()),
+                classes,
+                settings.limits(),
+                draws,
+                hidden);
     review.setSandbox(court.sandbox().describe());
     records.tried(testsPrint).ifPresent(known -> court.remember(known.open(), known.faults()));
     return court;
@@ -196,8 +196,7 @@ final class Grading {
     private Judged explained(Judged judged, Sources version) {
       Optional<String> track = review.otherTrack(submission);
       if (version.files().isEmpty() && version.problem().isEmpty()) {
-        return new Judged(
-            judged.print(), judged.results(), track.orElse(judged.problem()), judged.notes());
+        return Judged.notRun(judged.print(), track.orElse(judged.problem()), judged.notes());
       }
       var notes = new ArrayList<>(judged.notes());
       track.ifPresent(notes::add);
@@ -219,9 +218,6 @@ final class Grading {
             hasRun = true;
             if (!position.isEmpty()) {
               progress.step(submission.name() + ": testing earlier version " + position);
-            }
-            if (runs.incrementAndGet() == MANY) {
-              runner.court().startFaster(records.classList());
             }
             Judged judged = runner.run(version, ids, print);
             records.keep(submission.name(), judged);
@@ -253,7 +249,7 @@ final class Grading {
 
   private Tried tryOut(Court court) {
     progress.says(module.name() + ": running its tests on the reference solution");
-    Map<String, String> faults = GraderFailure.retryOnce(() -> court.tryOut(records.classList()));
+    Map<String, String> faults = GraderFailure.retryOnce(court::tryOut);
     var tried = new Tried(testsPrint, court.openTests(), faults);
     records.keep(tried);
     return tried;

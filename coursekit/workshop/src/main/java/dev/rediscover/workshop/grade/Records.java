@@ -48,8 +48,8 @@ final class Records {
       broken = Objects.requireNonNullElse(broken, List.of());
     }
 
-    Judged(String print, List<TestResult> results, String problem, List<String> notes) {
-      this(print, results, problem, notes, List.of());
+    static Judged notRun(String print, String problem, List<String> notes) {
+      return new Judged(print, List.of(), problem, notes, List.of());
     }
   }
 
@@ -112,11 +112,6 @@ final class Records {
       // Perhaps in the middle of a letter.
       return Optional.empty();
     }
-  }
-
-  /// Where the names of the classes are kept that the tests load.
-  Path classList() {
-    return folder.resolve(".classes.txt");
   }
 
   void keep(String name, Judged judged) {

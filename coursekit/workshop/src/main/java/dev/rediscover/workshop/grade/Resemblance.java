@@ -30,7 +30,7 @@ final class Resemblance {
   /// The pairs, those that resemble each other most first.
   ///
   /// @param sources the files of each submission, by its name
-  static List<Alike> find(Path root, CourseModule module, Map<String, Map<String, String>> sources)
+  static List<Alike> find(CourseModule module, Map<String, Map<String, String>> sources)
       throws IOException {
     List<String> submissions = List.copyOf(sources.keySet());
     Path scratch = Files.createTempDirectory("rediscover-alike");
@@ -49,7 +49,7 @@ final class Resemblance {
               }
             });
       }
-      Path program = root.resolve("coursekit/alike");
+      Path program = module.root().resolve("coursekit/alike");
       Path classpath = scratch.resolve("classpath.txt");
       run(
           List.of(

@@ -62,15 +62,15 @@ final class VersionRunner implements AutoCloseable {
   /// @param print identifies the result among the [Records]
   Judged run(Sources sources, Set<String> exercises, String print) {
     if (!sources.problem().isEmpty()) {
-      return new Judged(print, List.of(), sources.problem(), List.of());
+      return Judged.notRun(print, sources.problem(), List.of());
     }
     if (sources.files().isEmpty()) {
       String why = "no " + module.name() + "/src/main/java in the submission";
-      return new Judged(print, List.of(), why, List.of());
+      return Judged.notRun(print, why, List.of());
     }
     Workpiece piece = compile(ServerSources.without(sources.files()));
     if (!piece.error().isEmpty()) {
-      return new Judged(print, List.of(), piece.error(), piece.notes());
+      return Judged.notRun(print, piece.error(), piece.notes());
     }
     var omitted =
         new ArrayList<>(new RetiredGrading(module, sources.files()).omitted(tests.retired()));

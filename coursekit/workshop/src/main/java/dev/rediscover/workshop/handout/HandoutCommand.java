@@ -6,7 +6,6 @@ import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Problem;
@@ -95,7 +94,9 @@ public final class HandoutCommand {
     }
     var settings =
         new HandoutSettings(
-            week.isEmpty() ? previous.map(HandoutSettings::week).orElse(lastWeek()) : week(week),
+            week.isEmpty()
+                ? previous.map(HandoutSettings::week).orElse(course.lastWeek())
+                : week(week),
             cohort.isEmpty() ? ownCohort : cohort,
             url.isEmpty() ? previous.map(HandoutSettings::url).orElse("") : url,
             references.isEmpty()
@@ -191,16 +192,10 @@ public final class HandoutCommand {
     }
   }
 
-  private int lastWeek() {
-    return course.taught().stream().mapToInt(CourseModule::lastWeek).max().orElse(0);
-  }
-
   private int week(String option) {
     int week = option.matches("\\d{1,2}") ? Integer.parseInt(option) : 0;
-    if (week < 1 || week > lastWeek()) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT, "week %s: expected a week number from 1 to %d", option, lastWeek()));
+    if (week < 1 || week > course.lastWeek()) {
+      throw Refusal.of("week %s: expected a week number from 1 to %d", option, course.lastWeek());
     }
     return week;
   }

@@ -103,15 +103,13 @@ public final class Court implements AutoCloseable {
 
   /// Runs all tests on our own solution, to find out what each needs and which are no use here.
   ///
-  /// @param classList a file for the names of the classes that the tests load
   /// @return why a test counts for nobody, by test
-  public Map<String, String> tryOut(Path classList) {
+  public Map<String, String> tryOut() {
     faults.clear();
     for (Listed test : tests) {
       String type = test.test().substring(0, test.test().indexOf('#'));
       modes.put(test.test(), LincheckUse.by(type, testClasses) ? Mode.OPEN : Mode.STRICT);
     }
-    kit.archive().learn(classList);
     Map<String, TestResult> first = runReference(test -> true);
     // A failure of the machine must not move a test to the open mode.
     first.putAll(runReference(suspects(first)::contains));
@@ -158,14 +156,7 @@ public final class Court implements AutoCloseable {
     return result.isUnjudged() || (result.isRed() && FaultSymptoms.inTest(result.message()));
   }
 
-  /// Makes all further processes start sooner. That takes some seconds, so it pays for many submissions.
-  ///
-  /// @param classList what [#tryOut(Path)] has written, now or in an earlier run
-  public void startFaster(Path classList) {
-    kit.archive().make(classList, kit.modulePath(), kit.classpath());
-  }
-
-  /// Takes what an earlier [#tryOut(Path)] of the same tests has found.
+  /// Takes what an earlier [#tryOut] of the same tests has found.
   public void remember(List<String> open, Map<String, String> known) {
     tests.forEach(
         test -> modes.put(test.test(), open.contains(test.test()) ? Mode.OPEN : Mode.STRICT));

@@ -99,7 +99,6 @@ final class Judge {
       Files.createDirectories(folder);
       Outcome outcome = Trial.run(launch, jar, folder, mode, left, testSeconds, seconds);
       end += (long) (outcome.lostSeconds() * 1e9);
-      launch.kit().archive().learned(folder);
       TemporaryFiles.delete(folder);
 
       results.putAll(outcome.counted());

@@ -31,7 +31,7 @@ public final class Kit implements AutoCloseable {
   private final List<Path> earlier = new ArrayList<>();
   private final List<Path> libraries = new ArrayList<>();
   private final boolean isProject;
-  private final Archive archive;
+
   private final URLClassLoader taken;
   private final URLClassLoader below;
 
@@ -41,7 +41,7 @@ public final class Kit implements AutoCloseable {
   /// @param folder where to, a folder that exists
   public Kit(CourseModule module, Path testClasses, Path folder) {
     referee = folder.resolve("referee.jar");
-    archive = new Archive(folder);
+
     isProject = module.isProject();
     Path workshop = JavaCommand.locationOf(Kit.class);
     Jars.packModule(
@@ -147,11 +147,6 @@ public final class Kit implements AutoCloseable {
   /// The module path of a process.
   String modulePath() {
     return referee.toString();
-  }
-
-  /// What makes processes start sooner.
-  Archive archive() {
-    return archive;
   }
 
   /// The class path of a process. The submission comes last: it can't take anybody's place.

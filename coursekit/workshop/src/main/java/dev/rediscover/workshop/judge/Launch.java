@@ -1,7 +1,6 @@
 package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.worker.JavaCommand;
-import dev.rediscover.lessons.worker.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /// Starts the processes in which tests run on a submission.
 ///
@@ -81,7 +79,6 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
     command.add("-XX:+DisableAttachMechanism");
     if (mode == Mode.STRICT) {
       command.addAll(List.of("--add-modules=java.se", "--illegal-native-access=deny"));
-      command.addAll(kit.archive().flags(folder));
     } else {
       command.add("--add-modules=ALL-SYSTEM");
       command.add("--enable-native-access=ALL-UNNAMED");
@@ -134,21 +131,6 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
       environment.put(name, temporary.toString());
     }
     return builder.directory(folder.toFile());
-  }
-
-  /// Runs one of the grader's own commands, and returns whether it succeeds in time.
-  static boolean succeeds(ProcessBuilder command, long seconds) {
-    try {
-      Process process = command.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      process.getOutputStream().close();
-      if (process.onExit().completeOnTimeout(process, seconds, TimeUnit.SECONDS).join().isAlive()) {
-        Processes.killTree(process.toHandle());
-        return false;
-      }
-      return process.exitValue() == 0;
-    } catch (IOException notInstalled) {
-      return false;
-    }
   }
 
   /// Lets a process write into a folder, though it may run as another user.

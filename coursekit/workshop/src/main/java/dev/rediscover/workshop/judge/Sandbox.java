@@ -1,11 +1,14 @@
 package dev.rediscover.workshop.judge;
 
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.lessons.worker.Processes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /// What stands before the command of a submission's process, so that the system keeps it from the network,
 /// the disk and other processes.
@@ -91,8 +94,16 @@ public final class Sandbox {
   private static Set<String> tells(List<String> command, Path folder) {
     Path out = folder.resolve("probe.txt");
     var probe = new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(out.toFile());
-    String output = Launch.succeeds(probe, PROBE_SECONDS) ? Texts.read(out) : "";
-    return new TreeSet<>(output.lines().toList());
+    try {
+      Process process = probe.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      process.getOutputStream().close();
+      process.onExit().completeOnTimeout(process, PROBE_SECONDS, TimeUnit.SECONDS).join();
+      Processes.killTree(process.toHandle());
+      return new TreeSet<>(
+          process.onExit().join().exitValue() == 0 ? Files.readAllLines(out) : List.of());
+    } catch (IOException notThere) {
+      return new TreeSet<>();
+    }
   }
 
   /// What submissions are kept from here: `disk`, `memory`, `network`.

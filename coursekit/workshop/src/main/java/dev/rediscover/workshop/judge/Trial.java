@@ -8,10 +8,9 @@ import dev.rediscover.workshop.referee.Seal;
 import dev.rediscover.workshop.referee.Voice.Message;
 import dev.rediscover.workshop.referee.Voice.Said;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +118,9 @@ final class Trial {
     try {
       var seal = new Seal(order.secret());
       watch.allow(START_SECONDS);
-      order.writeTo(new DataOutputStream(new BufferedOutputStream(process.getOutputStream())));
+      var out = new ObjectOutputStream(process.getOutputStream());
+      out.writeObject(order);
+      out.flush();
       var in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
       while (!isOver) {
         Message message = Message.read(in, seal);

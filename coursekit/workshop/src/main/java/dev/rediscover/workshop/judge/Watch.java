@@ -2,6 +2,7 @@ package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.limits.LostTime;
 import dev.rediscover.lessons.limits.MachineLoad;
+import dev.rediscover.lessons.worker.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -108,7 +109,7 @@ final class Watch implements AutoCloseable {
       isLate = late;
       reason = why;
     }
-    kill();
+    Processes.killTree(process.toHandle());
   }
 
   private long writtenMb() {
@@ -123,16 +124,10 @@ final class Watch implements AutoCloseable {
     }
   }
 
-  private void kill() {
-    // What a test started must not outlive it.
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
-  }
-
   /// Ends the process.
   @Override
   public void close() {
     thread.interrupt();
-    kill();
+    Processes.killTree(process.toHandle());
   }
 }

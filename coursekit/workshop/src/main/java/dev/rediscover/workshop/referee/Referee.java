@@ -5,11 +5,11 @@ import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestRun;
 import dev.rediscover.workshop.referee.Order.Part;
 import dev.rediscover.workshop.referee.Voice.Said;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.ObjectInputStream;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -27,12 +27,12 @@ public final class Referee {
   }
 
   /// Does what the standard input says, and ends. `probe` tries out what this process is kept from.
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, ClassNotFoundException {
     if (args.length > 0) {
       Probe.main(args);
       return;
     }
-    Order order = Order.readFrom(new DataInputStream(System.in));
+    var order = (Order) new ObjectInputStream(System.in).readObject();
     System.in.close();
     OwnMemory.hide();
     var out = new DataOutputStream(new FileOutputStream(FileDescriptor.out));

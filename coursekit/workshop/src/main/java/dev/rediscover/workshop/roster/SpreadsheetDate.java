@@ -81,13 +81,8 @@ record SpreadsheetDate(LocalDate date, Optional<LocalTime> time, Optional<ZoneOf
               .map(ZoneOffset::of)
               .or(() -> Optional.ofNullable(clock.group("utc")).map(_ -> ZoneOffset.UTC));
       return new SpreadsheetDate(date(rest, cell, order), Optional.of(time(clock)), offset);
-    } catch (DateTimeException | NumberFormatException e) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "\"%s\" is not a date; write it as 2027-02-03 or 2027-02-03 18:00",
-              cell),
-          e);
+    } catch (DateTimeException | NumberFormatException _) {
+      throw Refusal.of("\"%s\" is not a date; write it as 2027-02-03 or 2027-02-03 18:00", cell);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.roster;
 
+import dev.rediscover.workshop.course.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,10 +75,9 @@ final class UnreadColumns {
       String header = table.header().get(i);
       String cell = i < row.all().size() ? row.all().get(i) : "";
       if (APPROVER.matcher(header).matches() && NO_APPROVER.matcher(cell).matches()) {
-        throw new IllegalArgumentException(
-            "\""
-                + header
-                + "\" names no approver; fill it in, or delete the row if it was not granted");
+        throw Refusal.of(
+            "\"%s\" names no approver; fill it in, or delete the row if it was not granted",
+            header);
       }
     }
   }

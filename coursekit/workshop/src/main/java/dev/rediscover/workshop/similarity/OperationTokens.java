@@ -50,7 +50,8 @@ final class OperationTokens extends TreeScanner<@Nullable Void, @Nullable Void> 
     super.scan(tree, null);
     String kind = tree.getKind().name();
     switch (tree) {
-      case MethodInvocationTree call -> tokens.add(nameOf(call) + "/" + call.getArguments().size());
+      case MethodInvocationTree call ->
+          tokens.add(nameOf(call, ownMethods) + "/" + call.getArguments().size());
       case NewClassTree creation -> tokens.add("new/" + creation.getArguments().size());
       case NewArrayTree _, ArrayAccessTree _, ThrowTree _ -> tokens.add(kind);
       case InstanceOfTree _, LambdaExpressionTree _ -> tokens.add(kind);
@@ -65,7 +66,8 @@ final class OperationTokens extends TreeScanner<@Nullable Void, @Nullable Void> 
     return null;
   }
 
-  private String nameOf(MethodInvocationTree call) {
+  /// The called method, or the empty string if the author can rename it.
+  static String nameOf(MethodInvocationTree call, Set<String> ownMethods) {
     String name =
         call.getMethodSelect() instanceof MemberSelectTree select
             ? select.getIdentifier().toString()

@@ -56,14 +56,11 @@ final class StructureTokens extends TreeScanner<@Nullable Void, @Nullable Void> 
   }
 
   private void addCall(MethodInvocationTree call) {
-    String name = call.getMethodSelect() instanceof IdentifierTree own ? own.toString() : "";
-    if (call.getMethodSelect() instanceof MemberSelectTree select) {
-      name = select.getIdentifier().toString();
-      if (select.getExpression() instanceof MethodInvocationTree receiver) {
-        scan(receiver, null);
-      }
+    if (call.getMethodSelect() instanceof MemberSelectTree select
+        && select.getExpression() instanceof MethodInvocationTree receiver) {
+      scan(receiver, null);
     }
-    tokens.add(ownMethods.contains(name) ? "()" : name + "()");
+    tokens.add(OperationTokens.nameOf(call, ownMethods) + "()");
     scan(call.getArguments(), null);
   }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -16,7 +15,6 @@ import java.util.regex.Pattern;
 /// changed, libraries in a pom, sources in another language.
 final class Besides {
   private static final Pattern OTHER_LANGUAGE = Pattern.compile(".*\\.(kts?|scala|groovy|clj)");
-  private static final int TEXT_BYTES_MAX = 1 << 20;
 
   private Besides() {}
 
@@ -33,11 +31,7 @@ final class Besides {
       }
     }
     if (!tests.isEmpty()) {
-      notes.add(
-          String.format(
-              Locale.ROOT,
-              "%s: modified. The grader ran the course's original tests.",
-              some(tests)));
+      notes.add(some(tests) + ": modified. The grader ran the course's original tests.");
     }
     if (differs(contents.files().get(home + "pom.xml"), module.home().resolve("pom.xml"))) {
       notes.add("pom.xml: modified. Added dependencies are not available to the grader.");
@@ -55,7 +49,7 @@ final class Besides {
 
   static boolean differs(Item theirs, Path ours) throws IOException {
     return theirs != null
-        && !plain(TextDecoder.decode(theirs.beginning(TEXT_BYTES_MAX)))
+        && !plain(TextDecoder.decode(theirs.beginning(SourceFinder.FILE_BYTES_MAX)))
             .equals(plain(Texts.read(ours)));
   }
 

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.submission;
 
+import dev.rediscover.workshop.course.Texts;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,7 +16,6 @@ public record BrokenFile(String path, String error, List<String> exercises) {
 
   /// The note for the reports.
   public String note() {
-    String name = path.substring(path.lastIndexOf('/') + 1);
-    return name + " does not compile and was left out: " + error;
+    return Texts.fileName(path) + " does not compile and was left out: " + error;
   }
 }

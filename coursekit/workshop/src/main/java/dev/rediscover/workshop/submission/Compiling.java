@@ -3,6 +3,7 @@ package dev.rediscover.workshop.submission;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.worker.Parent;
 import dev.rediscover.lessons.worker.Wire;
+import dev.rediscover.workshop.course.Texts;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -10,7 +11,6 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -54,19 +54,15 @@ final class Compiling {
   }
 
   private static Map<String, String> errorsByFile(MemoryCompiler.Compiled compiled) {
-    Map<String, List<String>> errors = new TreeMap<>();
+    var counts = new TreeMap<String, Integer>();
+    var texts = new TreeMap<String, String>();
     for (var error : compiled.errors()) {
-      if (error.getSource() != null) {
-        String path = error.getSource().getName().substring(1);
-        String place = path.substring(path.lastIndexOf('/') + 1) + ":" + error.getLineNumber();
-        errors
-            .computeIfAbsent(path, _ -> new ArrayList<>())
-            .add(place + ": " + error.getMessage(Locale.ROOT));
+      String path = error.getSource() == null ? "" : error.getSource().getName().substring(1);
+      if (!path.isEmpty() && counts.merge(path, 1, Integer::sum) <= ERRORS_SHOWN) {
+        String place = Texts.fileName(path) + ":" + error.getLineNumber();
+        texts.merge(path, place + ": " + error.getMessage(Locale.ROOT), (a, b) -> a + "\n" + b);
       }
     }
-    var texts = new TreeMap<String, String>();
-    errors.forEach((path, all) ->
-        texts.put(path, String.join("\n", all.stream().limit(ERRORS_SHOWN).toList())));
     return texts;
   }
 }

@@ -69,7 +69,7 @@ final class Contents implements Closeable {
   /// The clones, by the path of their folder with its trailing slash, innermost first.
   private final Map<String, GitObjects> repositories = new TreeMap<>(Comparator.reverseOrder());
 
-  private Optional<ZipFile> zip = Optional.empty();
+  private Closeable zip = () -> {};
   private Optional<String> link = Optional.empty();
 
   private Contents() {}
@@ -170,7 +170,7 @@ final class Contents implements Closeable {
 
   private void list(Path file, ZoneId zone) throws IOException {
     ZipFile open = open(file);
-    zip = Optional.of(open);
+    zip = open;
     for (ZipEntry entry : Collections.list(open.entries())) {
       String name = plain(entry.getName());
       if (Arrays.asList(name.split("/")).contains("..")) {
@@ -219,8 +219,6 @@ final class Contents implements Closeable {
 
   @Override
   public void close() throws IOException {
-    if (zip.isPresent()) {
-      zip.get().close();
-    }
+    zip.close();
   }
 }

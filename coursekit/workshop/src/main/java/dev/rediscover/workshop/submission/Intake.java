@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 ///
 /// Thread: any; each brings its own [Compiler].
 public final class Intake {
-  private static final int NAME_MAX = 1_000;
+  static final int NAME_MAX = 1_000;
 
   private final StarterTree tree;
   private final Reference reference;

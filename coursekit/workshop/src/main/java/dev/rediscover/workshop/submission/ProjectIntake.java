@@ -25,8 +25,6 @@ public final class ProjectIntake {
   /// Given code that only the server's process runs.
   private static final String HOST_PACKAGE = RAFT_PACKAGE + "host/";
 
-  private static final int NAME_MAX = 1_000;
-
   private final Map<String, String> starter;
   private final Map<String, Path> given;
   private final List<String> stages;
@@ -57,7 +55,7 @@ public final class ProjectIntake {
     var scanned = new TreeMap<String, byte[]>();
     for (var type : SignatureBridges.addTo(server, reference::type).entrySet()) {
       String name = type.getKey().replace('.', '/');
-      if (name.length() > NAME_MAX) {
+      if (name.length() > Intake.NAME_MAX) {
         return new Workpiece("the name of one of its classes is too long", notes);
       }
       if (isTaken.test(name)) {

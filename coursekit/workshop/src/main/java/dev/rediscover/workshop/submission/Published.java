@@ -14,14 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds a bug hunt's test that is a copy of the published one, which earns nothing in a cohort.
-final class Published {
+record Published(Reference reference) {
   private static final String HUNTS = "dev/rediscover/hunt/";
-
-  private final Reference reference;
-
-  Published(Reference reference) {
-    this.reference = reference;
-  }
 
   /// What is wrong with a method; nothing if it isn't an answer, or is its author's.
   Optional<String> wrong(ClassModel type, MethodModel method) {

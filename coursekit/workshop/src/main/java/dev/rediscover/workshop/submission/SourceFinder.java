@@ -29,7 +29,7 @@ final class SourceFinder {
   private static final String GIVEN = SourcePaths.GIVEN + "/";
 
   private static final int FILES_MAX = 5_000;
-  private static final int FILE_BYTES_MAX = 1 << 20;
+  static final int FILE_BYTES_MAX = 1 << 20;
   private static final long BYTES_MAX = 16 << 20;
 
   private static final Pattern JAVA = Pattern.compile("(?U)(?:.*/)?([\\w$-]+\\.java)");

@@ -94,11 +94,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   /// Finds all submissions: what lies in `folder`, in the order of the names.
-  public static List<Submission> in(Path folder) {
-    return in(folder, ZoneId.systemDefault());
-  }
-
-  /// The same, with the time zone of the local times in zips and Blackboard's file names.
+  ///
+  /// @param zone that of the local times in zips and Blackboard's file names
   public static List<Submission> in(Path folder, ZoneId zone) {
     List<Path> entries = entries(folder);
     Map<String, Submission> found = new TreeMap<>();
@@ -125,7 +122,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   /// What lies beside the submissions and is none, since nobody's name is on it.
   public static List<String> strangers(Path folder) {
     List<Path> entries = entries(folder);
-    in(folder).forEach(one -> entries.removeAll(one.entries()));
+    in(folder, ZoneId.systemDefault()).forEach(one -> entries.removeAll(one.entries()));
     return entries.stream().map(one -> one.getFileName().toString()).toList();
   }
 

@@ -100,15 +100,14 @@ class ReleasedGradingTest {
     assertThat(rules.releases().byWeek()).containsOnly(release.equals("1.5.0") ? "1" : release);
   }
 
-  /// These two affect how later submissions run, but no grade shows them.
+  /// They affect how later submissions run, but no grade shows them.
   @Test
-  void unrestrictedTestsAndClassListAreFound() {
+  void unrestrictedTestsAreFound() {
     Path week = records.resolve(recordsFolder);
     var json = JsonParser.parseString(Texts.read(week.resolve(".tests.json"))).getAsJsonObject();
     var reader = new Records(week);
 
     assertThat(reader.tried(json.get("print").getAsString()).orElseThrow().open())
         .containsExactly("dev.rediscover.toy.CounterTest#failsOnTheReference");
-    assertThat(reader.classList()).content().contains("java/lang/Object");
   }
 }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ class ClassReportsTest {
     write("in/ann_9_assignsubmission_file/A.java", "");
     grade("ann_9", 5);
     String csv = "Identifier,Full name,Grade\nParticipant 1,ann,3\nParticipant 2,ben,4";
-    assertThat(report(csv, Submission.in(folder.resolve("in"))))
+    assertThat(report(csv, Submission.in(folder.resolve("in"), ZoneId.systemDefault())))
         .contains("worksheet of another assignment")
         .doesNotContain("replaces", "grade kept");
   }
@@ -226,7 +227,7 @@ class ClassReportsTest {
   void classPage_namesTheAssignment_andMarksNoStudentWithoutLateDays() {
     write("in/ann_LATE_1_5_A.java", "");
     grade("ann_1", 5);
-    assertThat(report("name\nann", Submission.in(folder.resolve("in"))))
+    assertThat(report("name\nann", Submission.in(folder.resolve("in"), ZoneId.systemDefault())))
         .contains("<h1>Grades: Week 1</h1>", "5 of 20")
         .doesNotContain("LATE");
   }

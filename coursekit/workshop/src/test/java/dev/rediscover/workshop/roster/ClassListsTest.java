@@ -12,6 +12,7 @@ import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.SubmissionTime;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +37,7 @@ class ClassListsTest {
     for (String entry : entries) {
       write("in/" + entry, "");
     }
-    return Submission.in(folder.resolve("in"));
+    return Submission.in(folder.resolve("in"), ZoneId.systemDefault());
   }
 
   private Roster roster(String csv, String... entries) {

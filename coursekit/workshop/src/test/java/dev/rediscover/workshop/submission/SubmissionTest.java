@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ class SubmissionTest {
   @TempDir Path folder;
 
   private Sources sources(String name) {
-    return Submission.in(folder).stream()
+    return Submission.in(folder, ZoneId.systemDefault()).stream()
         .filter(one -> one.name().equals(name))
         .findFirst()
         .orElseThrow()
@@ -216,7 +217,9 @@ class SubmissionTest {
     String names = System.getProperty("sun.jnu.encoding");
     assumeTrue(names.equals("UTF-8"), "names of files are in " + names + ", which lacks letters");
     Texts.write(folder.resolve("Ju\u0308rgen/" + DICT), "class Dict {}");
-    assertThat(Submission.in(folder)).extracting(Submission::name).containsExactly("J\u00fcrgen");
+    assertThat(Submission.in(folder, ZoneId.systemDefault()))
+        .extracting(Submission::name)
+        .containsExactly("J\u00fcrgen");
   }
 
   @Test
