@@ -9,14 +9,17 @@ export function testsOf(module) {
   return known.get(module) ?? known.set(module, annotations(module)).get(module);
 }
 
-const CLASS = 'coursekit/class-points.txt';
+/** The points that the text of a class's file selects, by the rules of the board's `ClassChoice`. */
+export function chosenPoints(choice) {
+  const hasOnlyOldChecks = /^(\s*checks\s+1(\.[1-5]\.0)?)+\s*$/.test(choice.replace(/#.*/g, ''));
+  const release = hasOnlyOldChecks ? '1.3.0' : choice.match(/^\s*release\s+([\d.]+)/m)?.[1];
+  const name = /^1(\.[123]\.0)?$/.test(release) ? 'released-points' : `points/${release}`;
+  const list = release ? readIfPresent(`coursekit/${name}.txt`) : choice;
+  return new Map([...list.matchAll(/^([\w.-]+) (\d+) /gm)].map(([, id, points]) => [id, Number(points)]));
+}
+
 const readIfPresent = path => exists(path) ? read(path) : '';
-const choice = readIfPresent(CLASS);
-const hasOnlyOldChecks = /^(\s*checks\s+1(\.[1-5]\.0)?)+\s*$/.test(choice.replace(/#.*/g, ''));
-const release = hasOnlyOldChecks ? '1.3.0' : choice.match(/^\s*release\s+([\d.]+)/m)?.[1];
-const list = release ? readIfPresent(`coursekit/${/^1(\.[123]\.0)?$/.test(release) ? 'released-points' : `points/${release}`}.txt`) : choice;
-const classPoints = new Map([...list.matchAll(/^([\w.-]+) (\d+) /gm)]
-  .map(([, id, points]) => [id, Number(points)]));
+const classPoints = chosenPoints(readIfPresent('coursekit/class-points.txt'));
 
 /** What an exercise is worth. A class's list overrides the tests, and an exercise that it lacks has no points. */
 export function pointsOf(module, id) {

@@ -20,6 +20,7 @@ final class BookTest {
         "tests/finding.js",
         "tests/kills.js",
         "tests/links.js",
+        "tests/points.js",
         "tests/reader.js",
         "tests/trace-colors.js");
   }
