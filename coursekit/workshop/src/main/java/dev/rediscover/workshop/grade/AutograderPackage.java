@@ -96,7 +96,8 @@ public final class AutograderPackage {
         builder.addScripts();
         builder.addGrader();
         builder.addModules(modules);
-        rules.keepIn(zip.getPath("/", REPORT));
+        // Renaming an uncompressed entry would corrupt it.
+        Texts.write(zip.getPath("/", REPORT, ClassRules.FILE), rules.text());
         Files.writeString(zip.getPath(SETTINGS), grading.map(TextDecoder::read).orElse(""));
         try (Writer out = Files.newBufferedWriter(zip.getPath(OPTIONS))) {
           options.store(out, null);
@@ -153,9 +154,7 @@ public final class AutograderPackage {
       add(module.starterMain());
       add(module.starterGiven());
       add(module.retired().home());
-      for (Path page : module.pages().values()) {
-        add(page);
-      }
+      module.pages().values().forEach(this::add);
     }
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));
     try (var bench = new Workbench(course, 1, Grade.LIST_SECONDS)) {
@@ -169,15 +168,13 @@ public final class AutograderPackage {
         // The drills' pages, for their titles.
         parts.addAll(ExercisePages.markdownIn(module.home()));
         module.below().forEach(earlier -> parts.addAll(earlier.referenceClasses().values()));
-        for (Path part : parts) {
-          add(part);
-        }
+        parts.forEach(this::add);
         copy(bench.testClasses(module), target(module.testClasses()));
       }
     }
   }
 
-  private void add(Path path) throws IOException {
+  private void add(Path path) {
     if (Files.exists(path) && !Files.exists(target(path))) {
       copy(path, target(path));
     }
@@ -187,11 +184,9 @@ public final class AutograderPackage {
     return zip.resolve(COURSE).resolve(SourcePaths.pathIn(course.root(), path));
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  private static void copy(Path from, Path to) {
     for (Path file : Texts.walk(from)) {
-      Path target = to.resolve(SourcePaths.pathIn(from, file));
-      Files.createDirectories(target.getParent());
-      Files.copy(file, target);
+      FileBytes.write(to.resolve(SourcePaths.pathIn(from, file)), FileBytes.read(file));
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.PointLists;
+import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.Settings;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param withheld the modules whose retired exercises earn no points
 @NullMarked
 record ClassRules(ClassPoints points, ClassReleases releases, List<String> withheld) {
-  private static final String FILE = "records/rules.txt";
+  static final String FILE = "records/rules.txt";
   private static final String WITHHELD = "# No retired exercises: ";
 
   /// An exercise and its maximum in a row of `grades.csv`.
@@ -48,6 +49,9 @@ record ClassRules(ClassPoints points, ClassReleases releases, List<String> withh
   /// The rules that [#keepIn] has stored.
   static ClassRules keptIn(Path report) {
     String text = TextDecoder.read(report.resolve(FILE));
+    if (!ClassReleases.isRecordedIn(text)) {
+      throw Refusal.of("%s is damaged; restore it, or use a new folder", report.resolve(FILE));
+    }
     return new ClassRules(
         ClassPoints.parse(text),
         ClassReleases.parse(text),
@@ -99,14 +103,17 @@ record ClassRules(ClassPoints points, ClassReleases releases, List<String> withh
         .orElse(own);
   }
 
+  String text() {
+    return PointLists.text(points, releases)
+        + withheld.stream().map(name -> WITHHELD + name + "\n").collect(Collectors.joining());
+  }
+
   /// Stores the rules in a report folder that has none.
   void keepIn(Path report) {
     if (!Files.exists(report.resolve(FILE))) {
-      String modules =
-          withheld.stream().map(name -> WITHHELD + name + "\n").collect(Collectors.joining());
       // A list that a full disk has cut short would leave out exercises.
       Path draft = report.resolve(FILE + ".part");
-      Texts.write(draft, PointLists.text(points, releases) + modules);
+      Texts.write(draft, text());
       Unchecked.run(() -> Files.move(draft, report.resolve(FILE)));
     }
   }

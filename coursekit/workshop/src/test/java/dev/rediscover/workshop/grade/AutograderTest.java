@@ -8,11 +8,9 @@ import com.google.gson.JsonParser;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.proof.ToyCourse;
-import dev.rediscover.workshop.score.Settings;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -90,6 +88,9 @@ class AutograderTest {
         Path target = home.resolve("source" + entry);
         Files.createDirectories(target.getParent());
         Files.copy(entry, target);
+        assertThat(Files.getAttribute(entry, "zip:compressedSize"))
+            .as("%s", entry)
+            .isEqualTo(Files.size(entry));
       }
       Path script = zip.getPath("run_autograder");
       Files.copy(script, home.resolve("run_autograder"));
@@ -139,12 +140,7 @@ class AutograderTest {
 
   @Test
   void packageHasThePolicyForRetiredExercises() {
-    assertThat(
-            ClassRules.of(
-                    Course.at(home.resolve("source/course")),
-                    Settings.USUAL,
-                    home.resolve("source/report"))
-                .withheld())
+    assertThat(ClassRules.keptIn(home.resolve("source/report")).withheld())
         .containsExactly("week01-toy");
   }
 

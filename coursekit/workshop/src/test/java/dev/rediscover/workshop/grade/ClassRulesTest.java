@@ -91,6 +91,14 @@ class ClassRulesTest {
   }
 
   @Test
+  void emptyRulesOfAReport_areRefused() {
+    Texts.write(folder.resolve(ClassRules.FILE), "");
+
+    assertThatThrownBy(() -> ClassRules.keptIn(folder))
+        .hasMessageContaining("rules.txt is damaged");
+  }
+
+  @Test
   void fileThatPowerShellWrote_isRead() throws IOException {
     Course course = course("");
     Files.writeString(

@@ -17,7 +17,8 @@ class RecordsTest {
   void linkError_isDiscarded() {
     String message = "BootstrapMethodError: bootstrap method initialization exception";
     var result = new TestResult("T#t", Verdict.CRASHED, "", message, 1);
-    new Records(folder).keep("ann", new Records.Judged("p", List.of(result), "", List.of()));
+    new Records(folder)
+        .keep("ann", new Records.Judged("p", List.of(result), "", List.of(), List.of()));
 
     assertThat(new Records(folder).judged("ann", "p")).isEmpty();
   }
@@ -36,7 +37,7 @@ class RecordsTest {
   @Test
   void confirmedFailure_isKept() {
     var result = new TestResult("T#t", Verdict.CRASHED, "", "Address already in use", 1);
-    var judged = new Records.Judged("p", List.of(result), "", List.of());
+    var judged = new Records.Judged("p", List.of(result), "", List.of(), List.of());
     new Records(folder).keep("ann", judged);
     assertThat(new Records(folder).judged("ann", "p")).contains(judged);
   }
