@@ -25,7 +25,7 @@ public record ClassChoice(Path root, String text, ClassPoints listed, Optional<S
   /// @throws IllegalArgumentException if a line is malformed, or two lines select the points
   public static ClassChoice of(Path root) {
     Path file = root.resolve(ClassPoints.FILE);
-    String text = Files.exists(file) ? TextDecoder.read(file) : "";
+    String text = Files.exists(file) ? TextDecoder.read(file).replaceAll("\\h+", " ") : "";
     List<String> named = ClassReleases.named("release", text);
     var choice = new ClassChoice(root, text, ClassPoints.parse(text), named.stream().findFirst());
     if (named.size() > (choice.hasOwnPoints() ? 0 : 1)) {

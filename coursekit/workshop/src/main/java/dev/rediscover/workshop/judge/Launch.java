@@ -22,6 +22,7 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
   static final String SERVER_JAR = "server.jar";
 
   private static final String TEMPORARY = "tmp";
+  private static final String MAIN = Kit.MODULE + "/dev.rediscover.workshop.referee.Referee";
 
   /// What a test needs of the JVM.
   enum Mode {
@@ -42,7 +43,7 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
   static List<String> probe(Kit kit, Path writable, Path forbidden) {
     List<String> command = java(64);
     command.addAll(referee(kit));
-    command.addAll(List.of("-cp", kit.classpath(writable), "-m", mainClass()));
+    command.addAll(List.of("-cp", kit.classpath(writable), "-m", MAIN));
     command.addAll(List.of("probe", writable.toString(), forbidden.toString()));
     return command;
   }
@@ -54,10 +55,6 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
         "--add-reads",
         Kit.MODULE + "=ALL-UNNAMED",
         "--enable-native-access=" + Kit.MODULE);
-  }
-
-  private static String mainClass() {
-    return Kit.MODULE + "/dev.rediscover.workshop.referee.Referee";
   }
 
   /// Starts one.
@@ -92,7 +89,7 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
     command.add("-Dbasedir=" + folder);
     kit.serverClasspath(classes.resolveSibling(SERVER_JAR))
         .ifPresent(path -> command.add("-Drediscover.server.classpath=" + path));
-    command.addAll(List.of("-cp", kit.classpath(classes), "-m", mainClass()));
+    command.addAll(List.of("-cp", kit.classpath(classes), "-m", MAIN));
     return inSandbox(command, folder).redirectError(errors.toFile()).start();
   }
 

@@ -41,6 +41,7 @@ class ClassRulesTest {
     "checks 1.4.0, 1.4.0, 4, false, 0",
     "checks 1.6.0, 1.6.0, 4, true, 0",
     "1.4 9 core, 1, 9, false, 0",
+    "1.4\u00A09  core, 1, 9, false, 0",
     "release 1.2.0, 1.2.0, 4, false, 0",
     "release 1.3.0, 1.3.0, 4, false, 2",
     "release  1.3.0;checks 1.5.0, 1.5.0, 4, false, 2",
