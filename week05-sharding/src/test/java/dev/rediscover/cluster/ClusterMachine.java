@@ -15,14 +15,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 
 /// A [Membership] in the simulator.
 final class ClusterMachine implements Machine, MembershipEffects {
   /// Half of them are primaries.
   static final int FOUNDERS = 6;
+
+  /// Nodes 0 to 2 start as the primaries, with a third of the slots each.
+  static final int PRIMARIES = 3;
 
   private static final String FILE = "nodes.conf";
   private static final int TICK = 0;
@@ -36,6 +43,8 @@ final class ClusterMachine implements Machine, MembershipEffects {
   private final SlotTable table = new SlotTable();
   private final Map<Integer, Link> links = new HashMap<>();
   private final Map<Link, Integer> connections = new HashMap<>();
+  private final long offset;
+  private final Map<Long, Set<String>> votesByEpoch = new TreeMap<>();
   private Effects effects;
   private boolean follows;
 
@@ -43,13 +52,27 @@ final class ClusterMachine implements Machine, MembershipEffects {
   private boolean isLeaving;
 
   ClusterMachine(Boot boot, ObjLongConsumer<String> won) throws IOException {
+    this(
+        boot,
+        won,
+        List.of(0, 1, 2, 0, 1, 2),
+        boot.parameters().pick("node timeout ms", 300, 2000),
+        1);
+  }
+
+  /// @param shards for each founding node, the primary of its shard
+  /// @param timeout the node timeout in milliseconds
+  /// @param offset this node's replication offset
+  ClusterMachine(
+      Boot boot, ObjLongConsumer<String> won, List<Integer> shards, int timeout, long offset)
+      throws IOException {
     disk = boot.disk();
     this.won = won;
-    int timeout = boot.parameters().pick("node timeout ms", 300, 2000);
+    this.offset = offset;
     String nodes =
         disk.exists(FILE)
             ? new String(disk.bytes(FILE), StandardCharsets.UTF_8)
-            : firstMap(boot.node());
+            : firstMap(boot.node(), shards);
     var settings =
         new MembershipSettings(
             timeout,
@@ -67,14 +90,14 @@ final class ClusterMachine implements Machine, MembershipEffects {
   }
 
   /// As if an operator had made the cluster. Whoever isn't one of the founders knows nobody.
-  private static String firstMap(int self) {
-    if (self >= FOUNDERS) {
+  private static String firstMap(int self, List<Integer> shards) {
+    if (self >= shards.size()) {
       return "";
     }
     StringBuilder map = new StringBuilder();
-    for (int node = 0; node < FOUNDERS; node++) {
-      boolean isPrimary = node < FOUNDERS / 2;
-      int part = node % (FOUNDERS / 2);
+    for (int node = 0; node < shards.size(); node++) {
+      boolean isPrimary = node < PRIMARIES;
+      int part = shards.get(node);
       map.append(id(node)).append(String.format(Locale.ROOT, " 10.0.0.%d:1@%d ", node, node + 1));
       map.append(node == self ? "myself," : "").append(isPrimary ? "master - " : "slave ");
       map.append(isPrimary ? "" : id(part) + " ").append("0 0 ").append(part + 1);
@@ -133,6 +156,7 @@ final class ClusterMachine implements Machine, MembershipEffects {
         case Event.Received(int connection, Object content) -> {
           Link link = links.get(connection);
           if (link != null) {
+            recordVote((BusMessage) content);
             membership.received(now, link, (BusMessage) content);
           }
         }
@@ -149,6 +173,20 @@ final class ClusterMachine implements Machine, MembershipEffects {
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     }
+  }
+
+  private void recordVote(BusMessage message) {
+    BusMessage.Header header = message.header();
+    if (message.body() instanceof BusMessage.Vote && header.primary().isEmpty()) {
+      votesByEpoch
+          .computeIfAbsent(header.currentEpoch(), _ -> new HashSet<>())
+          .add(header.sender());
+    }
+  }
+
+  /// The primaries whose votes have reached this process, whether or not the protocol counted them.
+  Map<Long, Set<String>> votesByEpoch() {
+    return votesByEpoch;
   }
 
   @Override
@@ -259,7 +297,7 @@ final class ClusterMachine implements Machine, MembershipEffects {
 
   @Override
   public long offset() {
-    return 1;
+    return offset;
   }
 
   @Override

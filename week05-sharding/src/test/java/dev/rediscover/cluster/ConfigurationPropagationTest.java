@@ -208,6 +208,16 @@ class ConfigurationPropagationTest {
     Simulation.of(ClusterScenario::new).seeds(1, seeds).threads(threads).run();
   }
 
+  @Test
+  @Step(8)
+  @SeeHint(17)
+  @Timeout(120)
+  void primaryThatStaysDown_isReplacedByMajorityVote() {
+    // These runs may need no UPDATE, so this reports an unsolved step 8.
+    b.update('r', 6, 10, 19);
+    Simulation.of(PromotionScenario::new).seeds(1, Integer.getInteger("clusterSeeds", 20)).run();
+  }
+
   private static void checkRole(FailoverFixture node, char name, String expected, String rule) {
     node.check(rule).did("the role of " + name).expect(expected).got(node.role(name));
   }

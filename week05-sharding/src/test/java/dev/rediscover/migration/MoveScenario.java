@@ -1,5 +1,6 @@
 package dev.rediscover.migration;
 
+import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.simulator.Boot;
 import dev.rediscover.simulator.Display;
 import dev.rediscover.simulator.FaultKind;
@@ -24,6 +25,7 @@ final class MoveScenario implements Scenario {
   private static final int HOPS_MAX = 30;
   private static final long FAULTS = 4 * Time.SECOND;
   private static final long LAST_READS = 5500 * Time.MILLISECOND;
+  private static final long LAST_MOVES = 5600 * Time.MILLISECOND;
   private static final long HOP_TIME = Time.MILLISECOND;
 
   private final Shelf[] shelves = new Shelf[NODES];
@@ -73,6 +75,9 @@ final class MoveScenario implements Scenario {
     for (int key = 0; key < KEYS; key++) {
       requests.ask(
           LAST_READS + key, key % NODES, new Ask("k" + key, Ask.READ, false, LAST_READS + key, 0));
+    }
+    if (AdviceExtension.appliesRulesOf("1.6.0")) {
+      requests.ask(LAST_MOVES, 0, new Ask.Move(0, 1, random.nextBoolean(), 0));
     }
   }
 
@@ -140,7 +145,22 @@ final class MoveScenario implements Scenario {
             "a read finds the last write that was acknowledged before it began, or a newer one",
             ClientHistory::judge),
         Invariant.afterHealing(
-            "once the faults stop, every migration finishes or is cancelled", this::moves));
+            "once the faults stop, every migration finishes or is cancelled", this::moves),
+        Invariant.afterHealing("without faults, a migration moves its slot", this::lastMove));
+  }
+
+  private Violation lastMove(World world) {
+    for (Operation request : world.operations()) {
+      if (request.askedAt() == LAST_MOVES && request.command() instanceof Ask.Move move) {
+        int owner = shelves[move.to()].owner[move.slot()];
+        if (owner != move.to()) {
+          return new Violation(
+              "node " + move.to() + " owns slot " + move.slot(),
+              "node " + owner + " still owns it");
+        }
+      }
+    }
+    return null;
   }
 
   private static Violation owners(World world) {
@@ -165,9 +185,15 @@ final class MoveScenario implements Scenario {
             .filter(each -> each.answer() instanceof Integer)
             .filter(each -> ((Ask) each.command()).startedAt() >= LAST_READS)
             .count();
-    return read == KEYS
+    // Shrinking may have removed some of the reads.
+    long asked =
+        world.operations().stream()
+            .filter(each -> each.command() instanceof Ask ask && ask.hops() == 0)
+            .filter(each -> each.askedAt() >= LAST_READS)
+            .count();
+    return read == asked
         ? null
-        : new Violation("answers to the last " + KEYS + " reads", read + " answers");
+        : new Violation("answers to the last " + asked + " reads", read + " answers");
   }
 
   private Violation moves(World world) {

@@ -1,6 +1,7 @@
 package dev.rediscover.sharding;
 
 import dev.rediscover.simulator.Boot;
+import dev.rediscover.simulator.Display;
 import dev.rediscover.simulator.FaultKind;
 import dev.rediscover.simulator.Invariant;
 import dev.rediscover.simulator.Machine;
@@ -58,6 +59,11 @@ final class HandoffScenario implements Scenario {
       var put = new DynamoMachine.Put("key" + requests.random().nextInt(KEYS), ++version);
       requests.ask(at, requests.random().nextInt(NODES), put);
     }
+  }
+
+  @Override
+  public Display display() {
+    return new DynamoDisplay();
   }
 
   @Override

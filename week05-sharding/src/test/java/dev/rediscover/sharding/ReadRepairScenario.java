@@ -1,6 +1,8 @@
 package dev.rediscover.sharding;
 
+import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.simulator.Boot;
+import dev.rediscover.simulator.Display;
 import dev.rediscover.simulator.FaultKind;
 import dev.rediscover.simulator.Invariant;
 import dev.rediscover.simulator.Machine;
@@ -42,6 +44,11 @@ final class ReadRepairScenario implements Scenario {
   }
 
   @Override
+  public Display display() {
+    return new DynamoDisplay();
+  }
+
+  @Override
   public List<Invariant> invariants() {
     var invariants = new ArrayList<>(quorums.invariants());
     invariants.add(
@@ -52,7 +59,20 @@ final class ReadRepairScenario implements Scenario {
               "a quorum read returns no older version than a read that ended before it began",
               ReadRepairScenario::nonMonotonic));
     }
+    if (AdviceExtension.appliesRulesOf("1.6.0")) {
+      invariants.add(
+          Invariant.afterHealing("once the faults stop, no request times out", this::timedOut));
+    }
     return invariants;
+  }
+
+  private Violation timedOut(World world) {
+    for (Operation request : world.operations()) {
+      if (request.askedAt() > faultTime() && !(request.answer() instanceof Long)) {
+        return new Violation("a result for " + describe(request), "a timeout");
+      }
+    }
+    return null;
   }
 
   private static Violation unanswered(World world) {

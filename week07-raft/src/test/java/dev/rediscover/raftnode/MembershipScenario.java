@@ -1,5 +1,6 @@
 package dev.rediscover.raftnode;
 
+import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.raftnode.AbstractRaft.Role;
 import dev.rediscover.simulator.Effects;
 import dev.rediscover.simulator.Event;
@@ -21,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Adds an operator who asks for random membership changes, some of them unsafe. It checks safety
-/// only, because without PreVote a node with an outdated configuration can disrupt elections.
+/// Adds an operator who asks for random membership changes, some of them unsafe. It does not check
+/// recovery, because without PreVote a node with an outdated configuration can disrupt elections.
 final class MembershipScenario extends ConsensusScenario {
   private static final String LATEST =
       "a node uses the latest configuration in its log or snapshot";
@@ -31,6 +32,7 @@ final class MembershipScenario extends ConsensusScenario {
   private static final String SERIAL = "a change waits until the previous one is committed";
   private static final String OWN_TERM =
       "a change waits until an entry of the leader's term is committed";
+  private static final String ACCEPTS = "a leader accepts a change that is safe";
   private static final int ROUNDS = 24;
 
   /// Removes each of these nodes if it is a member, and otherwise adds it.
@@ -100,21 +102,37 @@ final class MembershipScenario extends ConsensusScenario {
     String command = ConfigurationEntry.format(proposed);
     BasicRaft raft = MembershipMonitor.raftOf(node);
     long commitIndex = raft.commitIndex;
+    boolean isSafe =
+        raft.role == Role.LEADER
+            && (proposed.contains(raft.id) || proposed.size() >= 2)
+            && objection(change, raft, current, commitIndex) == null;
+    String state = " it with commitIndex " + commitIndex;
     if (node.propose(millis, command) == 0) {
+      if (isSafe) {
+        violations.put(
+            ACCEPTS,
+            new Violation("an entry for " + command, "node " + raft.id + " rejected" + state));
+      }
       return "rejected " + command;
     }
-    var unsafe =
-        new Violation(
-            "a rejection of " + command,
-            "node " + raft.id + " accepted it with commitIndex " + commitIndex);
-    if (change.nodes().size() > 1) {
-      violations.put(SINGLE, unsafe);
-    } else if (raft.log.termAt(commitIndex) != raft.currentTerm) {
-      violations.put(OWN_TERM, unsafe);
-    } else if (!monitor.configuration(raft.id, commitIndex).equals(current)) {
-      violations.put(SERIAL, unsafe);
+    String rule = objection(change, raft, current, commitIndex);
+    if (rule != null) {
+      violations.put(
+          rule,
+          new Violation("a rejection of " + command, "node " + raft.id + " accepted" + state));
     }
     return "accepted " + command;
+  }
+
+  /// The rule that forbids a change, or null.
+  private String objection(Change change, BasicRaft raft, Set<Integer> current, long commitIndex) {
+    if (change.nodes().size() > 1) {
+      return SINGLE;
+    }
+    if (raft.log.termAt(commitIndex) != raft.currentTerm) {
+      return OWN_TERM;
+    }
+    return monitor.configuration(raft.id, commitIndex).equals(current) ? null : SERIAL;
   }
 
   private void checkConfiguration(BasicRaft raft) {
@@ -141,6 +159,9 @@ final class MembershipScenario extends ConsensusScenario {
     all.removeIf(invariant -> invariant.moment() == Invariant.Moment.AFTER_HEALING);
     for (String rule : List.of(LATEST, CANDIDATE, SINGLE, SERIAL, OWN_TERM)) {
       all.add(Invariant.always(rule, _ -> violations.get(rule)));
+    }
+    if (AdviceExtension.appliesRulesOf("1.6.0")) {
+      all.add(Invariant.always(ACCEPTS, _ -> violations.get(ACCEPTS)));
     }
     return all;
   }

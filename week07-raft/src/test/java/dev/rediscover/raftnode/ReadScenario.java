@@ -1,11 +1,14 @@
 package dev.rediscover.raftnode;
 
+import dev.rediscover.lessons.AdviceExtension;
+import dev.rediscover.raftnode.AbstractRaft.Role;
 import dev.rediscover.simulator.Effects;
 import dev.rediscover.simulator.Event;
 import dev.rediscover.simulator.Invariant;
 import dev.rediscover.simulator.Parameters;
 import dev.rediscover.simulator.Requests;
 import dev.rediscover.simulator.Shown;
+import dev.rediscover.simulator.Violation;
 import dev.rediscover.simulator.raft.HostedNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +21,8 @@ final class ReadScenario extends PreVoteScenario {
   private static final String FRESH =
       "no stale read: a read sees every entry that any node had applied when it arrived";
   private static final String ONE_ANSWER = "a node answers only waiting reads, each once";
+  private static final String SERVES = "a node rejects a read only if it is not the leader";
+  private static final String ANSWERS = "after all faults heal, no read is still waiting";
   private static final int READS_PER_NODE = 60;
   private static final int DRIFT_PERCENT = 20;
 
@@ -28,8 +33,10 @@ final class ReadScenario extends PreVoteScenario {
     }
   }
 
+  private record Waiting(int node, long requiredIndex) {}
+
   private final RecordedReads reads;
-  private final Map<Long, Long> requiredIndexes = new HashMap<>();
+  private final Map<Long, Waiting> waiting = new HashMap<>();
   private long highestApplied;
 
   ReadScenario() {
@@ -63,8 +70,10 @@ final class ReadScenario extends PreVoteScenario {
     // Answers are left over only if their node crashed in the middle of a step.
     reads.drain();
     Runnable handler = standard;
-    if (event instanceof Event.Request(long id, Read _)) {
-      requiredIndexes.put(id, highestApplied);
+    if (event instanceof Event.Started) {
+      waiting.values().removeIf(read -> read.node() == node.id());
+    } else if (event instanceof Event.Request(long id, Read _)) {
+      waiting.put(id, new Waiting(node.id(), highestApplied));
       handler = () -> ((ReadIndexRaft) raftOf(node)).read(millis, id);
     }
     super.deliver(node, millis, event, effects, handler);
@@ -73,11 +82,15 @@ final class ReadScenario extends PreVoteScenario {
   }
 
   private void reply(HostedNode node, RecordedReads.Answer answer, Effects effects) {
-    Long required = requiredIndexes.remove(answer.readId());
-    if (required == null) {
+    Waiting read = waiting.remove(answer.readId());
+    if (read == null) {
       violate(ONE_ANSWER, "no answer", answer.shown() + " on node " + node.id());
       return;
     }
+    if (!answer.isServed() && raftOf(node).role == Role.LEADER) {
+      violate(SERVES, "leader " + node.id() + " serves the read or lets it wait", answer.shown());
+    }
+    long required = read.requiredIndex();
     if (answer.isServed() && node.appliedIndex() < required) {
       violate(
           FRESH,
@@ -97,6 +110,17 @@ final class ReadScenario extends PreVoteScenario {
     var all = new ArrayList<>(super.invariants());
     all.add(invariant(FRESH));
     all.add(invariant(ONE_ANSWER));
+    if (AdviceExtension.appliesRulesOf("1.6.0")) {
+      all.add(invariant(SERVES));
+      all.add(Invariant.afterHealing(ANSWERS, _ -> unanswered()));
+    }
     return all;
+  }
+
+  private Violation unanswered() {
+    return waiting.values().stream()
+        .map(read -> new Violation("an answer", "a read still waits on node " + read.node()))
+        .findFirst()
+        .orElse(null);
   }
 }

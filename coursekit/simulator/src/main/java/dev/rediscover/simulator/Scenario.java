@@ -3,6 +3,7 @@ package dev.rediscover.simulator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /// One run's story: the nodes, what clients ask for, what may go wrong, what must hold. Each run has a
 /// new scenario, so it may keep in its fields what it has seen.
@@ -49,6 +50,11 @@ public interface Scenario {
   /// The kinds of faults that may happen. Each seed takes some of them.
   Set<FaultKind> faults();
 
+  /// The faults that every run has besides the random ones. Shrinking may remove them too.
+  default List<Outage> outages(RandomGenerator random) {
+    return List.of();
+  }
+
   /// A node that is worth hitting, such as the leader of this moment, or -1.
   default int favourite(World world) {
     return -1;
@@ -67,5 +73,11 @@ public interface Scenario {
   /// How long the run then goes on without faults, until [Invariant#afterHealing] is judged.
   default long healTime() {
     return 2 * Time.SECOND;
+  }
+
+  /// Whether the rest of [#healTime] can be skipped, which makes a generous limit cheap. It is
+  /// called after each event once the faults are over.
+  default boolean hasRecovered(World world) {
+    return false;
   }
 }

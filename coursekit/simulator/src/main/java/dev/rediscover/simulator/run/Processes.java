@@ -154,8 +154,10 @@ final class Processes {
     } else {
       losesPower(node);
     }
-    long until = Math.max(fault.until(), run.now() + 1);
-    queue.add(new Scheduled(until, Scheduled.Kind.START, node.id, -1, 0, 0, null));
+    if (!fault.isPermanent()) {
+      long until = Math.max(fault.until(), run.now() + 1);
+      queue.add(new Scheduled(until, Scheduled.Kind.START, node.id, -1, 0, 0, null));
+    }
   }
 
   /// What the process had asked of the disk last may still be done.

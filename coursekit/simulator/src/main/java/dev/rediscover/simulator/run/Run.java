@@ -122,6 +122,10 @@ public final class Run implements World {
       if (trace != null) {
         trace.endStep(this, broken != null);
       }
+      if (broken == null && isHealed && scenario.hasRecovered(this)) {
+        end = now;
+        break;
+      }
     }
     if (broken == null) {
       at(end);

@@ -1,6 +1,7 @@
 package dev.rediscover.simulator.schedule;
 
 import dev.rediscover.simulator.FaultKind;
+import dev.rediscover.simulator.Outage;
 import dev.rediscover.simulator.Time;
 import java.util.Locale;
 
@@ -13,6 +14,20 @@ import java.util.Locale;
 /// @param rate how often, from 0 to 1
 public record Fault(FaultKind kind, long at, long until, int node, long number, double rate)
     implements Step {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  static Fault of(Outage outage) {
+    return switch (outage) {
+      case Outage.Permanent(int node, long at) -> new Fault(FaultKind.CRASH, at, NEVER, node, 0, 1);
+      case Outage.Pause(int node, long at, long until) ->
+          new Fault(FaultKind.PAUSE, at, until, node, 0, 1);
+    };
+  }
+
+  public boolean isPermanent() {
+    return until == NEVER;
+  }
+
   @Override
   public String text() {
     return Time.text(at) + "  " + line();
@@ -23,7 +38,7 @@ public record Fault(FaultKind kind, long at, long until, int node, long number, 
     String name = node == Nemesis.FAVOURITE ? "the targeted node" : "node " + node;
     String who = node == -1 ? "" : name + (isOfNode() ? " " : ": ");
     String end = until <= at ? "" : ", until " + Time.text(until);
-    return who + kind.words() + detail() + end;
+    return who + kind.words() + detail() + (isPermanent() ? " and stays down" : end);
   }
 
   private boolean isOfNode() {

@@ -16,6 +16,7 @@ public record Schedule(List<Step> steps) {
     SplittableRandom faults = Seed.stream(seed, "faults");
     long begin = scenario.calmTime();
     steps.addAll(Nemesis.draw(faults, scenario.faults(), nodes, begin, scenario.faultTime()));
+    scenario.outages(Seed.stream(seed, "outages")).forEach(each -> steps.add(Fault.of(each)));
     scenario.requests(requests(steps, seed, nodes));
     steps.sort(Comparator.comparingLong(Step::at));
     return new Schedule(steps);
