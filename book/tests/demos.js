@@ -43,11 +43,13 @@ async function failOver(page) {
 /** Plays a trace to its end, and returns the text of each step that was shown. */
 async function play(page, frame) {
   const button = frame.locator('#play');
+  const step = async () => (await frame.locator('#now, #grid, [aria-current=true]').allInnerTexts()).join('\n');
+  const shown = [await step()];
   await button.click();
-  const shown = [await frame.locator('main').innerText()];
+  shown.push(await step());
   while (await button.textContent() === 'Pause') {
     await page.clock.runFor(1000);
-    shown.push(await frame.locator('main').innerText());
+    shown.push(await step());
     assert.ok(shown.length < 60, 'the trace does not end within a minute');
   }
   assert.match(await frame.locator('#position').textContent(), /tep (\d+) of \1,/);
@@ -56,11 +58,11 @@ async function play(page, frame) {
 
 async function playBoth(page) {
   const election = await demo(page, 'election');
-  assert.match(await play(page, election), /node 0 candidate.*node 0 leader.*write x=1 → OK/s);
+  assert.match(await play(page, election), /^Step [^\n]*wakes up.*node 0 candidate.*node 0 leader.*write x=1 → OK/s);
   assert.equal(await election.locator('.cell.settled', {hasText: 'x=1'}).count(), 3);
 
   const lost = await demo(page, 'write lost');
-  assert.match(await play(page, lost), /Step 1 of.*write x=2 → OK.*Violation at step/s);
+  assert.match(await play(page, lost), /^Step [^\n]*network partition.*write x=2 → OK.*Violation at step/s);
   await sees(lost, 'dd', 'x=2 was overwritten');
   assert.deepEqual(await lost.locator('.cell.marked small').allTextContents(), ['no-op', 'no-op', 'no-op']);
 }

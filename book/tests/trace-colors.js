@@ -4,24 +4,22 @@ import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, test} from 'node:test';
 import {chromium} from 'playwright-core';
-import {read} from '../build/repository.js';
+import {withViewer} from '../build/demos.js';
 
 const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], {encoding: 'utf8'}).trim();
 const browser = await chromium.launch({executablePath});
 after(() => browser.close());
-
-const viewer = type => read(`coursekit/simulator/src/main/resources/dev/rediscover/simulator/viewer.${type}`);
 
 /** The background color of each entry, in a trace of one step. A log is the terms of its entries. */
 async function colorsOf(logs, colorScheme) {
   const cells = [];
   const views = logs.map((log, node) =>
     [node, 0, 0, log.map((term, at) => cells.push([at + 1, at + 1, `${term}`, '', term, 0]) - 1)]);
-  const steps = [[0, -1, 0, [[0, 0, 0]], views]];
+  const steps = [[0, -1, 0, [[0, 0, 0]], views, -1, []]];
   const trace = {nodes: logs.length, isLog: true, texts: [''], faults: [], cells, steps};
   const page = await browser.newPage({colorScheme});
-  await page.setContent(`<style>${viewer('css')}</style>${viewer('html')}
-    <script type="application/json" id="trace">${JSON.stringify(trace)}</script><script>${viewer('js')}</script>`);
+  await page.setContent(withViewer(`<style>{{viewer.css}}</style>{{viewer.html}}
+    <script type="application/json" id="trace">${JSON.stringify(trace)}</script><script>{{sequence.js}}{{viewer.js}}</script>`));
   return page.$$eval('.node:not(.axis)', rows =>
     rows.map(row => [...row.querySelectorAll('.cell')].map(cell => getComputedStyle(cell).backgroundColor)));
 }

@@ -3,21 +3,22 @@ const byId = id => document.getElementById(id);
 const data = JSON.parse(byId("trace").textContent);
 const COLORS = 8;
 const GOLDEN_ANGLE = 137.508;
-const NEARBY = 7;
 const PLAY_MILLIS = 1000;
 
 const cells = data.cells.map(([from, to, label, note, color, isSettled]) =>
   ({from, to, label, note, color, isSettled}));
+const faults = data.faults.map(([from, until, text, isolated]) => ({from, until, text, isolated}));
 const initial = Array.from({length: data.nodes}, () => ({role: "down", detail: "", cells: []}));
 let state = initial;
-const steps = data.steps.map(([time, cause, isRoutine, rows, views]) => {
+const steps = data.steps.map(([time, cause, isRoutine, rows, views, causeRow, undelivered]) => {
   const before = state;
   state = [...before];
   for (const [node, role, detail, ids] of views) {
     state[node] = {role: data.texts[role], detail: data.texts[detail], cells: ids.map(id => cells[id])};
   }
   return {
-    time, cause, isRoutine, before, after: state,
+    time, cause, causeRow, isRoutine, before, after: state,
+    undelivered: undelivered.map(([row, to, isLost]) => ({row, to, isLost})),
     rows: rows.map(([node, kind, text]) => ({node, kind: data.texts[kind], text: data.texts[text]})),
   };
 });
@@ -130,9 +131,9 @@ function reveal() {
 
 function effects(step) {
   const summary = view => [view.role, view.detail].filter(Boolean).join(", ");
-  const changes = step.after.flatMap((view, node) => (summary(view) === summary(step.before[node]) ? []
+  const former = step.after.flatMap((view, node) => (summary(view) === summary(step.before[node]) ? []
     : [element("li", "change", `node ${node} was: ${summary(step.before[node])}`)]));
-  const all = [...changes, ...step.rows.slice(1).map(row => element("li", row.kind, row.text))];
+  const all = [...former, ...step.rows.slice(1).map(row => element("li", row.kind, row.text))];
   return all.length > 0 ? all : [element("li", "", "No message is sent.")];
 }
 
@@ -149,27 +150,26 @@ function neighbor(from, direction) {
   return Math.max(0, Math.min(last, at));
 }
 
-function nearby() {
-  const shown = new Set([current]);
-  for (let i = 0, low = current, high = current; i < NEARBY; i++) {
-    low = neighbor(low, -1);
-    high = neighbor(high, 1);
-    for (const at of [low, high]) {
-      if (shown.size < NEARBY) {
-        shown.add(at);
-      }
-    }
+// What a step has changed on its node, in a few words.
+function changes({rows: [{node}], before, after}) {
+  if (node < 0 || after[node].role === "down") {
+    return [];
   }
-  return [...shown].sort((a, b) => a - b).map(at => {
-    const {time, rows} = steps[at];
-    const row = rows.find(each => each.kind === "down") ?? rows[0];
-    const button = element("button", row.kind, `${seconds(time)}  ${row.text}`);
-    button.title = row.text;
-    button.setAttribute("aria-current", at === current);
-    button.onclick = () => show(at);
-    return button;
-  });
+  const isEntry = cell => data.isLog && cell.label === `${cell.color}`;
+  const boxes = view => view.cells.map(cell =>
+    (isEntry(cell) ? `[index ${cell.to}, term ${cell.label}: ${cell.note}]` : `[${cell.label} ${cell.note}]`));
+  const variables = view => [view.role, ...view.detail.split(", ")].filter(Boolean);
+  const added = parts => {
+    const old = new Set(parts(before[node]));
+    return parts(after[node]).filter(part => !old.has(part));
+  };
+  const newBoxes = added(boxes);
+  return [...added(variables), ...(newBoxes.length > 3 ? [newBoxes[0], "…", newBoxes.at(-1)] : newBoxes)];
 }
+
+const activeFaults = ({time}) => faults.filter(({from, until}) => from <= time && time < until);
+const drawSequence = globalThis.sequenceDiagram(
+  {steps, isViolated: data.isViolated, isSkipped, activeFaults, changes, seconds, element, byId, show});
 
 function show(at) {
   pause();
@@ -183,10 +183,10 @@ function show(at) {
   byId("event").textContent = step.rows[0].text;
   byId("grid").replaceChildren(
     ...(data.isLog && extent > 0 ? [axis()] : []), ...step.after.map((_, node) => nodeRow(step, node)));
-  const faults = data.faults.filter(([from, until]) => from <= step.time && step.time < until);
-  byId("faults").textContent = faults.length > 0 ? `Active faults: ${faults.map(each => each[2]).join("; ")}` : "";
+  const active = activeFaults(step).map(fault => fault.text);
+  byId("faults").textContent = active.length > 0 ? `Active faults: ${active.join("; ")}` : "";
   byId("effects").replaceChildren(...effects(step));
-  byId("nearby").replaceChildren(...nearby());
+  drawSequence(at);
   byId("cause").hidden = step.cause < 0;
   ["first", "back"].forEach(id => byId(id).setAttribute("aria-disabled", at === 0));
   ["next", "last"].forEach(id => byId(id).setAttribute("aria-disabled", at === last));
@@ -224,4 +224,9 @@ document.addEventListener("keydown", event => {
   }
 });
 byId("grid").classList.toggle("log", data.isLog);
-show(data.isViolated ? last : 0);
+byId("grid").classList.toggle("bare", cells.length === 0);
+// The rows wrap, so their positions depend on the width.
+new ResizeObserver(() => drawSequence(current)).observe(byId("now"));
+// A demonstration names the kind of event on which it opens.
+const opening = steps.findIndex(step => step.rows[0].kind === byId("trace").dataset.opensAt);
+show(opening < 0 && data.isViolated ? last : Math.max(0, opening));

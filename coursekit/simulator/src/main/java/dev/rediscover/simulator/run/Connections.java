@@ -166,10 +166,15 @@ final class Connections {
     Connection.Item item = connection.underWay(side).poll();
     what.arrow = item.arrow;
     if (item.content == null) {
-      return closed(connection, side, node);
+      Event closed = closed(connection, side, node);
+      if (closed == null) {
+        discard(item);
+      }
+      return closed;
     }
     connection.unsent[1 - side] -= size(item.content);
     if (!isOpen(connection, side, node)) {
+      discard(item);
       tellClosed(now, connection, 1 - side);
       return null;
     }
@@ -247,10 +252,17 @@ final class Connections {
   /// What is under way is lost, and both sides hear that the connection is closed.
   private void reset(long now, Connection connection) {
     connection.isReset = true;
-    connection.underWay(0).clear();
-    connection.underWay(1).clear();
-    tellClosed(now, connection, 0);
-    tellClosed(now, connection, 1);
+    for (int side = 0; side < 2; side++) {
+      connection.underWay(side).forEach(this::discard);
+      connection.underWay(side).clear();
+      tellClosed(now, connection, side);
+    }
+  }
+
+  private void discard(Connection.Item item) {
+    if (trace != null) {
+      trace.discarded(item.arrow);
+    }
   }
 
   private void tellClosed(long now, Connection connection, int side) {

@@ -246,7 +246,7 @@ final class Processes {
   void begin(Fault fault) {
     if (trace != null && !FaultKind.PROCESSES.contains(fault.kind())) {
       trace.fault(-1, fault.line());
-      trace.lasts(fault.until(), fault.line());
+      trace.lasts(fault.until(), fault.line(), fault.isolated());
     }
     switch (fault.kind()) {
       case CRASH, POWER_LOSS -> hit(fault);
@@ -294,7 +294,7 @@ final class Processes {
       if (trace != null) {
         String text = "is paused until " + Time.text(fault.until());
         trace.fault(node.id, text);
-        trace.lasts(fault.until(), "node " + node.id + " " + text);
+        trace.lasts(fault.until(), "node " + node.id + " " + text, 1L << node.id);
       }
     }
   }

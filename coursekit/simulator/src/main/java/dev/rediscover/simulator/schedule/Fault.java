@@ -24,6 +24,15 @@ public record Fault(FaultKind kind, long at, long until, int node, long number, 
     };
   }
 
+  /// A bit for each node that a partition cuts off. In a one-way partition, that is the sender.
+  public long isolated() {
+    return switch (kind) {
+      case PARTITION -> number;
+      case ONE_WAY_PARTITION -> 1L << node;
+      default -> 0;
+    };
+  }
+
   public boolean isPermanent() {
     return until == NEVER;
   }

@@ -41,15 +41,19 @@ public final class Trace {
     END;
 
     boolean isLandmark() {
-      return this == START || this == FAULT || this == HEALED || this == DOWN || this == END;
+      return switch (this) {
+        case START, REQUEST, REPLY, FAULT, HEALED, DOWN, END -> true;
+        case ARRIVAL, TIMER, SENT, DISK, LOST -> false;
+      };
     }
   }
 
-  /// A fault that lasts for some time.
-  record Period(long from, long until, String text) {}
+  /// A fault that lasts for some time, with a bit for each node that it cuts off or pauses.
+  record Period(long from, long until, String text, long isolated) {}
 
-  /// A message in flight: its sender, and the step that sent it.
-  private record Arrow(int from, int step) {}
+  /// A message in flight: its sender, and the step that sent it. The message is null if a
+  /// connection is opened, refused or reset.
+  private record Arrow(int from, int step, TraceStep.Message message) {}
 
   private final Display display;
   private final List<TraceStep> steps = new ArrayList<>();
@@ -77,8 +81,10 @@ public final class Trace {
   }
 
   /// Records a fault that is in effect from now on.
-  public void lasts(long until, String text) {
-    periods.add(new Period(now, until, text));
+  ///
+  /// @param isolated a bit for each node that it cuts off or pauses
+  public void lasts(long until, String text, long isolated) {
+    periods.add(new Period(now, until, text, isolated));
   }
 
   /// A node takes an event.
@@ -109,15 +115,18 @@ public final class Trace {
   /// @return the number of its arrow
   public int sent(int from, int to, Object content) {
     String what = content == null ? "closes its connection" : "sends " + text(content);
+    var message = new TraceStep.Message(step.rows.size(), to);
+    step.messages.add(message);
     row(from, Kind.SENT, what + " to node " + to);
-    return arrow(from);
+    arrows.add(new Arrow(from, step.id, message));
+    return arrows.size();
   }
 
   /// Links a later arrival to the current step.
   ///
   /// @return the number of the arrow, from 1
   public int arrow(int from) {
-    arrows.add(new Arrow(from, step.id));
+    arrows.add(new Arrow(from, step.id, null));
     return arrows.size();
   }
 
@@ -125,6 +134,12 @@ public final class Trace {
   public void lost(String why) {
     TraceStep.Row sent = step.rows.removeLast();
     row(sent.node(), Kind.LOST, sent.text() + " (lost: " + why + ")");
+    step.messages.getLast().fate = TraceStep.Fate.LOST;
+  }
+
+  /// A message is lost because its connection has ended.
+  public void discarded(int arrow) {
+    arrows.get(arrow - 1).message().fate = TraceStep.Fate.LOST;
   }
 
   /// A message arrives at a node that is down.
@@ -139,6 +154,10 @@ public final class Trace {
     }
     Arrow origin = arrows.get(arrow - 1);
     step.cause = origin.step();
+    if (origin.message() != null) {
+      origin.message().fate = TraceStep.Fate.DELIVERED;
+      step.causeRow = origin.message().row;
+    }
     row(node, kind, text + " from node " + origin.from());
   }
 
@@ -194,14 +213,21 @@ public final class Trace {
 
   private void shorten() {
     Set<Integer> causes = new HashSet<>();
-    steps.stream().filter(each -> !each.isRoutine()).forEach(each -> causes.add(each.cause));
+    Set<Integer> notable = new HashSet<>();
+    for (TraceStep each : steps) {
+      if (!each.isRoutine()) {
+        causes.add(each.cause);
+        notable.add(each.id);
+      }
+    }
     int excess = steps.size() - STEPS_MAX;
     omitted += excess;
     var kept = new ArrayList<TraceStep>();
     for (int i = 0; i < steps.size(); i++) {
       TraceStep each = steps.get(i);
       boolean isOld = i < steps.size() - RECENT;
-      if (excess > 0 && isOld && each.isRoutine() && !causes.contains(each.id)) {
+      boolean endsAnArrow = causes.contains(each.id) || notable.contains(each.cause);
+      if (excess > 0 && isOld && each.isRoutine() && !endsAnArrow) {
         excess--;
       } else {
         kept.add(each);

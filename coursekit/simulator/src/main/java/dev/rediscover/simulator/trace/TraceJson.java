@@ -34,7 +34,9 @@ public final class TraceJson {
         isViolated,
         trace.display().isLog(),
         trace.display().violatedIndex(),
-        array(trace.periods(), each -> tuple(each.from(), each.until(), quoted(each.text()))),
+        array(
+            trace.periods(),
+            each -> tuple(each.from(), each.until(), quoted(each.text()), each.isolated())),
         steps,
         array(json.cells.keySet(), TraceJson::cell),
         array(json.texts.keySet(), TraceJson::quoted));
@@ -46,7 +48,15 @@ public final class TraceJson {
         indexById.getOrDefault(step.cause, -1),
         step.isRoutine() ? 1 : 0,
         array(step.rows, this::row),
-        array(step.views.entrySet(), each -> view(each.getKey(), each.getValue())));
+        array(step.views.entrySet(), each -> view(each.getKey(), each.getValue())),
+        step.causeRow,
+        array(
+            step.messages.stream().filter(each -> each.fate != TraceStep.Fate.DELIVERED).toList(),
+            TraceJson::undelivered));
+  }
+
+  private static String undelivered(TraceStep.Message message) {
+    return tuple(message.row, message.to, message.fate == TraceStep.Fate.LOST);
   }
 
   private String row(TraceStep.Row row) {

@@ -19,7 +19,30 @@ final class TraceStep {
     }
   }
 
+  /// What has become of a message. One that reaches a node that is down counts as delivered,
+  /// because it has a step of its own.
+  enum Fate {
+    PENDING,
+    DELIVERED,
+    LOST
+  }
+
+  /// A message that a step sends. A later step decides its fate.
+  static final class Message {
+    /// The index of the row that describes it.
+    final int row;
+
+    final int to;
+    Fate fate = Fate.PENDING;
+
+    Message(int row, int to) {
+      this.row = row;
+      this.to = to;
+    }
+  }
+
   final int id;
+  final List<Message> messages = new ArrayList<>();
   final List<Row> rows = new ArrayList<>();
 
   /// The new state of each node that this step changed.
@@ -30,11 +53,14 @@ final class TraceStep {
   /// The ID of the step that sent the message received here, or 0.
   int cause;
 
+  /// The row of that step that describes the message, or -1.
+  int causeRow = -1;
+
   TraceStep(int id) {
     this.id = id;
   }
 
-  /// Whether the step changes no visible state and injects no fault, like most heartbeats.
+  /// Whether the step involves no visible change, fault or client, like most heartbeats.
   boolean isRoutine() {
     return views.isEmpty() && rows.stream().noneMatch(row -> row.kind().isLandmark());
   }

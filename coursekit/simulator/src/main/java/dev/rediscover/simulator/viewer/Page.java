@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// The trace viewer: one self-contained HTML file that opens at the violating step, shows each
-/// node's state, and steps backward and forward through the run.
+/// node's state and messages, and steps backward and forward through the run.
 public final class Page {
   private final String name;
   private final RunResult result;
@@ -58,7 +58,7 @@ public final class Page {
     footer(html);
     html.add("</main>\n<script type=\"application/json\" id=\"trace\">");
     html.add(TraceJson.of(trace, nodes, result.broken() != null));
-    html.add("</script>\n<script>\n").resource("viewer.js");
+    html.add("</script>\n<script>\n").resource("sequence.js").resource("viewer.js");
     return html.add("</script>\n</body>\n</html>\n").toString();
   }
 

@@ -142,6 +142,33 @@ class TraceViewerTest {
   }
 
   @Test
+  void messageOnAConnection_isDeliveredOrLostWithItsReceiver() {
+    Trace trace =
+        trace(
+            new Rally(3, 3) {
+              @Override
+              public Machine boot(Boot boot) {
+                return (_, event, effects) -> {
+                  switch (event) {
+                    case Event.Started() when boot.node() == 0 -> effects.connect(1);
+                    case Event.Opened opened when opened.isMine() -> {
+                      effects.write(opened.connection(), "first");
+                      effects.write(opened.connection(), "second");
+                    }
+                    case Event.Received _ -> effects.stop("one message is enough");
+                    default -> {}
+                  }
+                };
+              }
+            });
+
+    assertThat(trace.steps().stream().flatMap(step -> step.messages.stream()))
+        .extracting(message -> message.fate)
+        .containsExactly(TraceStep.Fate.DELIVERED, TraceStep.Fate.LOST);
+    assertThat(trace.steps()).filteredOn(step -> step.causeRow == 1).hasSize(1);
+  }
+
+  @Test
   void shortestFailure_isReported() {
     long[] events =
         LongStream.rangeClosed(1, 20)

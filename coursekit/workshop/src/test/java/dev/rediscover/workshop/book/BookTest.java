@@ -22,6 +22,7 @@ final class BookTest {
         "tests/links.js",
         "tests/points.js",
         "tests/reader.js",
-        "tests/trace-colors.js");
+        "tests/trace-colors.js",
+        "tests/trace-sequence.js");
   }
 }

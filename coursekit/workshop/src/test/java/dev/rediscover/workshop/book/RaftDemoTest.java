@@ -43,7 +43,7 @@ final class RaftDemoTest {
     RunResult result = draw("election", "A normal election", demo, List.of(FIRST_WRITE), 170);
     assertThat(result.broken()).isNull();
     assertThat(demo.acknowledged()).containsExactly("x=1");
-    assertPublished("election");
+    assertPublished("election", "timer");
   }
 
   @Test
@@ -53,7 +53,7 @@ final class RaftDemoTest {
     assertThat(result.broken()).isNotNull();
     assertThat(result.broken().rule()).isEqualTo(RaftDemo.DURABLE);
     assertThat(demo.acknowledged()).containsExactly("x=1", "x=2");
-    assertPublished("lost-write");
+    assertPublished("lost-write", "fault");
   }
 
   @Test
@@ -78,10 +78,15 @@ final class RaftDemoTest {
   }
 
   /// The book inserts the viewer's files, and a reader has no test to replay.
-  private void assertPublished(String name) throws IOException {
+  ///
+  /// @param opensAt the page opens on the first event of this kind, where the action begins
+  private void assertPublished(String name, String opensAt) throws IOException {
     String page =
-        Files.readString(folder.resolve(name)).replaceFirst("(?s)<details>.*</details>\n", "");
-    for (String file : List.of("page.css", "viewer.css", "viewer.html", "viewer.js")) {
+        Files.readString(folder.resolve(name))
+            .replaceFirst("(?s)<details>.*</details>\n", "")
+            .replace("id=\"trace\"", "id=\"trace\" data-opens-at=\"" + opensAt + "\"");
+    for (String file :
+        List.of("page.css", "viewer.css", "viewer.html", "sequence.js", "viewer.js")) {
       page = page.replace(Files.readString(VIEWER.resolve(file)), "{{" + file + "}}");
     }
     Path published = DEMOS.resolve(name + ".html");
