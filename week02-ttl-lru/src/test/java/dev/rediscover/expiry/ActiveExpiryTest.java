@@ -4,12 +4,14 @@ import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.Step;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Exercise(value = "2.2", points = 2)
+@Step(1)
 class ActiveExpiryTest {
   private final MortalKeys db = new MortalKeys();
   private final ActiveExpiry expiry =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SmallTests;
+import dev.rediscover.lessons.Step;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(2)
   void slow_timeForAll_letsEachWorkOnce() {
     new Worker("a", 100);
     new Worker("b", 100);
@@ -64,6 +66,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(2)
   void slow_oneTakesAllTheTime_theNextOneBeginsTheNextCycle() {
     new Worker("a", 25_000);
     new Worker("b", 100);
@@ -88,6 +91,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(2)
   void slow_twoTakeTheTimeTogether_theThirdWaits() {
     new Worker("a", 15_000);
     new Worker("b", 15_000);
@@ -108,6 +112,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_nothingToDo_doesNothing() {
     new Worker("a", 100);
     cycle.slow();
@@ -127,6 +132,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_afterACycleRanOutOfTime_works() {
     var worker = new Worker("a", 25_000);
     cycle.slow();
@@ -143,6 +149,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_manyAreDead_worksButNotTooOften() {
     var worker = new Worker("a", 500);
     worker.stale = 10.1;
@@ -167,6 +174,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_theClockIsAboutToWrap_isStillTooSoon() {
     nanos.now = Long.MAX_VALUE - 1_000;
     new Worker("a", 1).stale = 50;
@@ -181,6 +189,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_hasTheShorterBudget() {
     var first = new Worker("a", 1_000);
     first.stale = 50;
@@ -193,6 +202,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_afterItRanOutOfTime_stillKeepsTheInterval() {
     var worker = new Worker("a", 25_000);
     cycle.slow();
@@ -209,6 +219,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(2)
   void slow_sweepersThatRemoveNothing_runUntilTheBudgetIsSpent() {
     for (int i = 0; i < 30; i++) {
       new Worker("db " + i, 1_000).removes = 0;
@@ -221,6 +232,7 @@ class ExpiryCycleTest {
   }
 
   @Test
+  @Step(3)
   void fast_withAnotherTuningAndANegativeClock_keepsTheInterval() {
     cycle.tune(new ExpiryTuning(20, 10, 7_000, 25_000));
     nanos.now = -1_000_000;
