@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 public interface Copy {
   /// Takes the next entry that is committed.
   ///
-  /// @return ends with the answer for whoever has put it there
+  /// @return the reply to the client. It must not wait for a later entry, because Ratis waits for
+  ///     it before each snapshot
   CompletableFuture<byte[]> apply(Place at, byte[] entry);
 
   /// Forgets all, and begins with a snapshot.

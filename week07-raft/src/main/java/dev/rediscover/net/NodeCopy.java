@@ -1,60 +1,20 @@
 package dev.rediscover.net;
 
-import dev.rediscover.command.ConnectionCommands;
-import dev.rediscover.command.Session;
-import dev.rediscover.consensus.Copy;
 import dev.rediscover.consensus.Place;
-import dev.rediscover.persistence.DataFile;
-import dev.rediscover.persistence.FileDirectory;
-import dev.rediscover.persistence.RdbBase;
-import dev.rediscover.persistence.RdbInfo;
-import dev.rediscover.persistence.RdbSave;
-import dev.rediscover.persistence.RdbWriter;
-import dev.rediscover.persistence.ReplaySession;
-import dev.rediscover.persistence.ValueFormat;
-import dev.rediscover.resp.RespLimits;
-import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.RespWriter;
-import dev.rediscover.resp.Words;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/// Your store and your commands as a copy of what the agreed log says.
-///
-/// All copies must come to the same, so nothing but the log changes them. While an entry runs, the clock shows the
-/// entry's time. Between entries, keys whose deadline is past are hidden but stay where they are.
-///
-/// Thread: those of the log, and the clients' under the node's lock.
-final class NodeCopy implements Copy {
-  /// The connection that all commands of the log seem to come from.
-  private final Session log = new ReplaySession();
-
-  private final LongSupplier clock;
-  private final SingleNode node;
-
-  /// The time of the entry that runs, or 0.
-  private long entryMillis;
-
-  /// The last entry that was taken.
-  private Place last = new Place(0, 0);
-
+/// Your store as a deterministic state machine: only log entries change it, each at its own
+/// timestamp. All fields are inherited, including `node`, the session `log` and the position `last`.
+final class NodeCopy extends NodeCopyBase {
   /// @param clock this machine's own, in milliseconds since 1970
   NodeCopy(LongSupplier clock) {
     this.clock = clock;
     node = new SingleNode(() -> entryMillis == 0 ? clock.getAsLong() : entryMillis);
     node.inside(() -> node.follow(true));
-  }
-
-  /// The node for clients. They may only read.
-  SingleNode node() {
-    return node;
-  }
-
-  /// Whether a command comes out of the log.
-  boolean isLog(Session session) {
-    return session == log;
   }
 
   /// Exercise 8.1: executes the entry's command in its database and at its timestamp, and records
@@ -67,28 +27,13 @@ final class NodeCopy implements Copy {
         "exercise 8.1: execute the entry deterministically and record its position");
   }
 
-  /// Does something in the node while its clock shows another time, and dead keys go.
+  /// Runs a task under the store's lock, with the clock set to `millis`.
   private void at(long millis, Runnable task) {
-    node.inside(() -> {
-      entryMillis = millis;
-      node.follow(false);
-      try {
-        // Whoever goes in once more sets the clock.
-        node.inside(task);
-      } finally {
-        node.follow(true);
-        entryMillis = 0;
-      }
-    });
+    runAtTimestamp(millis, task);
   }
 
   private void run(byte[] resp, RespWriter reply) {
-    var reader = new RespReader(RespLimits.DEFAULT);
-    var words = new Words();
-    reader.feed(resp, 0, resp.length);
-    while (reader.next(words)) {
-      node.execute(words, log, reply);
-    }
+    executeInLogSession(resp, reply);
   }
 
   /// Exercise 8.2: writes a snapshot. The future completes with the last entry that the file
@@ -101,18 +46,7 @@ final class NodeCopy implements Copy {
   }
 
   private void write(Path path) throws IOException {
-    FileDirectory folder = FileDirectory.of(path.getParent());
-    try (DataFile file = folder.create(path.getFileName().toString())) {
-      long seconds = clock.getAsLong() / 1000;
-      long bytes = node.databases().usedBytes();
-      var outlet = new FileOutlet(file);
-      new RdbSave(new RdbWriter(outlet), ValueFormat.NONE, RdbSave.Uses.NONE)
-          .writeAll(
-              new RdbInfo(ConnectionCommands.VERSION, seconds, bytes, false, null),
-              node.databases());
-      outlet.sendOn();
-      file.sync();
-    }
+    writeRdbFile(path);
   }
 
   /// Exercise 8.2: replaces the contents of all databases with the snapshot, or with nothing if it
@@ -128,9 +62,6 @@ final class NodeCopy implements Copy {
   }
 
   private void read(Path path) throws IOException {
-    String name = path.getFileName().toString();
-    try (DataFile file = FileDirectory.of(path.getParent()).open(name)) {
-      new RdbBase(node.databases(), ValueFormat.NONE).load(name, file);
-    }
+    readRdbFile(path);
   }
 }
