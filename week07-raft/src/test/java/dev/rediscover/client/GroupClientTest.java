@@ -117,8 +117,8 @@ class GroupClientTest {
         .by(() -> client.call("INCR", "hits"));
     rule("no attempt starts after the deadline")
         .did("no node replies for 1000 ms; each attempt takes 1 ms")
-        .expectThat("not later than 1001 ms", Long.class, now -> now <= 1_001)
-        .got(script.now - START);
+        .expectThat("a last attempt no later than 1000 ms", Long.class, at -> at <= 1_000)
+        .got(script.sentAt.stream().reduce(START, Math::max) - START);
     rule("the client sleeps for each step's pauseMillis before the attempt")
         .did("no node replies; each attempt takes 1 ms, so most of the time should be backoff")
         .expect(true)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /// What a majority has goes to the copy: all of it, once, and in order.
 @Exercise(value = "8.1", points = 3)
-@SeeHint(1)
+@SeeHint(3)
 class CommittedEntriesTest {
   private final NotedCopy copy = new NotedCopy();
   private final CopyMachine machine = new CopyMachine(copy, copy);
@@ -53,7 +53,7 @@ class CommittedEntriesTest {
   }
 
   @Test
-  @SeeHint(2)
+  @SeeHint(4)
   void place_isNoted_beforeTheCopyIsDone() {
     committed(1, 4, "grape");
     rule("the applied index is updated before applyTransaction returns, not in a callback")
@@ -93,7 +93,7 @@ class CommittedEntriesTest {
   }
 
   @Test
-  @SeeHint(2)
+  @SeeHint(4)
   void everyEntry_isPassedOnAndRecorded_byTheCallingThread() {
     for (int index : new int[] {4, 5, 7}) {
       CompletableFuture<Message> unused = committed(2, index, index == 7 ? "" : "grape");

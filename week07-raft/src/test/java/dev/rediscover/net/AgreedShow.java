@@ -19,11 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Three nodes of yours agree, and a client counts. Kill the leader, and watch what the client sees of it:
 ///
 /// ```
-/// mvn -q test-compile -pl week07-raft -Dlab=dev.rediscover.net.AgreedShow
+/// ./course lab agreed-show
 /// ```
 ///
-/// The nodes listen on three free ports. `-Dargs=7101` chooses the base port, `-Dargs=kill` kills
-/// the leader automatically, and `"-Dargs=7101 kill"` does both.
+/// The nodes listen on three free ports. `7101` chooses the base port, `kill` kills
+/// the leader automatically, and `7101 kill` does both.
 public final class AgreedShow {
   private static final int NODES = 3;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// The commands of your server, out of a log.
 @Exercise(value = "8.1", points = 3)
 @SmallTests
-@SeeHint(3)
+@SeeHint(1)
 class CopiedCommandsTest {
   private static final long HOUR = 3_600_000;
 
@@ -34,7 +34,7 @@ class CopiedCommandsTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(2)
   void command_runs_andItsReplyIsTheAnswer() {
     run(HOUR, "SET", "grape", "414");
     rule("applying an entry executes its command and returns the RESP reply")
@@ -81,7 +81,7 @@ class CopiedCommandsTest {
 
   @LargeTest
   @Test
-  @SeeHint(4)
+  @SeeHint(2)
   void everyEntry_isRecordedAsApplied() {
     index = 1L << 31;
     run(HOUR, "SET", "grape", "green");
@@ -106,7 +106,7 @@ class CopiedCommandsTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(2)
   void dataAndPosition_changeUnderOneLock() {
     var lock = new ContendedLock();
     GivenField.write(copy.node(), "lock", lock);
@@ -127,7 +127,7 @@ class CopiedCommandsTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(2)
   void entryThatChangesNothing_isRecordedAsApplied() {
     for (String command : List.of("GET grape", "DEL grape", "SET grape 414 XX", "UNKNOWN")) {
       run(HOUR, command.split(" ", -1));

@@ -74,7 +74,7 @@ class NextExerciseTest {
   void week8_begunInNumericOrder_isContinuedInThatOrder() throws IOException {
     Path module = catalog.root().resolve("week07-raft");
     CoursePages.record(module, 100, "8.1", "8.0", "8.1");
-    assertThat(next("")).isEqualTo("8.2.1");
+    assertThat(next("")).isEqualTo("8.3");
     CoursePages.record(module, 100, "8.4", "8.0", "8.1", "8.2", "8.3", "8.4");
     assertThat(next("")).isEqualTo("8.8.1");
   }
