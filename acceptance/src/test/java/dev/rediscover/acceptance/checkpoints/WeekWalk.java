@@ -87,6 +87,9 @@ final class WeekWalk {
     long count = STEP_HEADING.matcher(page).results().count();
     List<Step> rest = Transcript.read(page);
     for (int number = 1; number <= Math.max(1, count); number++) {
+      if (Pattern.compile("(?m)^### Step " + number + ":.* \\(given\\)$").matcher(page).find()) {
+        continue;
+      }
       String step = count == 0 ? id : id + "." + number;
       assertThat(screen.next()).as(screen.text()).isEqualTo(step);
       assertThat(screen.read()).isEqualTo(clone.path(week, id + "-*.md"));

@@ -16,6 +16,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 public final class GivenCodeFilter implements PostDiscoveryFilter {
   private final Path module;
   private final boolean isEnabled;
+  private final TestSelection selection;
   private final Map<String, Boolean> originalByFile = new HashMap<>();
 
   /// Filters the tests of the module in the working directory.
@@ -25,6 +26,7 @@ public final class GivenCodeFilter implements PostDiscoveryFilter {
 
   GivenCodeFilter(Path module, Properties options) {
     this.module = module;
+    selection = TestSelection.parse("", options.getProperty("exercise", ""));
     isEnabled =
         Boolean.parseBoolean(options.getProperty("rediscover.skipGiven"))
             && options.getProperty("test", "").isEmpty();
@@ -35,7 +37,8 @@ public final class GivenCodeFilter implements PostDiscoveryFilter {
     boolean isLeftOut =
         test.getSource().orElse(null) instanceof MethodSource source
             && keepsOnlyExercisesOf(source.getClassName())
-            && TestMarks.exercise(source).isEmpty();
+            && TestMarks.exercise(source).isEmpty()
+            && !SelectionFilter.namesGivenStepOf(selection, test);
     return FilterResult.includedIf(!isLeftOut);
   }
 

@@ -25,7 +25,12 @@ public record Lesson(Map<String, Section> sections, Map<String, Section> steps) 
   /// @param place where to read, from the module on: `week2/2.1-deadlines.md`, `skip-list.md`
   /// @param edit what to edit, in the lesson's words, or nothing
   /// @param test the command that judges it, or nothing
-  public record Section(String title, String place, String edit, String test) {}
+  public record Section(String title, String place, String edit, String test) {
+    /// Whether this is a step that the learner only reads.
+    public boolean isGiven() {
+      return title.endsWith(LessonPage.Step.GIVEN);
+    }
+  }
 
   /// A lesson without steps.
   public Lesson(Map<String, Section> sections) {
@@ -93,10 +98,11 @@ public record Lesson(Map<String, Section> sections, Map<String, Section> steps) 
     return sections.containsKey(exercise) || steps.containsKey(exercise);
   }
 
-  /// The IDs of an exercise's steps, in order; empty if it has none.
+  /// The IDs of an exercise's steps, in order and without the given ones; empty if it has none.
   public List<String> stepsOf(String exercise) {
     return steps.keySet().stream()
         .filter(id -> ExerciseId.exercise(id).equals(exercise))
+        .filter(id -> !of(id).isGiven())
         .sorted(ExerciseId.IN_ORDER)
         .toList();
   }

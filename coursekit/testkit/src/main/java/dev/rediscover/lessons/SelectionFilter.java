@@ -37,8 +37,14 @@ public final class SelectionFilter implements PostDiscoveryFilter {
     if (!selection.isAll() && test.getSource().orElse(null) instanceof MethodSource source) {
       String id = TestMarks.exercise(source).map(Exercise::value).orElse("");
       return FilterResult.includedIf(
-          selection.includes(ExerciseId.ofStep(id, TestMarks.step(source))));
+          selection.includes(ExerciseId.ofStep(id, TestMarks.step(source)))
+              || namesGivenStepOf(selection, test));
     }
     return FilterResult.included("no exercise to filter by");
+  }
+
+  /// The tests of a given step belong to no exercise, and have the step's ID as a tag.
+  static boolean namesGivenStepOf(TestSelection selection, TestDescriptor test) {
+    return test.getTags().stream().anyMatch(tag -> selection.exercises().contains(tag.getName()));
   }
 }

@@ -180,7 +180,7 @@ final class Catalog {
   private Path moduleOfStep(String id, String exercise) {
     Path module = moduleOf(exercise);
     List<String> steps = lesson(module).stepsOf(exercise);
-    if (steps.contains(id)) {
+    if (lesson(module).has(id)) {
       return module;
     }
     if (steps.isEmpty()) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,14 @@ class StepsTest {
       if (FAILURES.containsKey(test)) {
         throw FAILURES.get(test);
       }
+    }
+  }
+
+  static class Given {
+    @Test
+    @Tag("7.2.1")
+    void handshake() {
+      Raft.failIfAsked("handshake");
     }
   }
 
@@ -150,6 +159,26 @@ class StepsTest {
     FAILURES.put("send", new AssertionError("wrong"));
     assertThat(board("7.2.1")).contains("✗ 7.2.1 Send wrong 1/2 ✓ 7.2.2 Commit done");
     assertThat(Progress.read(module).isDone("7.2")).isFalse();
+  }
+
+  @Test
+  void givenStep_isNeverNext_andItsOldResultIsNotStale() throws IOException {
+    Path page = module.resolve("week7/7.2-replication.md");
+    Files.writeString(page, Files.readString(page).replace("1: Send", "1: Send (given)"));
+    assertThat(Lesson.read(module).firstOpenStep("7.2", _ -> false)).isEqualTo("7.2.2");
+
+    Files.writeString(
+        module.resolve("target/progress.txt"), "7.2.1 done 0 own:a:\n7.2.2 done 0 own:b:\n");
+    assertThat(Progress.read(module).stale()).containsExactly("7.2.2");
+  }
+
+  @Test
+  void testsOfAGivenStep_runWhenItIsNamed() {
+    FAILURES.put("handshake", new AssertionError("wrong"));
+    run = ToyLauncher.run(Given.class, TestSelection.parse("", "7.2.1"), module);
+
+    assertThat(run.failed()).isEqualTo(1);
+    assertThat(new Board(run, Lesson.read(module)).text()).contains("selected steps only");
   }
 
   @Test

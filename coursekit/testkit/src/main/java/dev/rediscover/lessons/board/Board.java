@@ -105,7 +105,8 @@ public final class Board {
             .filter(exercise -> exercise.state() == ExerciseResult.State.NOT_RUN)
             .count();
     score = notRun == 0 ? score : score + ", " + notRun + " not run";
-    boolean areWhole = run.numbered().stream().allMatch(around.module()::isWhole);
+    boolean areWhole =
+        !run.numbered().isEmpty() && run.numbered().stream().allMatch(around.module()::isWhole);
     score = run.namesSteps() && !areWhole ? "selected steps only" : score;
     lines.add(Layout.ends(run.module(), run.namesTests() ? "selected tests only" : score));
     lines.addAll(rows());

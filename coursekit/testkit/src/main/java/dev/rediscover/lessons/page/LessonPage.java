@@ -44,6 +44,13 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
 
   /// A `### Step N: title` or `### Level N` section, which ends before the exercise's `Test:` line.
   public record Step(int number, String title, LessonPage content) {
+    /// Ends the title of a step whose code is given, so that the learner only reads it.
+    public static final String GIVEN = " (given)";
+
+    public boolean isGiven() {
+      return title.endsWith(GIVEN);
+    }
+
     /// The folded requirements of a drill's level, or an empty string.
     public String requirements() {
       return content.folds().stream()

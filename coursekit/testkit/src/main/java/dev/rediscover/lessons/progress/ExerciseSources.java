@@ -130,6 +130,10 @@ public final class ExerciseSources implements LearnerCode {
 
   @Override
   public boolean isStale(String id, String fingerprint) {
+    // No run records a result for a given step, so an old one would stay stale forever.
+    if (step(id).filter(Lesson.Section::isGiven).isPresent()) {
+      return false;
+    }
     return LearnerCode.isLegacy(fingerprint)
         ? isUntouched(id) || summary(id).hasPlaceholder()
         : !isCurrent(id, fingerprint) && !fingerprint.equals(summary(id).direct());

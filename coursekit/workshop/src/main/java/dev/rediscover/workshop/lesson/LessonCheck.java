@@ -213,7 +213,7 @@ public final class LessonCheck {
   private Set<Region> regionsOf(ExercisePage section, LessonPage.Step step) {
     // A last step may only test what the earlier ones have built.
     boolean mayOnlyTest = step.number() > 1 && step.number() == section.content().steps().size();
-    if (step.content().edit().isEmpty() && !mayOnlyTest) {
+    if (step.content().edit().isEmpty() && !mayOnlyTest && !step.isGiven()) {
       problem(step.content().first(), "this step has no line `Edit:`");
     }
     return step.content().edit().map(list -> regionsOf(section.id(), list)).orElse(Set.of());
@@ -272,7 +272,11 @@ public final class LessonCheck {
     for (LessonPage.Step step : section.content().steps()) {
       int count = (int) own.stream().filter(test -> test.step() == step.number()).count();
       int line = Math.max(step.content().first(), step.content().lineOf("Step test:"));
-      if (count == 0) {
+      if (step.isGiven()) {
+        if (count > 0 || step.content().edit().isPresent()) {
+          problem(line, "a given step has neither `Edit:` nor a test with its @Step");
+        }
+      } else if (count == 0) {
         problem(line, "no test has @Step(" + step.number() + ")");
       } else {
         String id = ExerciseId.ofStep(section.id(), step.number());

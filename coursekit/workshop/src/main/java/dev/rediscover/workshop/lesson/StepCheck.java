@@ -57,7 +57,7 @@ final class StepCheck {
       if (step.requirements().isBlank()) {
         problem(step.content().first(), "this level has no folded `Requirements`");
       }
-    } else if (step.content().lineOf("See it run:") == 0) {
+    } else if (!step.isGiven() && step.content().lineOf("See it run:") == 0) {
       problem(step.content().first(), "this step has no `See it run:` line");
     }
   }
