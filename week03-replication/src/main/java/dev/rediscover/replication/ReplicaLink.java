@@ -31,14 +31,42 @@ public final class ReplicaLink extends ReplicaLinkBase {
     this.protocol = new ReplicaProtocol(this, stream, effects);
   }
 
-  /// Exercise 4.2: handles one line from the primary in the states PING, AUTH, PORT, CAPABILITIES,
+  /// Handles one line from the primary in the states PING, AUTH, PORT, CAPABILITIES,
   /// PSYNC and FRAME, and advances the handshake. An error fails the link in state AUTH, and in
   /// state PING unless it is `-NOAUTH` or `-NOPERM`. Errors for REPLCONF are ignored. In state
   /// FRAME the line is the snapshot's header, which is reported with
   /// [LinkEffects#snapshotBegins(long)].
   private void answered(long nowMillis, String answer) {
-    throw new UnsupportedOperationException(
-        "exercise 4.2: handle the primary's reply and advance the handshake");
+    switch (state) {
+      case PING -> {
+        if (isError(answer) && !answer.startsWith("-NOAUTH") && !answer.startsWith("-NOPERM")) {
+          fail(nowMillis, "the primary answers PING with " + answer);
+        } else if (settings.password().isEmpty()) {
+          tellPort();
+        } else {
+          logIn();
+        }
+      }
+      case AUTH -> {
+        if (isError(answer)) {
+          fail(nowMillis, "the primary refuses the login: " + answer);
+        } else {
+          tellPort();
+        }
+      }
+      case PORT -> {
+        state = State.CAPABILITIES;
+        effects.send(WriteStream.command("REPLCONF", "capa", "eof", "capa", "psync2"));
+      }
+      case CAPABILITIES -> askForStream();
+      case PSYNC -> answeredPsync(nowMillis, answer);
+      case FRAME -> {
+        frame = SnapshotFrame.of(answer);
+        state = State.SNAPSHOT;
+        effects.snapshotBegins(frame.length());
+      }
+      default -> throw new IllegalArgumentException("nothing was asked, and it says " + answer);
+    }
   }
 
   /// Exercise 4.2: handles bytes of the replication stream. Complete commands and transactions are

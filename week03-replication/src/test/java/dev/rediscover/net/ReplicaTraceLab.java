@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /// Connects your [ReplicaLink] to a primary on this machine, and prints what it sends, receives and
-/// applies. It stores nothing, so it needs no RDB code and runs after each step of exercise 4.2.
+/// applies. It stores nothing, so it needs no RDB code and runs after step 3 of exercise 4.2.
 ///
 /// ```
 /// ./course lab replica-trace 7000

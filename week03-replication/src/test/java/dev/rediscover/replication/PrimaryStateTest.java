@@ -59,7 +59,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void sharedSnapshot_hasOneMarkAndOneOffset() {
     write(50);
     requestSnapshot(7, 8);
@@ -79,7 +79,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void runningSnapshot_keepsItsMark() {
     requestSnapshot(7);
     requestSnapshot(8);
@@ -93,7 +93,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(2)
   void runningSnapshot_withoutReplicas_stillDelaysTheNext() {
     requestSnapshot(7);
     primary.closed(7);
@@ -106,7 +106,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void secondSnapshot_hasANewMark_andRepeatsTheSelect() {
     requestSnapshot(7);
     set();
@@ -132,7 +132,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void newSnapshot_leavesEarlierReplicasUnchanged() {
     replica(6).state = State.ONLINE;
     replica(7).state = State.LOADS;
@@ -151,7 +151,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(2)
   void noSnapshotDue_changesNothing() {
     replica(6).state = State.ONLINE;
     replica(7).state = State.LOADS;
@@ -172,7 +172,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(2)
   void longestWait_makesTheSnapshotDue() {
     replica(7);
     primary.psync(T, 8, "?", -1);
@@ -189,7 +189,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void snapshotEnded_restartsItsReplicasTimeouts_andKeepsTheirOffsets() {
     replica(6).state = State.ONLINE;
     write(50);
@@ -220,7 +220,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(9)
+  @SeeHint(5)
   void everyAck_restartsTheTimeout_andKeepsSent() {
     write(100);
     int number = 0;
@@ -251,7 +251,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(9)
+  @SeeHint(5)
   void firstAck_atOffsetZero_bringsOnlyItsReplicaOnline() {
     requestSnapshot(7, 8);
     write(50);
@@ -271,7 +271,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void next_offersTheStreamOnlyInStateOnline() {
     write(50);
     for (State state : State.values()) {
@@ -287,7 +287,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void sent_releasesOnlyWhatNoReplicaNeeds() {
     requestSnapshot(7, 8);
     primary.snapshotEnded(T, true);
@@ -333,7 +333,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void snapshot_ofAnEmptyStream_pinsTheBacklog() {
     requestSnapshot(7);
     write(3 * BLOCK);
@@ -345,7 +345,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void snapshot_amongReplicasInOtherStates_waitsAndThenRepeatsTheSelect() {
     set();
     replica(4);
@@ -374,7 +374,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void snapshotEnded_inEveryCase_startsTheNextExactlyWhenDue() {
     for (boolean whole : new boolean[] {true, false}) {
       for (boolean connected : new boolean[] {true, false}) {
@@ -419,7 +419,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void snapshotEnded_withNoReplicaLeft_allowsTheNext() {
     requestSnapshot(7);
     for (boolean whole : new boolean[] {true, false}) {
@@ -435,7 +435,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(9)
+  @SeeHint(5)
   void ack_inEveryState_withAnyOffset() {
     write(100);
     requestSnapshot(6);
@@ -470,7 +470,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void sent_keepsWhatAnotherReplicaNeeds_inEveryState() {
     for (State state : State.values()) {
       stream.restart(id('a'), 0);
@@ -506,7 +506,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void next_dependsOnlyOnTheReplicasSentOffset() {
     write(50);
     requestSnapshot(6);
@@ -586,7 +586,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void snapshot_withAnyDelay_includesEveryWaitingReplica() {
     for (long delay : new long[] {1, 1500, 90_000, 1L << 32}) {
       var node = new Primary(stream, new PrimarySettings(1, 1, 0, 0), wire, wire::newMark);
@@ -607,7 +607,7 @@ class PrimaryStateTest {
 
   @Test
   @Step(5)
-  @SeeHint(9)
+  @SeeHint(5)
   void ack_comparesAll64BitsOfTheOffset() {
     stream.restart(id('a'), 1L << 60);
     replica(7).state = State.ONLINE;

@@ -88,7 +88,7 @@ class PrimaryTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void fullResync_startsAtTheCurrentOffset() {
     set("a");
     primary.replica(T, 6);
@@ -111,7 +111,7 @@ class PrimaryTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void fullResync_makesTheStreamRepeatItsSelect() {
     set("a");
     long offset = stream.offset();
@@ -126,7 +126,7 @@ class PrimaryTest {
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(2)
   void fullResync_waitsWhileASnapshotRuns() {
     primary.psync(T, 7, "?", -1);
     primary.psync(T + 1, 8, "?", -1);
@@ -140,7 +140,7 @@ class PrimaryTest {
 
   @Test
   @Step(4)
-  @SeeHint(7)
+  @SeeHint(3)
   void fullResync_afterTheDelay_pinsTheBacklog() {
     stream.backlogBytes(1000);
     primary.settings(new PrimarySettings(10_000, 60_000, 5000, 0));
@@ -164,7 +164,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void nextSnapshot_hasANewMark_andLeavesLoadingReplicasAlone() {
     primary.psync(T, 7, "?", -1);
     primary.snapshotEnded(T, true);
@@ -186,7 +186,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(9)
+  @SeeHint(5)
   void ack_bringsOnlyALoadingReplicaOnline() {
     String did = oneInEachStateButOnline(T);
     for (int replica = 6; replica <= 9; replica++) {
@@ -201,7 +201,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void next_withNothingToSend_emptiesAReusedSlice() {
     primary.psync(T, 7, "?", -1);
     for (int replica : new int[] {7, 8}) {
@@ -217,7 +217,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void newReplica_getsASnapshot() {
     primary.psync(T, 7, "?", -1);
 
@@ -239,7 +239,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void stream_waitsUntilTheSnapshotIsLoaded_andLacksNothing() {
     primary.psync(T, 7, "?", -1);
     set("a");
@@ -267,7 +267,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void stream_advancesOnlyByWhatTheSocketTook() {
     follow(7);
     set("a");
@@ -290,7 +290,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(9)
+  @SeeHint(5)
   void stream_acknowledgedOffset_neverDecreases() {
     follow(7);
     set("a");
@@ -308,7 +308,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void snapshotsOffset_isThatOfTheMoment() {
     stream.on(true);
     set("a");
@@ -330,7 +330,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void replicaThatComesLate_waitsForTheNextSnapshot() {
     primary.psync(T, 7, "?", -1);
     wire.wanted();
@@ -367,7 +367,7 @@ class PrimaryTest {
 
   @Test
   @Step(4)
-  @SeeHint(6)
+  @SeeHint(2)
   void snapshots_waitForMoreReplicas_asLongAsAllowed() {
     primary.settings(new PrimarySettings(10_000, 60_000, 5000, 0));
     primary.tick(T);
@@ -390,7 +390,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void snapshots_involveOnlyTheReplicasThatWait() {
     follow(6);
     primary.replica(T, 7);
@@ -411,7 +411,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void snapshots_areShared_byAllWaitingReplicas() {
     for (boolean complete : new boolean[] {true, false}) {
       for (int replica = 6; replica <= 9; replica++) {
@@ -435,7 +435,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void failedSnapshot_isNotTakenForWhole() {
     primary.psync(T, 7, "?", -1);
     wire.wanted();
@@ -454,7 +454,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void failedSnapshot_isFollowedByTheNext() {
     follow(6);
     primary.psync(T, 7, "?", -1);
@@ -531,7 +531,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void smallBacklog_keepsWhatASnapshotNeeds_andNoLonger() {
     var small = streamAtStart(1000);
     var busy = new Primary(small, new PrimarySettings(10_000, 60_000, 0, 0), wire, wire::newMark);
@@ -565,7 +565,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void disconnectedReplica_isOfferedNothing_andReleasesTheBacklog() {
     stream.backlogBytes(50_000);
     follow(7);
@@ -590,7 +590,7 @@ class PrimaryTest {
 
   @Test
   @Step(5)
-  @SeeHint(8)
+  @SeeHint(4)
   void silentReplica_isGivenTimeToLoad_howeverLongItsSnapshotTook() {
     primary.psync(T, 7, "?", -1);
     primary.snapshotEnded(T + 100_000, true);
@@ -603,7 +603,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void silentReplica_timeoutIsRestarted_byEveryAck() {
     follow(7);
     primary.ack(T + 50_000, 7, START);
@@ -625,7 +625,7 @@ class PrimaryTest {
 
   @Test
   @Step(6)
-  @SeeHint(10)
+  @SeeHint(6)
   void everyReplica_getsTheSameBytes_atItsOwnPace() {
     follow(7);
     follow(8);

@@ -13,10 +13,10 @@ import dev.rediscover.persistence.RespTranscript;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The replica's side of replication. Neither its offsets nor its clock fit in 32 bits.
-@Exercise(value = "4.2", points = 4)
 class ReplicaLinkTest {
   private static final long START = 5_000_000_000L;
 
@@ -124,8 +124,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(1)
+  @Tag("4.2.1")
   void handshake_asksOneThingAfterTheOther() {
     connect();
 
@@ -135,8 +134,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_goesOn_afterAnErrorThatDoesNoHarm() {
     connect();
 
@@ -155,8 +153,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_withoutAPassword_survivesNoauth_andARejectedPort() {
     connect();
 
@@ -173,8 +170,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(1)
+  @Tag("4.2.1")
   void handshake_endsWithTheReplyToPsync() {
     shakeHands();
     says(FULLRESYNC);
@@ -186,8 +182,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(1)
+  @Tag("4.2.1")
   void handshake_unexpectedLine_failsTheLink() {
     link.tick(now);
     wire.wanted();
@@ -200,8 +195,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_failsOnAnyOtherErrorForPing() {
     connect();
 
@@ -211,8 +205,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void password_isSaidFirst() {
     newLink("secret");
     connect();
@@ -256,8 +249,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(3)
+  @Tag("4.2.2")
   void snapshot_isKeptApart_thenLoaded() {
     shakeHands();
     header("$EOF:" + MARK, -1);
@@ -271,8 +263,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void snapshot_byLength_mayBeFollowedByTheStreamAtOnce() {
     shakeHands();
     header("$5", 5);
@@ -297,8 +290,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(4)
+  @Tag("4.2.2")
   void snapshot_cutAnywhere_isTheSame() {
     String data = "REmmmDIS" + "m".repeat(39) + "x";
     for (int seed = 0; seed < 300; seed++) {
@@ -314,8 +306,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(3)
+  @Tag("4.2.2")
   void brokenSnapshot_changesNothing() {
     shakeHands();
     says(FULLRESYNC + "$EOF:" + MARK + "\r\nRED");
@@ -401,8 +392,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void stream_isPassedOn_byteByByte() {
     follow();
     String all = SELECT_3 + SET_A + PING + GET_ACK + SET_B;
@@ -437,8 +429,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void getAck_twiceInOneRead_getsOneAck() {
     follow();
     String all = GET_ACK + SET_A + GET_ACK;
@@ -451,8 +444,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void rejectedCommand_failsTheLink_andOnlyEarlierOnesCount() {
     follow();
     wire.rejectedKey = "b";
@@ -466,8 +460,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void transaction_isAppliedWhole_orNotAtAll() {
     follow();
     says(MULTI + SET_A);
@@ -494,8 +489,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void stream_cutAnywhere_isAppliedOnce() {
     String all = SELECT_3 + SET_A + PING + MULTI + SET_A + SET_B + EXEC + SET_B;
     for (int seed = 0; seed < 300; seed++) {
@@ -522,8 +518,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(3)
+  @Tag("4.2.2")
   void nonsense_endsTheLink_andNotTheNode() {
     for (String text :
         List.of("+WHAT\r\n", "$12\r\n", "-ERR no\r\n", "+FULLRESYNC x\r\n", "x".repeat(5000))) {
@@ -550,8 +545,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_withAPassword_toleratesOnlyTwoErrorsForPing() {
     for (String code : List.of("-NOAUTH", "-NOPERM", "-ERR", "-LOADING", "-NOMASTERLINK")) {
       newLink("secret");
@@ -566,8 +560,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_failsOnEveryErrorForAuthOrPsync() {
     for (String error : List.of("-ERR refused", "-NOAUTH refused", "-NOPERM refused")) {
       newLink("secret");
@@ -583,8 +576,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void getAck_splitAcrossReads_isAnsweredOnceComplete() {
     follow();
     var check = rule("every GETACK is answered after the read that completes it");
@@ -600,8 +594,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_continues_afterEveryReplyToReplconf() {
     String rule = "the handshake continues whatever the primary replies to a REPLCONF";
     for (String password : List.of("", "secret", " ")) {
@@ -627,8 +620,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(3)
+  @Tag("4.2.2")
   void header_ofAnyLength_isAnnounced() {
     for (long length : new long[] {0, 1, 40, 5_000_000_000L, 999_999_999_999_999_999L}) {
       newLink("");
@@ -638,8 +630,9 @@ class ReplicaLinkTest {
   }
 
   @Test
+  @Exercise(value = "4.2", points = 4)
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(1)
   void read_withoutAWrite_advancesTheOffset_whateverFollows() {
     follow();
     String transaction = MULTI + SET_A + EXEC;
@@ -706,8 +699,7 @@ class ReplicaLinkTest {
   }
 
   @Test
-  @Step(1)
-  @SeeHint(2)
+  @Tag("4.2.1")
   void handshake_withAUserAndAnotherPort_followsTheSettings() {
     String rule = "the replica logs in exactly when a password is set, then sends its port";
     for (String password : List.of("", "x")) {

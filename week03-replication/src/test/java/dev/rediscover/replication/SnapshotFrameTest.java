@@ -3,17 +3,14 @@ package dev.rediscover.replication;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.SeeHint;
-import dev.rediscover.lessons.Step;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Finding the end of a snapshot on the wire, by its length or by its EOF mark.
-@Exercise(value = "4.2", points = 4)
-@Step(2)
+@Tag("4.2.2")
 class SnapshotFrameTest {
   private static final String MARK = "0123456789abcdefghijABCDEFGHIJklmnopqrst";
 
@@ -33,7 +30,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(3)
   void of_readsALengthOrAMark() {
     for (long length : new long[] {0, 5, 3_000_000_000L, 5_000_000_000L}) {
       rule("$ and a decimal number announce a 64-bit length")
@@ -48,7 +44,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(3)
   void of_invalidHeader_throws() {
     String tooShort = "$EOF:" + MARK.substring(1);
     for (String line :
@@ -61,7 +56,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(3)
   void take_byLength_stopsAtTheLength() {
     SnapshotFrame frame = SnapshotFrame.of("$5");
     rule("take() returns -1 until the snapshot is complete")
@@ -83,7 +77,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(3)
   void take_lengthAbove2GiB_isNotComplete() {
     for (long length : new long[] {(1L << 31) + 3, (1L << 32) + 3}) {
       snapshot.setLength(0);
@@ -95,7 +88,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(4)
   void take_byMark_inReadsOfAnySize() {
     String data = "REDIS\u00ff\u0080\r\n" + MARK.replace('A', '?') + "end";
     String all = data + MARK;
@@ -118,7 +110,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(3)
   void of_checksTheWholeLine() {
     for (String line : List.of("5", "$5x", "$EOF:", "$END:" + MARK, "+EOF:" + MARK)) {
       rule("a header is $ and a non-negative length, or $EOF: and 40 characters")
@@ -129,7 +120,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(3)
   void take_byLength_endsExactly_evenAtLengthZero() {
     String rule = "a snapshot with a length ends after exactly that many bytes";
     rule(rule).did("$0", "take(xy)").expect(2).got(take(SnapshotFrame.of("$0"), "xy"));
@@ -141,7 +131,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(4)
   void take_byMark_looksOnlyAtTheLast40Bytes() {
     String unusual = " $EOF:" + MARK.substring(6);
     rule("the mark is all 40 characters after $EOF:, whatever they are")
@@ -162,7 +151,6 @@ class SnapshotFrameTest {
   }
 
   @Test
-  @SeeHint(4)
   void take_shortSnapshots_splitAnywhere() {
     String repetitive = "ab".repeat(20);
     for (String mark : List.of("", MARK, repetitive)) {

@@ -31,13 +31,12 @@ public final class ReplicaLink extends ReplicaLinkBase {
     this.protocol = new ReplicaProtocol(this, stream, effects);
   }
 
-  /// Exercise 4.2: handles one line from the primary in the states PING, AUTH, PORT, CAPABILITIES,
+  /// Handles one line from the primary in the states PING, AUTH, PORT, CAPABILITIES,
   /// PSYNC and FRAME, and advances the handshake. An error fails the link in state AUTH, and in
   /// state PING unless it is `-NOAUTH` or `-NOPERM`. Errors for REPLCONF are ignored. In state
   /// FRAME the line is the snapshot's header, which is reported with
   /// [LinkEffects#snapshotBegins(long)].
   private void answered(long nowMillis, String answer) {
-    // exercise 4.2 begin: handle the primary's reply and advance the handshake
     switch (state) {
       case PING -> {
         if (isError(answer) && !answer.startsWith("-NOAUTH") && !answer.startsWith("-NOPERM")) {
@@ -68,7 +67,6 @@ public final class ReplicaLink extends ReplicaLinkBase {
       }
       default -> throw new IllegalArgumentException("nothing was asked, and it says " + answer);
     }
-    // exercise 4.2 end
   }
 
   /// Exercise 4.2: handles bytes of the replication stream. Complete commands and transactions are

@@ -76,7 +76,7 @@ public abstract class ReplicaLinkBase {
 
   ReplicaLinkBase() {}
 
-  /// Runs `answered` of exercise 4.2.
+  /// Runs `answered`, which advances the handshake.
   abstract void dispatchHandshakeLine(long nowMillis, String line);
 
   /// Runs `takeStream` of exercise 4.2.

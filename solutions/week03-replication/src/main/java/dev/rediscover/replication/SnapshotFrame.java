@@ -12,8 +12,6 @@ import java.util.function.Consumer;
 /// could be cut anywhere, the last 40 bytes are always held back.
 ///
 /// Thread: engine.
-///
-/// Exercise 4.2.
 final class SnapshotFrame {
   private static final String MARK_PREFIX = "$EOF:";
 
@@ -31,12 +29,11 @@ final class SnapshotFrame {
     this.length = length;
   }
 
-  /// Exercise 4.2: parses a snapshot's header line: `$` and a non-negative 64-bit length, or
+  /// Parses a snapshot's header line: `$` and a non-negative 64-bit length, or
   /// `$EOF:` and a mark of exactly 40 characters.
   ///
   /// @throws IllegalArgumentException if the line is neither
   static SnapshotFrame of(String line) {
-    // exercise 4.2 begin: parse the snapshot's header line, or throw if it is invalid
     if (line.startsWith(MARK_PREFIX)
         && line.length() == MARK_PREFIX.length() + Primary.MARK_BYTES) {
       return new SnapshotFrame(
@@ -46,7 +43,6 @@ final class SnapshotFrame {
       return new SnapshotFrame(null, Long.parseLong(line.substring(1)));
     }
     throw new IllegalArgumentException("not the beginning of a snapshot: " + line);
-    // exercise 4.2 end
   }
 
   /// The length, or -1 if it is not known.
@@ -54,12 +50,11 @@ final class SnapshotFrame {
     return length;
   }
 
-  /// Exercise 4.2: consumes the next bytes from the primary and passes the snapshot's content,
+  /// Consumes the next bytes from the primary and passes the snapshot's content,
   /// without the EOF mark, to `snapshot`. The bytes are valid only during the call.
   ///
   /// @return -1 if the snapshot is not complete yet, otherwise the number of bytes that follow it
   int take(Slice bytes, Consumer<Slice> snapshot) {
-    // exercise 4.2 begin: pass on the snapshot's content, and detect its end
     if (mark == null) {
       int ours = (int) Math.min(bytes.length(), length - received);
       received += ours;
@@ -73,10 +68,8 @@ final class SnapshotFrame {
     snapshot.accept(Slice.of(bytes.array(), bytes.offset(), sureOfBytes));
     hold(sureOfHeld, bytes, sureOfBytes);
     return Arrays.equals(held, mark) ? 0 : -1;
-    // exercise 4.2 end
   }
 
-  // solution 4.2 begin
   /// Holds back what is left of both.
   private void hold(int fromHeld, Slice bytes, int fromBytes) {
     int length = bytes.length() - fromBytes;
@@ -85,6 +78,4 @@ final class SnapshotFrame {
         bytes.array(), bytes.offset() + fromBytes, rest, held.length - fromHeld, length);
     held = rest;
   }
-
-  // solution 4.2 end
 }

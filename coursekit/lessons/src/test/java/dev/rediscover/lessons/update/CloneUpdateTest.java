@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -88,11 +89,12 @@ class CloneUpdateTest {
     for (String path : solved) {
       String mine = Files.readString(clone.resolve(path));
       String retired = "coursekit/retired/" + path.replace("/main/", "/starter/");
-      String starter =
-          git(
-              clone,
-              "show",
-              "origin/HEAD:" + (Files.exists(clone.resolve(retired)) ? retired : path));
+      String current =
+          Stream.of(retired, MovedSource.given(path), path)
+              .filter(file -> Files.exists(clone.resolve(file)))
+              .findFirst()
+              .orElseThrow();
+      String starter = git(clone, "show", "origin/HEAD:" + current);
       assertThat(SourceMembers.isWhole(mine)).as(path).isTrue();
       if (!named.contains(path.replaceAll(".*/|java$", ""))) {
         // The learner's own Keyspace.write stays, although that method is now given.

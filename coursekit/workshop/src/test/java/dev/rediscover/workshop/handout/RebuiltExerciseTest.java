@@ -97,6 +97,8 @@ class RebuiltExerciseTest {
 
     TestShell.Result unfinished = learner.run("./course test " + releasedId);
     assertThat(result().done()).as(unfinished.output()).isFalse();
+    // The update completes a file that is now given.
+    unsolved.keySet().retainAll(starters("HEAD", releasedId));
     for (var file : unsolved.entrySet()) {
       String updated = read(file.getKey());
       assertThat(placeholders(updated).stream().map(Member::title))

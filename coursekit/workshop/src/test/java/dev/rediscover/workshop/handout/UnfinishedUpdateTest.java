@@ -60,7 +60,7 @@ class UnfinishedUpdateTest {
     Texts.write(node, Texts.read(node).replace("It never decreases.", "My note."));
     Path edited = file("week03-replication/src/main/java/" + link);
     Texts.write(
-        edited, Texts.read(edited).replaceFirst("throw new Unsupp", "OptionalLong.empty(); $0"));
+        edited, Texts.read(edited).replaceFirst("this.stream = ", "OptionalLong.empty(); $0"));
     updateAndSubmit();
 
     assertThat(edited).content().doesNotContain("import java.util.OptionalLong;");
