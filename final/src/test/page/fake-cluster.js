@@ -2,10 +2,12 @@
 // Time is a number here: a second passes when tick() is called. README.md of the page says what the objects are.
 
 const SLOTS = 16384;
-const PLACES = 500;
 
 /** Seconds from the last sign of life until the others agree that a node has failed. */
 const TIMEOUT = 2;
+
+/** Seconds without its primary after which a replica cannot be promoted, with Redis' ping period and validity factor of 10. */
+const VALIDITY = TIMEOUT + 10 + 10 * TIMEOUT;
 
 /** Slots that a second moves. */
 const PACE = 700;
@@ -13,13 +15,15 @@ const PACE = 700;
 export class FakeCluster {
   nodes = [];
   log = [];
+  /** Redis Cluster has no virtual nodes, but a test can add those that the server reports. */
+  points = [];
   #owners = new Array(SLOTS).fill(null);
   #plan = [];
   #seconds = 0;
   #epoch = 0;
   #dice = dice(7);
 
-  constructor({primaries = 3, replicas = 1, playground = true, spread = true, alone = false} = {}) {
+  constructor({primaries = 3, replicas = 1, playground = true, alone = false} = {}) {
     Object.assign(this, {playground, alone});
     for (let i = 0; i < primaries; i++) {
       this.#join(null);
@@ -27,15 +31,15 @@ export class FakeCluster {
     for (let i = 0; i < primaries * replicas; i++) {
       this.#join(this.nodes[i % primaries]);
     }
-    const each = Math.ceil(SLOTS / primaries);
-    this.#owners = spread ? this.#onRing() : this.#owners.map((_, slot) => this.nodes[Math.floor(slot / each)]);
+    for (let i = 0; i < primaries; i++) {
+      this.#owners.fill(this.nodes[i], firstSlot(i, primaries));
+    }
   }
 
   #join(of) {
     const port = 7000 + Math.max(-1, ...this.nodes.map(node => node.port - 7000)) + 1;
     const id = Array.from({length: 5}, () => Math.floor(this.#dice() * 2 ** 32).toString(16).padStart(8, '0')).join('');
-    const node = {id, port, of, gone: null, flags: [], offset: 1000, lag: 0, epoch: ++this.#epoch,
-      places: Array.from({length: PLACES}, () => this.#dice())};
+    const node = {id, port, of, gone: null, flags: [], offset: 1000, lag: 0, epoch: ++this.#epoch, synced: this.#seconds};
     this.nodes.push(node);
     this.tell(`127.0.0.1:${port} has joined`);
     return node;
@@ -45,19 +49,6 @@ export class FakeCluster {
     this.log.push({at: `12:${String(Math.floor(this.#seconds / 60)).padStart(2, '0')}:${String(this.#seconds % 60).padStart(2, '0')}.000`, text});
   }
 
-  /** For each slot the primary whose virtual node comes next on the ring. */
-  #onRing() {
-    const points = this.nodes.filter(node => !node.of && !node.heir && !node.leaves)
-      .flatMap(node => node.places.map(place => ({place, node}))).sort((a, b) => a.place - b.place);
-    let next = 0;
-    return this.#owners.map((_, slot) => {
-      while (points[next]?.place < slot / SLOTS) {
-        next++;
-      }
-      return (points[next] ?? points[0]).node;
-    });
-  }
-
   /** A second passes. */
   tick() {
     this.#seconds++;
@@ -65,7 +56,10 @@ export class FakeCluster {
       node.load = node.of ? 0 : 300 + 120 * Math.sin(this.#seconds / 9 + node.port) + 40 * this.#dice();
       node.offset += Math.round((node.of ?? node).load * 40);
       node.lag = node.of && this.#dice() > 0.8 ? Math.round(this.#dice() * 900) : 0;
-      if (node.gone !== null && !node.flags.includes('fail') && this.#seconds - node.gone >= TIMEOUT) {
+      if (node.gone === null && node.of?.gone === null) {
+        node.synced = this.#seconds;
+      }
+      if (this.#hasTimedOut(node) && !node.flags.includes('fail') && this.#hasMajority()) {
         node.flags = [...node.flags.filter(flag => flag !== 'fail?'), 'fail'];
         this.tell(`127.0.0.1:${node.port} has failed`);
       }
@@ -73,7 +67,8 @@ export class FakeCluster {
         this.#replace(node);
       }
     }
-    for (const {slot, to} of this.#plan.splice(0, PACE)) {
+    const canMigrate = this.#plan.every(({slot, to}) => this.#owners[slot].gone === null && to.gone === null);
+    for (const {slot, to} of this.#plan.splice(0, canMigrate ? PACE : 0)) {
       this.#owners[slot] = to;
     }
     if (this.#plan.length === 0) {
@@ -81,18 +76,22 @@ export class FakeCluster {
     }
   }
 
-  /** A failover needs the votes of a majority of the primaries. */
+  #hasTimedOut(node) {
+    return node.gone !== null && this.#seconds - node.gone >= TIMEOUT;
+  }
+
+  /** Declaring a failure and electing a replica both need a majority of the primaries. */
   #hasMajority() {
     const primaries = [...new Set(this.#owners)];
     return primaries.filter(node => node.gone === null).length > primaries.length / 2;
   }
 
   #replace(primary) {
-    const heir = this.nodes.find(node => node.of === primary && node.gone === null);
+    const heir = this.nodes.find(node => node.of === primary && node.gone === null && this.#seconds - node.synced <= VALIDITY);
     if (heir) {
       heir.of = null;
       heir.epoch = ++this.#epoch;
-      heir.places = primary.places;
+      primary.synced = -Infinity;
       this.#owners = this.#owners.map(owner => owner === primary ? heir : owner);
       this.nodes.filter(node => node.of === primary).forEach(node => (node.of = heir));
       this.nodes.filter(node => node === primary || node.heir === primary).forEach(node => (node.heir = heir));
@@ -112,9 +111,11 @@ export class FakeCluster {
     } else if (action === 'stop' || action === 'cut') {
       node.gone = this.#seconds;
       node.flags = [action === 'stop' ? 'stopped' : 'cut', 'fail?'];
+      node.synced = action === 'stop' ? -Infinity : node.synced;
     } else if (action === 'start' || action === 'heal') {
       Object.assign(node, {gone: null, flags: [], of: node.heir ?? node.of, heir: null});
-      this.tell(`127.0.0.1:${node.port} is back`);
+      const isStale = node.of && node.of.gone !== null && node.synced === -Infinity;
+      this.tell(`127.0.0.1:${node.port} is back${isStale ? `, but cannot be promoted until it has synchronized with ${node.of.port}` : ''}`);
     } else if (action === 'remove') {
       if (!node.of && !this.nodes.some(each => each !== node && !each.of && !each.heir && !each.leaves)) {
         throw new Error('The last primary has to stay.');
@@ -126,8 +127,20 @@ export class FakeCluster {
     }
   }
 
+  /** Plans to move each primary's lowest surplus slots to those that have less than an equal share. */
   #rebalance() {
-    this.#plan = this.#onRing().map((to, slot) => ({slot, from: this.#owners[slot], to})).filter(({from, to}) => from !== to);
+    const primaries = this.nodes.filter(node => !node.of && !node.heir && !node.leaves);
+    const room = new Map(primaries.map((node, i) => [node, firstSlot(i + 1, primaries.length) - firstSlot(i, primaries.length)]));
+    const surplus = [];
+    for (let slot = SLOTS - 1; slot >= 0; slot--) {
+      const from = this.#owners[slot];
+      if (room.get(from) > 0) {
+        room.set(from, room.get(from) - 1);
+      } else {
+        surplus.push({slot, from});
+      }
+    }
+    this.#plan = primaries.flatMap(to => surplus.splice(0, room.get(to)).map(move => ({...move, to})));
   }
 
   move(slot, id) {
@@ -146,12 +159,11 @@ export class FakeCluster {
 
   /** What `GET /api/cluster` gives. */
   view() {
-    const served = this.#owners.every(owner => !owner?.flags.includes('fail'));
+    const served = this.#owners.every(owner => !this.#hasTimedOut(owner));
     return {
       self: (this.nodes.find(node => node.gone === null) ?? this.nodes[0]).id, state: served ? 'ok' : 'fail', epoch: this.alone ? null : this.#epoch, playground: this.playground,
       nodes: this.nodes.map(node => this.#viewOf(node)),
-      ring: {points: this.nodes.filter(node => !node.of && !node.flags.includes('fail'))
-        .flatMap(({id, places}) => places.map(place => [place, id])).sort(([a], [b]) => a - b)},
+      ring: {points: this.points},
       log: this.log.slice(-100),
     };
   }
@@ -167,10 +179,13 @@ export class FakeCluster {
       importing: this.#plan.slice(0, 1).filter(({to}) => to === node).map(({slot, from}) => [slot, from.id]),
       keys: known ? held * 12 : null, memory: known ? 2_000_000 + held * 3100 : null,
       operations: known ? node.load ?? 0 : null, offset: known ? node.offset : null,
-      lag: known && node.of ? node.lag : null, epoch: node.epoch, term: null,
+      lag: known && node.of?.gone === null ? node.lag : null, epoch: node.epoch, term: null,
     };
   }
 }
+
+/** Where a primary's range starts, as `redis-cli --cluster create` divides the slots. */
+const firstSlot = (index, primaries) => Math.round(index * SLOTS / primaries);
 
 function ranges(owners, node) {
   const found = [];

@@ -13,7 +13,14 @@ test('a healthy cluster is seen at a glance', () => open({}, async page => {
   assert.match(await row(page, '7000').innerText(), /primary\s+[\d,]+\sslots · [\d.]+K\skeys · [\d.]+\sMB · \d+\sops\/s/);
   assert.match(await row(page, '7003').innerText(), /replica, up to date/);
   assert.equal(await page.locator('#ring .slots path').count(), 3);
-  assert.equal(await page.locator('#ring .points path').count(), 3);
+}));
+
+test('virtual nodes are drawn and explained only if the cluster reports them', () => open({}, async (page, port) => {
+  assert.ok(await page.locator('#points-caption').isHidden());
+  port.cluster.points = port.cluster.nodes.slice(0, 3).map(({id}, i) => [i / 3, id]);
+  port.show();
+  await sees(page, '#points-caption', 'virtual nodes');
+  assert.equal(await page.locator('#ring .points path[d^=M]').count(), 3);
 }));
 
 test('a key shows its hash, its ring position, its slot and its node', () => open({}, async (page, port) => {
@@ -43,7 +50,7 @@ test('a slot is moved to another node, and its key goes along', () => open({}, a
   assert.equal(await page.locator('#found .node b').innerText(), target);
 }));
 
-test('hovering over the ring shows the slot and highlights its shard', () => open({cluster: {spread: false}}, async page => {
+test('hovering over the ring shows the slot and highlights its shard', () => open({}, async page => {
   const {x, y, width} = await page.locator('#ring').boundingBox();
   await page.mouse.move(x + width * 0.95, y + width / 2);
   await sees(page, '#pointed', /slot 4,\d+/);
@@ -75,8 +82,10 @@ test('a failover waits for a majority, and a replaced primary gets no slots', ()
   await button(page, 'Stop 7000').click();
   await button(page, 'Stop 7001').click();
   await button(page, 'Start 7001').waitFor();
+  await sees(page, '#detail', 'A failover needs a majority of the primaries, but 1 of 3 can vote.');
   port.tick(3);
   await sees(page, 'h1', 'The cluster is down');
+  await sees(page, '#detail', 'A failover needs a majority');
   await button(page, 'Start 7001').click();
   await button(page, 'Stop 7001').waitFor();
   port.tick();
@@ -86,6 +95,17 @@ test('a failover waits for a majority, and a replaced primary gets no slots', ()
   port.tick(20);
   await row(page, '7006').filter({hasText: /\d\sslots/}).waitFor();
   assert.equal(port.cluster.view().state, 'ok');
+}));
+
+test('the page says why a restarted replica does not take over', () => open({}, async (page, port) => {
+  await button(page, 'Stop 7003').click();
+  await button(page, 'Stop 7000').click();
+  await sees(page, '#detail', 'No replica is available to take over 5,461 slots.');
+  await button(page, 'Start 7003').click();
+  await sees(page, '#log', 'cannot be promoted until it has synchronized with 7000');
+  port.tick(3);
+  await sees(page, '#detail', '7000 is unreachable. 7003 can take over only if it was recently in sync.');
+  assert.doesNotMatch(await row(page, '7003').innerText(), /up to date/);
 }));
 
 test('a node is partitioned and healed', () => open({}, async (page, port) => {
@@ -102,7 +122,7 @@ test('a node is added and removed, and the slots are seen moving', () => open({}
   await button(page, 'Add node').click();
   port.tick();
   await sees(page, 'h1', 'Slots are migrating');
-  await sees(page, '#detail', 'From 7000, 7001 and 7002 to 7006.');
+  await sees(page, '#detail', 'From 7002 to 7006.');
   await flight();
   port.tick(20);
   await sees(page, 'h1', 'Healthy');

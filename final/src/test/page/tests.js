@@ -2,6 +2,7 @@
 
 import {after} from 'node:test';
 import {close} from './browser.js';
+import './failovers.js';
 import './shows.js';
 import './everybody.js';
 

@@ -17,6 +17,7 @@ export class SlotRing {
   #points = svg('g', {class: 'points'});
   #arrived = svg('g', {class: 'arrived'});
   #moving = svg('g', {class: 'moving'});
+  #caption = byId('points-caption');
 
   constructor() {
     byId('slots').append(svg('circle', {class: 'nobody', r: RADIUS.slots}), this.#slots, this.#points, this.#arrived, this.#moving);
@@ -27,6 +28,7 @@ export class SlotRing {
       set(path, {d: arcs([leader, ...others].flatMap(node => node.slots))}));
 
     const points = Map.groupBy(ring?.points ?? [], ([, id]) => byId.get(id)?.colour);
+    this.#caption.hidden = points.size === 0;
     each(this.#points, shards, shard => shard.colour, makePath, (path, {colour}) =>
       set(path, {d: (points.get(colour) ?? []).map(([place]) => tick(place, ...RADIUS.points)).join('')}));
 

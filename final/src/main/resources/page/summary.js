@@ -20,13 +20,13 @@ export function summary(view) {
     return ['No slots are assigned', 'The cluster cannot store keys until its hash slots are assigned.'];
   }
   if (view.state !== 'ok') {
-    return ['The cluster is down', obstacle(unowned, gone)];
+    return ['The cluster is down', obstacle(view, unowned, gone)];
   }
   if (unowned > 0) {
     return [count(unowned, 'unassigned slot'), 'Keys in the other slots are served.'];
   }
   if (gone.length > 0) {
-    return [`${list(gone)} ${is(gone)} ${state(gone)}`, waiting(view.shards) ?? `All slots are served. ${copies(view.shards)}`];
+    return [`${list(gone)} ${is(gone)} ${state(gone)}`, waiting(view) ?? `All slots are served. ${copies(view.shards)}`];
   }
   if (view.moves.ways.length > 0) {
     const ends = end => list([...new Set(view.moves.ways.map(way => way[end]))].map(id => view.byId.get(id)));
@@ -49,11 +49,13 @@ function agreement(view, gone) {
     : ['Healthy', `${detail} A write is acknowledged once a majority of the ${all} has persisted it.`];
 }
 
-function obstacle(unowned, gone) {
+function obstacle(view, unowned, gone) {
   if (unowned > 0) {
     return `${count(unowned, 'unassigned slot')}.`;
   }
-  return gone.length > 0 ? `${list(gone)} ${is(gone)} unreachable.` : 'The nodes have not converged on a configuration yet.';
+  return gone.length > 0
+    ? `${list(gone)} ${is(gone)} unreachable. ${waiting(view) ?? ''}`.trim()
+    : 'The nodes have not converged on a configuration yet.';
 }
 
 /** One word for all of them. */
@@ -66,14 +68,26 @@ function state(nodes) {
 }
 
 /** What happens to the slots whose owner is gone; null if there are none. */
-function waiting(shards) {
-  const headless = shards.filter(shard => shard.slots > 0 && !isAlive(shard.leader));
-  const heirs = headless.map(shard => shard.others.find(isAlive)).filter(Boolean);
-  const slots = count(headless.reduce((sum, shard) => sum + shard.slots, 0), 'slot');
+function waiting(view) {
+  const owners = view.shards.filter(shard => shard.slots > 0);
+  const headless = owners.filter(shard => !isAlive(shard.leader));
   if (headless.length === 0) {
     return null;
   }
-  return heirs.length > 0 ? `${list(heirs)} will take over ${slots}.` : `No replica is available to take over ${slots}.`;
+  const voters = owners.length - headless.length;
+  if (voters <= owners.length / 2) {
+    return `A failover needs a majority of the primaries, but ${voters} of ${owners.length} can vote.`;
+  }
+  const heirOf = shard => shard.others.find(node => isAlive(node) && !node.flags?.includes('nofailover'));
+  const slots = shards => count(shards.reduce((sum, shard) => sum + shard.slots, 0), 'slot');
+  const orphaned = headless.filter(shard => !heirOf(shard));
+  if (orphaned.length > 0) {
+    return `No replica is available to take over ${slots(orphaned)}.`;
+  }
+  // The API does not say how old a replica's data is.
+  const heirs = list(headless.map(heirOf));
+  const condition = `if ${headless.length === 1 ? 'it was' : 'they were'} recently in sync`;
+  return view.state === 'ok' ? `${heirs} will take over ${slots(headless)} ${condition}.` : `${heirs} can take over only ${condition}.`;
 }
 
 function copies(shards) {
