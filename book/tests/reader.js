@@ -85,13 +85,16 @@ test('every sequence diagram is rendered, has a name and is legible on a phone w
   });
 });
 
-test('the home page opens on the cluster, has the map and four ways in, and leads to the two-week plan', () => visit('/', {}, async page => {
+test('the home page opens on four ways in and the cluster, has the map, and leads to the two-week plan', () => visit('/', {}, async page => {
   await started(page);
   const ways = await page.locator('.ways h2').evaluateAll(list => list.map(({id}) => id));
   assert.deepEqual(ways, ['learn', 'prepare-for-interviews', 'teach', 'run-the-server']);
-  await page.locator('.home img').evaluate(map => map.decode());
+  await page.locator('img[alt^="Map of the system"]').evaluate(map => map.decode());
   const {y, height} = await page.locator('.demo iframe').first().contentFrame().getByRole('button', {name: 'Stop 7000'}).boundingBox();
   assert.ok(y + height < DESK.height, `the first Stop button ends ${y + height} pixels from the top`);
+  await page.setViewportSize(PHONE);
+  const first = await page.locator('#learn').boundingBox();
+  assert.ok(first.y + first.height < PHONE.height, `on a phone, the ways in begin ${first.y} pixels from the top`);
   await page.getByRole('link', {name: 'two-week plan'}).click();
   await page.locator('main h2', {hasText: 'Two weeks of interview preparation'}).waitFor();
 }));
