@@ -1,4 +1,4 @@
-// The usual names of the weeks, plans and drills. A search for exactly such a name lists its section first.
+// The usual names of the weeks, plans, drills and setup pages. A search for exactly such a name lists its section first.
 
 import {posix} from 'node:path';
 import {weeks} from './course.js';
@@ -17,6 +17,8 @@ const WEEK_TOPICS = {
 };
 
 const OTHERS = {
+  'START-HERE.md': ['start here', 'getting started', 'get started', 'quick start', 'quickstart', 'setup', 'set up'],
+  'docs/install.md': ['install', 'installation', 'installing', 'how to install', 'download'],
   'docs/syllabus.md#two-weeks-of-interview-preparation':
     ['interview plan', 'two-week plan', '2-week plan', 'interview prep', 'interview preparation'],
   'docs/syllabus.md#eight-weeks-of-self-study': ['study plan', 'self-study', 'eight-week plan', '8-week plan'],
@@ -28,6 +30,10 @@ const OTHERS = {
   'exercises/project/README.md': ['project track'],
   [`${DESIGN}/README.md`]: ['system design'],
 };
+
+/** Each page in the tables of a folder's README, with the text of its column "Often asked as". */
+export const askedAs = folder => [...(pageOf.get(`${folder}/README.md`)?.text ?? '').matchAll(/^\| \[.+?\]\((.+?)\) \|([^|]*)\|/gm)]
+  .map(([, file, names]) => [`${folder}/${file}`, names]);
 
 /** The address of the section that has each name. */
 const sectionOf = new Map();
@@ -50,6 +56,9 @@ for (const {page, folder} of weeks) {
 Object.entries(OTHERS).forEach(([place, names]) => name(place, names));
 for (const {path, title} of drills) {
   name(path, [title, posix.basename(path, '.md')].flatMap(each => [each, `${each} drill`]));
+}
+for (const [path, names] of askedAs('exercises')) {
+  name(path, names.split(',').flatMap(each => [each, `design ${each}`]));
 }
 
 /** The names of a section, in lower case without punctuation and separated by commas, or undefined. */

@@ -1,7 +1,7 @@
 // The options of the search. A query for a term lists the page that teaches it first.
 
 import {targets} from './markdown.js';
-import {namesOf} from './names.js';
+import {askedAs, namesOf} from './names.js';
 import {DESIGN, exercisePages, link, pageOf, resolve} from './repository.js';
 
 /** The terms that a section teaches, by its address: an exercise's title, glossary entries, and a design's other names. */
@@ -20,8 +20,9 @@ for (const [, term, where] of (pageOf.get('GLOSSARY.md')?.text ?? '').matchAll(/
     teach(page, first.to.match(/#(.+)$/)?.[1], term);
   }
 }
-for (const [, file, names] of (pageOf.get(`${DESIGN}/README.md`)?.text ?? '').matchAll(/^\| \[.+?\]\((.+?)\) \|([^|]*)\|/gm)) {
-  teach(pageOf.get(`${DESIGN}/${file}`), null, names);
+askedAs(DESIGN).forEach(([path, names]) => teach(pageOf.get(path), null, names));
+if (pageOf.has('docs/install.md')) {
+  teach(pageOf.get('docs/install.md'), null, 'getting started');
 }
 
 /** The HTML to index. Mutant pages are left out because they reveal solutions, and highlighting because it is slow. */

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {weeks} from '../build/course.js';
-import {designs, exercisePages, link, read} from '../build/repository.js';
+import {askedAs, namesOf} from '../build/names.js';
+import {designs, exercisePages, link, pageOf, read} from '../build/repository.js';
 import {follow, started, visit} from './browser.js';
 
 const week = number => link(weeks[number - 1].page);
@@ -18,6 +19,8 @@ const FIRST = {
   'drills': '/exercises/', 'trie': '/exercises/autocomplete.html', 'skip list': '/exercises/skip-list.html',
   'LRU cache': '/exercises/lru-cache.html', 'HyperLogLog': '/exercises/distinct-counter.html',
   'token bucket': '/exercises/token-bucket.html', 'consistent hashing drill': '/exercises/hash-ring.html',
+  'Design Hit Counter': '/exercises/window-counter.html', 'Time Based Key-Value Store': '/exercises/versioned-store.html',
+  'producer consumer': '/exercises/blocking-queue.html', 'install': '/docs/install.html', 'getting started': '/START-HERE.html',
   // A longer query is not captured by a name that it contains.
   'replication backlog': exercisePages.map(link).find(address => address.includes('/4.1-')),
 };
@@ -36,7 +39,20 @@ test('the search lists a week, plan or drill first for its usual names', () => v
     found[query] = address.includes('#') ? href : href.replace(/#.*/, '');
   }
   assert.deepEqual(found, FIRST);
+  await input.fill('getting started');
+  await page.locator('.VPLocalSearchBox .result[href^="/docs/install.html"]').first().waitFor();
 }));
+
+test('every drill has names from interviews, and no other page has claimed them', () => {
+  const rows = askedAs('exercises');
+  assert.ok(rows.length > 20);
+  for (const [path, names] of rows) {
+    const page = pageOf.get(path);
+    const indexed = namesOf(`${link(page)}#${page.headings[0].anchor}`).split(',');
+    assert.match(names, /^ [a-z]/i, path);
+    assert.deepEqual(names.trim().toLowerCase().replaceAll('-', ' ').split(', ').filter(name => !indexed.includes(name)), [], path);
+  }
+});
 
 test('the sidebar lists the drills in the order of their index', () => visit('/exercises/', {}, async page => {
   const rows = [...read('exercises/README.md').matchAll(/^\| \[.+?\]\(([\w-]+)\.md\)/gm)].map(([, name]) => `/exercises/${name}.html`);
