@@ -76,6 +76,7 @@ public final class Check {
   static void forgetLast() {
     last = null;
     ADVICE.set(null);
+    FailureDrawing.clear();
   }
 
   /// Keeps what the last check has told, for when `thrown` is told.
@@ -88,15 +89,17 @@ public final class Check {
   public static List<CheckFailed.Row> storyOf(Throwable thrown) {
     List<CheckFailed.Row> kept = STORIES.get(thrown);
     List<CheckFailed.Row> story = kept == null ? lastStory() : kept;
-    // A Told failure has its own steps and rule, and lacks only the advice.
+    // A Told failure has its own steps and rule, and lacks only the drawing and the advice.
+    List<String> lacking = List.of(FailureDrawing.LABEL, LOOK_AT);
     return thrown instanceof Told
-        ? story.stream().filter(row -> row.label().equals(LOOK_AT)).toList()
+        ? story.stream().filter(row -> lacking.contains(row.label())).toList()
         : story;
   }
 
   private static List<CheckFailed.Row> lastStory() {
     Check told = last;
     var rows = new ArrayList<CheckFailed.Row>(told == null ? List.of() : told.soFar());
+    FailureDrawing.row().ifPresent(rows::add);
     String advice = ADVICE.get();
     if (advice != null) {
       rows.add(new CheckFailed.Row(LOOK_AT, advice));

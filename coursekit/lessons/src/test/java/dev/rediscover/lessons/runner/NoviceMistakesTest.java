@@ -155,6 +155,14 @@ class NoviceMistakesTest {
         .doesNotContain("symptom");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, return 0;, slot 7", "0, return at(-1);, slot 7", "1, return 0;, cannot be drawn"})
+  void drawing_showsTheFinalState_belowTheResult(int slot, String get, String drawn) {
+    String show = "dev.rediscover.lessons.FailureDrawing.show(() -> \"slot \" + at(" + slot + "));";
+    assertThat(screen("1.1", show + "slots[0] = value;", get))
+        .containsSubsequence("  got  ", "state     " + drawn, "  replay  ");
+  }
+
   @Test
   void controlCharacters_areEscaped() {
     assertThat(screen("1.1", "System.out.println(\"\\033[2J\");", "throw new Error(\"a\\0\");"))

@@ -1,12 +1,15 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Show;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Shortens the rows of a failure report, tallest first, until they fit.
@@ -16,12 +19,14 @@ final class ShortReport {
   private static final Set<String> HISTORY = Set.of("did", "after");
 
   private static final int LINES_MIN = 2;
+  private static final int DRAWING_LINES_MIN = 3;
   private static final int COLUMNS = 80;
   private static final int TEXT_COLUMNS = COLUMNS - Layout.row("", "").length();
 
   private ShortReport() {}
 
-  /// The result is taller than `room` if every row is already at its minimum.
+  /// The result is taller than `room` if every row is already at its minimum, and then it has no
+  /// drawing.
   ///
   /// @param method the learner's method that was running, whose stack frame stays
   static List<CheckFailed.Row> fit(List<CheckFailed.Row> whole, int room, String method) {
@@ -32,12 +37,14 @@ final class ShortReport {
     var shown = new ArrayList<>(rows);
     int[] kept = rows.stream().mapToInt(row -> lines(row).size()).toArray();
     while (height(shown) > room) {
-      int tallest = 0;
+      int tallest = -1;
       for (int i = 0; i < kept.length; i++) {
-        tallest = kept[i] > kept[tallest] ? i : tallest;
+        boolean canShrink = kept[i] > (isDrawing(rows.get(i)) ? DRAWING_LINES_MIN : LINES_MIN);
+        tallest = canShrink && (tallest < 0 || kept[i] > kept[tallest]) ? i : tallest;
       }
-      if (kept.length == 0 || kept[tallest] <= LINES_MIN) {
-        break;
+      if (tallest < 0) {
+        List<CheckFailed.Row> text = whole.stream().filter(row -> !isDrawing(row)).toList();
+        return text.size() < whole.size() ? fit(text, room, method) : shown;
       }
       CheckFailed.Row row = rows.get(tallest);
       // The note about the omission takes a line itself.
@@ -87,6 +94,9 @@ final class ShortReport {
     if (interleaving.isPresent()) {
       lines = new ArrayList<>(interleaving.get().excerpt(kept, TEXT_COLUMNS));
       lines.add(note(total - lines.size(), "lines"));
+    } else if (isDrawing(row)) {
+      lines = new ArrayList<>(aroundTheMark(lines, kept));
+      lines.add(note(total - kept, "lines"));
     } else if (row.label().equals("in")) {
       int frame = lines.stream().map(line -> line.split(" ", 2)[0]).toList().indexOf(method);
       int end = Math.max(kept, frame + 1);
@@ -98,6 +108,29 @@ final class ShortReport {
       lines.add(from, note(total - kept, "lines"));
     }
     return new CheckFailed.Row(row.label(), String.join("\n", lines));
+  }
+
+  static boolean isDrawing(CheckFailed.Row row) {
+    return row.label().equals(FailureDrawing.LABEL);
+  }
+
+  /// Keeps a drawing's first marked line, then its headings and other marks, which are not
+  /// indented, and then the nearest other lines.
+  private static List<String> aroundTheMark(List<String> lines, int kept) {
+    int mark =
+        IntStream.range(0, lines.size())
+            .filter(i -> lines.get(i).matches("[!>] .*"))
+            .findFirst()
+            .orElse(0);
+    return IntStream.range(0, lines.size())
+        .boxed()
+        .sorted(
+            Comparator.comparing((Integer i) -> i != mark)
+                .thenComparingInt(i -> lines.get(i).startsWith(" ") ? Math.abs(i - mark) : 0))
+        .limit(kept)
+        .sorted()
+        .map(lines::get)
+        .toList();
   }
 
   private static String note(int omitted, String unit) {

@@ -107,13 +107,13 @@ public final class Story {
       List<CheckFailed.Row> story, List<CheckFailed.Row> rows) {
     var all = new ArrayList<CheckFailed.Row>();
     if (rows.stream().noneMatch(row -> row.label().equals("did"))) {
-      story.stream().filter(row -> !isRule(row) && !isAdvice(row)).forEach(all::add);
+      story.stream().filter(row -> !isRule(row) && !isDiagnosis(row)).forEach(all::add);
     }
     all.addAll(rows);
     if (rows.stream().noneMatch(Story::isRule)) {
       story.stream().filter(Story::isRule).forEach(all::add);
     }
-    story.stream().filter(Story::isAdvice).forEach(all::add);
+    story.stream().filter(Story::isDiagnosis).forEach(all::add);
     return all;
   }
 
@@ -127,6 +127,10 @@ public final class Story {
             frames(check.thrown(), Story::isUnderTest).stream()
                 .map(Story::sourceName)
                 .reduce((inner, outer) -> inner + " " + outer));
+  }
+
+  private static boolean isDiagnosis(CheckFailed.Row row) {
+    return ShortReport.isDrawing(row) || isAdvice(row);
   }
 
   private static boolean isAdvice(CheckFailed.Row row) {

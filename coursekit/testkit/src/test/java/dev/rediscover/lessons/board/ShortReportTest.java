@@ -44,6 +44,17 @@ class ShortReportTest {
   }
 
   @Test
+  void drawing_keepsItsHeadingAndItsFault_orGivesWayEntirely() {
+    var got = new CheckFailed.Row("got", "0");
+    var rows =
+        List.of(got, new CheckFailed.Row("state", "size\n  a\n  b\n  c\n! d\n  e\n  f\n  g"));
+
+    assertThat(ShortReport.fit(rows, 6, "").getLast().text())
+        .isEqualTo("size\n  c\n! d\n  e\n… replay shows 4 more lines");
+    assertThat(ShortReport.fit(rows, 3, "")).containsExactly(got);
+  }
+
+  @Test
   void interleaving_keepsTheOuterCallsAroundTheSwitch_withinEightyColumns() {
     assertThat(fit(LINCHECK, 10))
         .isEqualTo(
