@@ -171,4 +171,10 @@ final class PagedDict extends Dict {
       throw new AssertionError("the chains hold " + linked[0] + " records, size() is " + size());
     }
   }
+
+  /// The inherited drawing would show keys, and it knows only the first page.
+  @Override
+  public String toString() {
+    return "PagedDict[size=" + size() + "]";
+  }
 }

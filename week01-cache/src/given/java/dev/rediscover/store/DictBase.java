@@ -292,4 +292,10 @@ public abstract class DictBase extends AbstractDict {
       throw new AssertionError(String.format(Locale.ROOT, message, arguments));
     }
   }
+
+  /// Draws the bucket arrays and the chains, even if they are broken.
+  @Override
+  public String toString() {
+    return new DictDrawing(this, buckets, oldBuckets, moved).draw();
+  }
 }

@@ -6,6 +6,7 @@ import static dev.rediscover.lessons.Show.show;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.StarterField;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -50,12 +51,14 @@ final class CheckedSteps {
   /// Creates a table whose writes through [#write] are checked.
   static Dict newTable(Supplier<Dict> factory) {
     Dict dict = factory.get();
+    FailureDrawing.clear();
     CURRENT.set(new CheckedSteps(factory, dict));
     return dict;
   }
 
   /// Calls `insert`, `remove` or `rehash`, and returns the result.
   static <T> T write(Dict dict, String method, String argument, Function<Dict, T> write) {
+    Tables.draw(dict);
     CheckedSteps steps = CURRENT.get();
     return steps != null && steps.table.refersTo(dict)
         ? steps.checked(dict, method, argument, write)
@@ -99,6 +102,7 @@ final class CheckedSteps {
       try {
         invariantsAfter("rehash").holds(() -> twin.checkInvariants());
       } catch (CheckFailed broken) {
+        Tables.draw(twin);
         lookAt(duty);
         throw broken;
       }

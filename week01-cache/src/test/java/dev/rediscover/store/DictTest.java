@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
@@ -186,6 +187,7 @@ class DictTest {
 
     for (String method : new String[] {"find", "insert", "remove"}) {
       boolean isWrong = BucketReads.in(method) && catchThrowable(DictTest::growAndShrink) != null;
+      FailureDrawing.clear();
       rule(rule + ", because 1.2 adds an array of another length")
           .did("look at " + method + " and the methods that it calls")
           .expect("only tableOf")
@@ -297,6 +299,7 @@ class DictTest {
   /// Fakes a rehash and returns whether `method` follows `tableOf`. The result does not depend on
   /// whether the part of `tableOf` that belongs to 1.2 is unwritten, wrong or correct.
   private static boolean usesTableOf(String method, int moved) throws ReflectiveOperationException {
+    FailureDrawing.clear();
     Dict dict = Dict.ofFixedSize(new ByteArena(), Tables.HASH, 1);
     Slice key = slice(method.equals("insert") ? "plum" : "apple");
     int apple = dict.insert(slice("apple"), slice("red"));

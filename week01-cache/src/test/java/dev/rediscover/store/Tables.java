@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.lessons.FailureDrawing;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,6 +37,14 @@ final class Tables {
 
   static String text(Slice bytes) {
     return new String(bytes.toBytes(), StandardCharsets.ISO_8859_1);
+  }
+
+  /// Makes this the table that a failure screen draws.
+  static void draw(Dict dict) {
+    FailureDrawing.show(
+        dict,
+        DictBase.class,
+        base -> new DictDrawing(base, base.buckets, base.oldBuckets, base.moved).draw());
   }
 
   /// The value of a key, or null if there is none.

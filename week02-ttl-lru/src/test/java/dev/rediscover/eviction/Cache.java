@@ -3,6 +3,7 @@ package dev.rediscover.eviction;
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Cohort;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Dict;
@@ -46,6 +47,12 @@ final class Cache implements KeyspaceListener {
                     ? Keyspace.NONE
                     : List.copyOf(deadlines.keySet()).get(random.nextInt(deadlines.size())),
             deadlines::containsKey);
+  }
+
+  /// Installs an exact LRU list, which a failure screen then draws.
+  void plugIn(ExactLru lru) {
+    FailureDrawing.show(lru, AbstractExactLru.class, LruDrawing::of);
+    keyspace.plugIn(lru);
   }
 
   /// Deadlines in a sorted map: slow, and right.

@@ -33,7 +33,7 @@ class ExactLruProperties {
   void anySteps_keepTheOrderOfUse(@ForAll("steps") List<Step> steps) {
     var cache = new Cache();
     var lru = new ExactLru(cache.keyspace, cache.clock);
-    cache.keyspace.plugIn(lru);
+    cache.plugIn(lru);
     var model = new LinkedHashMap<String, String>(16, 0.75f, true);
     for (Step step : steps) {
       String key = "k" + step.key;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
@@ -14,6 +15,7 @@ import dev.rediscover.store.KeyspaceListener.Removal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +33,9 @@ class ExactLruTest {
   private final Cache cache = new Cache();
   private final ExactLru lru = new ExactLru(cache.keyspace, cache.clock);
 
-  ExactLruTest() {
-    cache.keyspace.plugIn(lru);
+  @BeforeEach
+  void installTheList() {
+    cache.plugIn(lru);
   }
 
   @Test
@@ -224,7 +227,7 @@ class ExactLruTest {
     other.set("a");
     other.set("b");
     var late = new ExactLru(other.keyspace, other.clock);
-    other.keyspace.plugIn(late);
+    other.plugIn(late);
     other.get("a");
 
     rule("a list installed later contains all existing keys")
@@ -243,7 +246,7 @@ class ExactLruTest {
     get("b");
     get("a");
     var second = new ExactLru(cache.keyspace, cache.clock);
-    cache.keyspace.plugIn(second);
+    cache.plugIn(second);
 
     rule("pushFirst sets both links, because a record may still have those of an earlier list")
         .did("SET a", "SET b", "SET c", "GET b", "GET a", "CONFIG SET installs a new list")
@@ -252,6 +255,7 @@ class ExactLruTest {
 
   @Test
   void use_afterAnotherPolicy_knowsTheUsesBefore() {
+    FailureDrawing.clear();
     var cache = new Cache();
     var limit = new MemoryLimit(() -> cache.keyspace.usedBytes(), cache.clock, new Random(1));
     limit.add(cache.keyspace, cache.withDeadline);
@@ -309,7 +313,7 @@ class ExactLruTest {
   void touch_manyKeys_takesNoSearch() {
     var big = new Cache();
     var exact = new ExactLru(big.keyspace, big.clock);
-    big.keyspace.plugIn(exact);
+    big.plugIn(exact);
     Slice key = new Slice();
     byte[] bytes = new byte[4];
     int count = 200_000;

@@ -45,6 +45,7 @@ class DeadlinesProperties {
   @Property(tries = 1000)
   void anySteps_agreeWithTheModel(@ForAll("steps") List<Step> steps) {
     var db = new MortalKeys();
+    db.draw();
     Map<String, Known> model = new HashMap<>();
     int number = 0;
     for (Step step : steps) {

@@ -16,6 +16,7 @@ import dev.rediscover.store.SetCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @Exercise(value = "2.1", points = 3)
@@ -24,6 +25,11 @@ import org.junit.jupiter.api.Test;
 @SeeHint(2)
 class DeadlinesTest {
   private final MortalKeys db = new MortalKeys();
+
+  @BeforeEach
+  void drawOnFailure() {
+    db.draw();
+  }
 
   @Test
   @SeeHint(4)
@@ -69,6 +75,7 @@ class DeadlinesTest {
   void clear_firstMiddleLastAndOnly_leavesNoGap() {
     for (int victim = 0; victim < 5; victim++) {
       var one = new MortalKeys();
+      one.draw();
       var handles = new ArrayList<Integer>();
       for (int i = 0; i < 5; i++) {
         handles.add(one.set("k" + i, 100));

@@ -5,6 +5,7 @@ import static dev.rediscover.lessons.Check.lookAt;
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Cohort;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Dict;
@@ -49,6 +50,14 @@ final class MortalKeys implements KeyspaceListener {
   @Override
   public void removed(Slice key, Removal why) {
     removals.add(key + " " + why);
+  }
+
+  /// Makes these the deadlines that a failure screen draws.
+  void draw() {
+    FailureDrawing.show(
+        deadlines,
+        DeadlinesBase.class,
+        base -> new DeadlinesDrawing(base.list, base.size, base.positions, base.deadlines).draw());
   }
 
   /// SET.

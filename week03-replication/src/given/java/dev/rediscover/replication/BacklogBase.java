@@ -129,4 +129,11 @@ public abstract class BacklogBase {
           String.format(Locale.ROOT, "%d blocks are kept for %d bytes", held, size()));
     }
   }
+
+  /// Draws the offsets and the ring of blocks, without their bytes.
+  @Override
+  public String toString() {
+    return new BacklogDrawing(Arrays.asList(blocks), BLOCK_BYTES, first, end, capacity, neededFrom)
+        .draw();
+  }
 }

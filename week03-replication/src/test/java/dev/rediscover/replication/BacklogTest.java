@@ -6,9 +6,11 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -34,11 +36,18 @@ class BacklogTest {
 
   /// Appends so many bytes, each the one of its offset: a window on an array that holds others, too.
   private static void write(Backlog backlog, int bytes) {
+    FailureDrawing.show(backlog, BacklogBase.class, BacklogTest::draw);
     byte[] made = new byte[AROUND + bytes + AROUND];
     for (int i = 0; i < bytes; i++) {
       made[AROUND + i] = at(backlog.end() + i);
     }
     backlog.append(Slice.of(made, AROUND, bytes));
+  }
+
+  private static String draw(BacklogBase base) {
+    var blocks = Arrays.asList(base.blocks);
+    return new BacklogDrawing(blocks, BLOCK, base.first, base.end, base.capacity, base.neededFrom)
+        .draw();
   }
 
   /// Reads from an offset to the end, piece by piece, and compares.

@@ -5,6 +5,7 @@ import static dev.rediscover.sharding.Names.fresh;
 
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
@@ -29,11 +30,23 @@ class CircleTest {
       Circle.EMPTY.with("a", 0x1000L << 48).with("b", 0x5000L << 48).with("c", 0xC000L << 48);
 
   private static void owner(Circle circle, long hash, String expected, String rule, String... did) {
+    FailureDrawing.show(() -> drawing(circle).drawAround(hash));
     rule(rule)
         .did(did)
         .did(String.format(Locale.ROOT, "ownerOf(%016x)", hash))
         .expect(expected)
         .got(circle.ownerOf(hash));
+    FailureDrawing.clear();
+  }
+
+  private static CircleDrawing drawing(Circle circle) {
+    return new CircleDrawing(circle.size(), circle::place, circle::owner);
+  }
+
+  /// Makes this the circle that a failure screen draws.
+  private static Circle drawn(Circle circle) {
+    FailureDrawing.show(() -> drawing(circle).draw());
+    return circle;
   }
 
   private void owner(long hash, String expected) {
@@ -87,7 +100,7 @@ class CircleTest {
       rule("removing a node removes only its own tokens, even if another node has an equal one")
           .did("a and b at 77", "without(a)", "ownerOf(70)")
           .expect("b")
-          .got(two.without(fresh("a")).ownerOf(70));
+          .got(drawn(two.without(fresh("a"))).ownerOf(70));
     }
     Circle three = Circle.EMPTY.with("c", 77).with("aa", 77).with("b", 77);
     String rule = "of equal tokens, the one whose owner's name sorts first owns the key";
@@ -101,7 +114,7 @@ class CircleTest {
     rule("without removes every token of the node; compare names with equals")
         .did("a at 10, 30, 50, b at 20, 40", "without(a)")
         .expect(2, "tokens")
-        .got(many.size());
+        .got(drawn(many).size());
     owner(many, 25, "b", OWNER, "a at 10, 30, 50, b at 20, 40", "without(a)");
     owner(many, 45, "b", OWNER, "a at 10, 30, 50, b at 20, 40", "without(a)");
   }
@@ -112,7 +125,7 @@ class CircleTest {
     rule("without removes only the points whose owner equals the given name")
         .did("n, n1, n10 and N1 with one token each", "without(n1)", "nodes()")
         .expect(List.of("N1", "n", "n10"))
-        .got(similar.without(fresh("n1")).nodes());
+        .got(drawn(similar.without(fresh("n1"))).nodes());
   }
 
   @Test
@@ -120,7 +133,7 @@ class CircleTest {
     rule("removing a node that is not on the circle keeps every token")
         .did("a, b and c with one token each", "without(x)")
         .expect(3, "tokens")
-        .got(circle.without("x").size());
+        .got(drawn(circle.without("x")).size());
   }
 
   @Test
@@ -192,7 +205,7 @@ class CircleTest {
     rule("with keeps every point and adds one for each token, even if the node already has some")
         .did("a at 10, b at 20", "with(a, 30, 40)")
         .expect(4, "tokens")
-        .got(Circle.EMPTY.with("a", 10).with("b", 20).with("a", 30, 40).size());
+        .got(drawn(Circle.EMPTY.with("a", 10).with("b", 20).with("a", 30, 40)).size());
   }
 
   @Test
@@ -201,7 +214,7 @@ class CircleTest {
     rule("without does not write to points, because the old circle stays in use")
         .did("a circle of a, b and c", "without(a)", "with(d) on the old circle", "nodes()")
         .expect(List.of("a", "b", "c", "d"))
-        .got(circle.with("d", 7).nodes());
+        .got(drawn(circle.with("d", 7)).nodes());
   }
 
   @Test
@@ -209,7 +222,7 @@ class CircleTest {
     rule("without removes every token of the node, even if no other node is left")
         .did("a at 10, 20", "without(a)")
         .expect(0, "tokens")
-        .got(Circle.EMPTY.with("a", 10, 20).without(fresh("a")).size());
+        .got(drawn(Circle.EMPTY.with("a", 10, 20).without(fresh("a"))).size());
   }
 
   @Test
@@ -218,7 +231,7 @@ class CircleTest {
       rule("with keeps every point and adds one for each token, even a repeated one")
           .did("a at 10", "with(a, " + Arrays.toString(tokens) + ")")
           .expect(1 + tokens.length, "tokens")
-          .got(Circle.EMPTY.with("a", 10).with("a", tokens).size());
+          .got(drawn(Circle.EMPTY.with("a", 10).with("a", tokens)).size());
     }
   }
 
@@ -228,7 +241,7 @@ class CircleTest {
       rule("removing a node that is not on the circle keeps every token")
           .did("a circle of the nodes " + small.nodes(), "without(x)")
           .expect(small.size(), "tokens")
-          .got(small.without("x").size());
+          .got(drawn(small.without("x")).size());
     }
   }
 }

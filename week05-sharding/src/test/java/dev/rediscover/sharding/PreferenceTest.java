@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.sharding.Names.fresh;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
@@ -34,9 +35,18 @@ class PreferenceTest {
   }
 
   private static List<String> preferred(Ring ring, long hash, int copies) {
+    FailureDrawing.show(() -> drawing(ring).drawAround(hash));
     String[] nodes = new String[copies];
     int count = ring.preferred(hash, nodes);
     return Arrays.asList(nodes).subList(0, count);
+  }
+
+  private static CircleDrawing drawing(Ring ring) {
+    Circle circle = ring.circle();
+    return new CircleDrawing(
+        circle.size(),
+        circle::place,
+        at -> circle.owner(at) + " in rack " + ring.rackOf(circle.owner(at)));
   }
 
   private static String did(long hash, int copies) {

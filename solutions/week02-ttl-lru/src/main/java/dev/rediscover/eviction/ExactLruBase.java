@@ -75,4 +75,10 @@ public abstract class ExactLruBase extends AbstractExactLru {
       throw new AssertionError(String.format(Locale.ROOT, message, arguments));
     }
   }
+
+  /// Draws the list in both directions, even if it is broken.
+  @Override
+  public String toString() {
+    return LruDrawing.of(this);
+  }
 }

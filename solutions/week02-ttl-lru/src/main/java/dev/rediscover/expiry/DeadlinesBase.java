@@ -133,4 +133,10 @@ public abstract class DeadlinesBase implements Expiry {
           String.format(Locale.ROOT, "the list holds more than its %d records", size));
     }
   }
+
+  /// Draws the three columns, even if they disagree.
+  @Override
+  public String toString() {
+    return new DeadlinesDrawing(list, size, positions, deadlines).draw();
+  }
 }

@@ -117,4 +117,10 @@ public final class Circle implements Placement {
   public List<String> nodes() {
     return Arrays.stream(owners).distinct().sorted().toList();
   }
+
+  /// Draws the points.
+  @Override
+  public String toString() {
+    return new CircleDrawing(size(), this::place, this::owner).draw();
+  }
 }
