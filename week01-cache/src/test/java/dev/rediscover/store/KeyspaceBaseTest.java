@@ -25,10 +25,10 @@ class KeyspaceBaseTest extends KeyspaceFixture {
     var check = rule("a replica hides an expired key but keeps it until the primary deletes it");
     check.did("SET a 7", "its deadline is past", "GET a, on a replica").expect(false);
     check.got(keyspace.get(slice("a"), new Slice()));
-    check.expect(1, "the record is kept").got(keyspace.size());
+    check.expect(1, "the entry is kept").got(keyspace.size());
     check.expect(List.of(), "no notifications").got(journal.take());
     put("a", "8");
-    check.did("SET a 8").expect(1, "one record of one key").got(keyspace.size());
+    check.did("SET a 8").expect(1, "one entry of one key").got(keyspace.size());
     check.expect(List.of("expired a", "dropped a", "added a", "changed a")).got(journal.take());
     check.expect(0, "deadlines are left").got(deadlines.size());
   }
@@ -47,7 +47,7 @@ class KeyspaceBaseTest extends KeyspaceFixture {
     check.expect(Keyspace.NONE).got(keyspace.peek(slice("a")));
     check.did("find a").expect(Keyspace.NONE).got(keyspace.find(slice("a")));
     check.did("GET a").expect(false).got(keyspace.get(slice("a"), new Slice()));
-    check.expect(1, "the record is kept").got(keyspace.size());
+    check.expect(1, "the entry is kept").got(keyspace.size());
     check.expect(List.of(), "no notifications").got(journal.take());
   }
 
@@ -89,7 +89,7 @@ class KeyspaceBaseTest extends KeyspaceFixture {
     base.writeStringRecord(putWithDeadline(), slice("a"), slice("8"));
     var check =
         rule("write stores the value, but neither touches the TTL nor calls listener.changed");
-    check.did("a is 7, deadline 100", "write 8 to its record");
+    check.did("a is 7, deadline 100", "write 8 to its entry");
     check.expect("8, deadline 100").got(state());
     check.expect(List.of(), "no notifications").got(journal.take());
   }

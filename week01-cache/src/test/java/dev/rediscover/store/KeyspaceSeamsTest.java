@@ -38,7 +38,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
     heard("SET a 4 KEEPTTL", "touched a", "changed a");
     int written = keyspace.putKeepingDeadline(slice("b"), slice("5"));
     heard("SET b 5 KEEPTTL, a new key", "added b", "changed b");
-    rule("a write returns the handle of its record")
+    rule("a write returns the handle of its entry")
         .did("SET b 5 KEEPTTL, a new key")
         .expect(keyspace.peek(slice("b")), "the handle under which b is found")
         .got(written);
@@ -281,7 +281,7 @@ class KeyspaceSeamsTest extends KeyspaceFixture {
     check.got(journal.take().getFirst());
     check.expect(0, "keys").got(keyspace.size());
     check.expect(0, "deadlines").got(deadlines.size());
-    check.expect(0, "records that eviction knows").got(journal.watched.size());
+    check.expect(0, "entries that eviction knows").got(journal.watched.size());
   }
 
   @Test

@@ -109,7 +109,7 @@ class EvictionsTest {
         .did("CONFIG SET volatile-lru")
         .expect(0L)
         .got(lru.idleSeconds(a));
-    rule("every record has an LRU stamp").holds(() -> check(lru));
+    rule("every entry has an LRU stamp").holds(() -> check(lru));
     rule("LRU does not track frequencies").expect(-1).got(lru.frequency(a));
     rule("volatile-* considers only keys with a TTL").expect(Keyspace.NONE).got(lru.victim());
   }
@@ -145,7 +145,7 @@ class EvictionsTest {
           int victim = limit.evictionOf(cache.keyspace).victim();
           if (victim != Keyspace.NONE) {
             assertThat(cache.keyspace.isRecord(victim))
-                .as("the victim is an existing record, step %d", step)
+                .as("the victim is an existing entry, step %d", step)
                 .isTrue();
             model.remove(cache.key(victim));
             cache.keyspace.remove(victim, Removal.EVICTED);

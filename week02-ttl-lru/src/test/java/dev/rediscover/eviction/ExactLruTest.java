@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SeeHint(3)
 class ExactLruTest {
   private static final String LINKED =
-      "pushFirst sets both links of its record, and unlink updates both neighbors or ends";
+      "pushFirst sets both links of its entry, and unlink updates both neighbors or ends";
   private static final String TOUCHED = "touched (unlink, then pushFirst)";
 
   private final Cache cache = new Cache();
@@ -66,7 +66,7 @@ class ExactLruTest {
         .did("SET a", "SET b", "SET c", "GET a")
         .expect(List.of("a", "c", "b"))
         .got(order());
-    rule("unlinking the tail makes its newer neighbor the oldest record")
+    rule("unlinking the tail makes its newer neighbor the oldest entry")
         .did("SET a", "SET b", "SET c", "GET a", "victim()")
         .expect("b")
         .got(victim());
@@ -132,7 +132,7 @@ class ExactLruTest {
     var left = new ArrayList<>(List.of("c", "b", "a"));
     left.remove(key);
 
-    var check = rule("unlink removes one record and keeps the order of the others");
+    var check = rule("unlink removes one entry and keeps the order of the others");
     check.did("SET a", "SET b", "SET c", "DEL " + key).expect(left).got(order());
     check.holds(() -> lru.checkInvariants());
     check.expect(left.getLast(), "the oldest that is left").got(victim());
@@ -147,7 +147,7 @@ class ExactLruTest {
     set("a");
     get("a");
     delete("a");
-    var check = rule("removing the only record resets both newest and oldest");
+    var check = rule("removing the only entry resets both newest and oldest");
     check.did("SET a", "GET a", "DEL a").expect(null, "no key is left").got(victim());
     check.holds(() -> lru.checkInvariants());
     set("b");
@@ -248,7 +248,7 @@ class ExactLruTest {
     var second = new ExactLru(cache.keyspace, cache.clock);
     cache.plugIn(second);
 
-    rule("pushFirst sets both links, because a record may still have those of an earlier list")
+    rule("pushFirst sets both links, because an entry may still have those of an earlier list")
         .did("SET a", "SET b", "SET c", "GET b", "GET a", "CONFIG SET installs a new list")
         .holds(() -> second.checkInvariants());
   }
@@ -301,7 +301,7 @@ class ExactLruTest {
         .expect(7L)
         .got(lru.idleSeconds(a));
     get("a");
-    rule("touched updates the stamp even if the record is already the head")
+    rule("touched updates the stamp even if the entry is already the head")
         .did("SET a", "GET a", "7 s later", "GET a")
         .expect(0L)
         .got(lru.idleSeconds(a));

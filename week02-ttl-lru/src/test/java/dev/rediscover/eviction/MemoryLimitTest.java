@@ -386,7 +386,7 @@ class MemoryLimitTest {
   private void recount(Cache db) {
     long records = (long) db.keyspace.size() * db.keyspace.recordBytes();
     long buckets = db.keyspace.usedBytes() - records - db.arena.usedBytes();
-    rule("used memory is the sum of the records, the cells and the buckets")
+    rule("used memory is the sum of the entries, the cells and the buckets")
         .expectThat(
             "4 bytes for at most 16 buckets a key, and for 4 at least",
             Long.class,

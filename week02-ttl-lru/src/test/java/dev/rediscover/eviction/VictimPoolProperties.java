@@ -46,7 +46,7 @@ class VictimPoolProperties {
       }
       pool.checkInvariants(handle -> model.stream().anyMatch(known -> known.handle == handle));
       assertThat(pool.size())
-          .as("the pool holds the 16 highest ranks, each record once")
+          .as("the pool holds the 16 highest ranks, each entry once")
           .isEqualTo(model.size());
     }
     model.sort(Comparator.comparingLong(Step::rank).reversed());

@@ -86,11 +86,11 @@ class VictimPoolTest {
     offer(2, 20);
     offer(1, 30);
 
-    rule("a record is in the pool at most once")
+    rule("an entry is in the pool at most once")
         .did("offer a: 10", "offer b: 20", "offer a: 30")
         .expect(2)
         .got(pool.size());
-    rule("offering a record again replaces its rank").expect(1).got(victim());
+    rule("offering an entry again replaces its rank").expect(1).got(victim());
     pool.checkInvariants(ranks::containsKey);
   }
 
@@ -127,7 +127,7 @@ class VictimPoolTest {
     offer(2, 50);
     candidates.remove(1);
 
-    rule("a pooled record that is no longer a candidate is dropped, not evicted")
+    rule("a pooled entry that is no longer a candidate is dropped, not evicted")
         .did("a and b have deadlines", "PERSIST a")
         .expect(2)
         .got(victim());
@@ -218,13 +218,13 @@ class VictimPoolTest {
   @Test
   void victim_withAFullPool_stillDrawsEverySample() {
     for (int handle = 1; handle <= 16; handle++) {
-      rule("offer returns true if the record is now in the pool")
-          .did("offer record " + handle + " to a pool that has room")
+      rule("offer returns true if the entry is now in the pool")
+          .did("offer entry " + handle + " to a pool that has room")
           .expect(true)
           .got(offer(handle, handle));
     }
-    rule("offer replaces a record's entry, even with the lowest rank in a full pool")
-        .did("ranks 1 to 16", "offer record 8 again, with rank 0")
+    rule("offer replaces an entry's rank, even with the lowest rank in a full pool")
+        .did("ranks 1 to 16", "offer entry 8 again, with rank 0")
         .expect(true)
         .got(offer(8, 0));
     int[] drawn = {0};
@@ -247,16 +247,13 @@ class VictimPoolTest {
         check.did("one candidate, of rank " + rank, "victim() with a sample size of " + samples);
         check.expect(SHOWN).got(empty.victim(one, samples, new Random(1), handle -> rank));
         check.expect(1, "entry in the pool").got(empty.size());
-        rule("offer returns true if the record is now in the pool")
-            .did("offer a pooled record again, with the same rank")
+        rule("offer returns true if the entry is now in the pool")
+            .did("offer a pooled entry again, with the same rank")
             .expect(true)
             .got(empty.offer(SHOWN, rank));
         empty.offer(1, Long.MAX_VALUE);
-        rule("a pooled record that is no longer a candidate is dropped, whatever its rank")
-            .did(
-                "record 1 has the rank Long.MAX_VALUE, but only record "
-                    + SHOWN
-                    + " is a candidate")
+        rule("a pooled entry that is no longer a candidate is dropped, whatever its rank")
+            .did("entry 1 has the rank Long.MAX_VALUE, but only entry " + SHOWN + " is a candidate")
             .expect(SHOWN)
             .got(
                 empty.victim(
@@ -286,12 +283,12 @@ class VictimPoolTest {
       var check = rule("the victim has the highest current rank, which can be any long");
       offer(1, base + 2);
       offer(2, base + 1);
-      check.did("record 1 ranks " + (base + 2), "record 2 ranks " + (base + 1));
+      check.did("entry 1 ranks " + (base + 2), "entry 2 ranks " + (base + 1));
       check.expect(1).got(victim());
       ranks.put(1, base);
-      check.did("record 1 drops to " + base).expect(2).got(victim());
+      check.did("entry 1 drops to " + base).expect(2).got(victim());
       ranks.put(2, base + 2);
-      check.did("record 2 rises to " + (base + 2)).expect(2).got(victim());
+      check.did("entry 2 rises to " + (base + 2)).expect(2).got(victim());
     }
   }
 }

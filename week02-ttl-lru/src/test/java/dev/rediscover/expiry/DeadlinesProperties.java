@@ -118,7 +118,7 @@ class DeadlinesProperties {
         .as("once every key has been read, only live keys have deadlines")
         .isEqualTo((int) mortal);
     assertThat(db.keyspace.size())
-        .as("once every key has been read, no expired record remains")
+        .as("once every key has been read, no expired entry remains")
         .isEqualTo(model.size());
   }
 

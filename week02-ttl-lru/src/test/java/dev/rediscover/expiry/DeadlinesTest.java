@@ -65,7 +65,7 @@ class DeadlinesTest {
         .did("SET grape … PX 100", "PEXPIRE grape 200")
         .expect(ManualClock.START + 200)
         .got(db.deadlines.deadlineMillis(handle));
-    rule("setDeadlineMillis appends a record to the list exactly once, when "
+    rule("setDeadlineMillis appends an entry to the list exactly once, when "
             + "has(handle) is still false")
         .expect(1)
         .got(db.deadlines.size());
@@ -85,7 +85,7 @@ class DeadlinesTest {
         var check =
             rule("clear moves the last handle into the gap, sets its position to its new "
                     + "index plus 1, shrinks the list, and then zeroes the vacated element and "
-                    + "the cleared record's position")
+                    + "the cleared entry's position")
                 .did("5 keys with deadlines", "PERSIST one after the other");
         check.did("clear(" + handle + ") with the list " + listed(one.deadlines));
         check.expect(true, "it had a deadline").got(one.deadlines.clear(handle));
@@ -147,11 +147,11 @@ class DeadlinesTest {
         .did("SET grape …", "deadline 0")
         .expect(true)
         .got(db.deadlines.isDead(handle));
-    rule("a record with deadline 0 has a deadline").expect(1).got(db.deadlines.size());
+    rule("an entry with deadline 0 has a deadline").expect(1).got(db.deadlines.size());
 
     var check = rule("a deadline of 0 is replaced and cleared like any other");
     db.deadlines.setDeadlineMillis(handle, 0);
-    check.did("set the deadline 0 twice").expect(1, "records in the list").got(db.deadlines.size());
+    check.did("set the deadline 0 twice").expect(1, "entries in the list").got(db.deadlines.size());
     check.did("clear").expect(true).got(db.deadlines.clear(handle));
   }
 
@@ -189,10 +189,10 @@ class DeadlinesTest {
         .did("SET grape … PX 100", "clock +101 ms", "SET grape new NX")
         .expect(true)
         .got(db.keyspace.set(Slice.of("grape"), Slice.of("new"), SetCondition.IF_ABSENT));
-    rule("clear removes a record's deadline once; a second call for it changes nothing")
+    rule("clear removes an entry's deadline once; a second call for it changes nothing")
         .did("SET grape … PX 100", "clock +101 ms")
-        .did("SET grape new NX, which clears the old record and then the new one")
-        .expect(0, "records with a deadline")
+        .did("SET grape new NX, which clears the old entry and then the new one")
+        .expect(0, "entries with a deadline")
         .got(db.deadlines.size());
   }
 
@@ -323,7 +323,7 @@ class DeadlinesTest {
   void random_noDeadlines_findsNothing() {
     db.set("apple");
 
-    rule("random() returns NONE if no record has a deadline")
+    rule("random() returns NONE if no entry has a deadline")
         .expect(Keyspace.NONE)
         .got(db.deadlines.random(new Random(1)));
   }

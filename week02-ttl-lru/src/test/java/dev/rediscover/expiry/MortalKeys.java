@@ -67,7 +67,7 @@ final class MortalKeys implements KeyspaceListener {
     if (wasSound && !isSound()) {
       lookAt(
           "Deadlines.clear, which SET calls, broke the list: it must change nothing "
-              + "for a record without a deadline, and otherwise swap and pop");
+              + "for an entry without a deadline, and otherwise swap and pop");
     }
     return handle;
   }

@@ -220,7 +220,7 @@ class TimingWheelTest {
         .did("10,000 keys with the same deadline", "sweeps whose budget lasts for 3 checks")
         .expect(10_000)
         .got(removed);
-    rule("the budget is checked every 16 records")
+    rule("the budget is checked every 16 entries")
         .expectThat("at most 100 keys removed by one sweep", Integer.class, n -> n <= 100)
         .got(most);
   }
@@ -236,7 +236,7 @@ class TimingWheelTest {
     var nanos = new FakeNanos(1);
     int removed = wheel.sweep(new Budget(nanos).start(1_000_000));
 
-    rule("cascaded records also count toward the 16 records between budget checks")
+    rule("cascaded entries also count toward the 16 entries between budget checks")
         .did("10,000 keys that expire in 7 s", "clock +4.1 s", "a sweep with time enough")
         .expectThat("at least 100 budget checks", Integer.class, looks -> looks >= 100)
         .got(nanos.looks);
@@ -366,7 +366,7 @@ class TimingWheelTest {
   void sweep_budgetRunsOut_stopsWithinSixteenRecords() {
     db.setMany("k", 100, -1_000);
 
-    rule("the budget is checked every 16 records")
+    rule("the budget is checked every 16 entries")
         .did("100 overdue keys", "a sweep whose budget is spent by the first removal")
         .expectThat("1 to 16 keys removed", Integer.class, n -> n >= 1 && n <= 16)
         .got(wheel.sweep(new Budget(db.removals::size).start(1)));
@@ -400,7 +400,7 @@ class TimingWheelTest {
   void unlink_atAnyPosition_resetsThePreviousLink() {
     int[] handles = {db.set("a", 100), db.set("b", 100), db.set("c", 100), db.set("d", 100)};
     var check =
-        rule("unlink resets the record's previous link to 0").did("a, b, c and d share a slot");
+        rule("unlink resets the entry's previous link to 0").did("a, b, c and d share a slot");
     // In turn: a middle record, the head, the tail and the only record.
     for (int i : new int[] {1, 3, 0, 2}) {
       db.deadlines.clear(handles[i]);
