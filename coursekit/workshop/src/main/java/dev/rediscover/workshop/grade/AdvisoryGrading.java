@@ -24,7 +24,10 @@ record AdvisoryGrading(AdvisoryChecks checks, double partialPercent) {
   /// Partial credit is a share of the checks that the class had. The earlier result of a tightened
   /// or removed one is unknown, so it counts as passed, but only if a required check passes and the
   /// tightened one has not stopped at the exercise's placeholder.
-  ExerciseGrade grade(String id, double points, List<TestResult> results) {
+  ///
+  /// @param hasSolvedGivenStep stands in for a passed check, because such a step has none left
+  ExerciseGrade grade(
+      String id, double points, List<TestResult> results, boolean hasSolvedGivenStep) {
     List<TestResult> required =
         results.stream().filter(result -> !checks.isAdvisory(id, result.test())).toList();
     ExerciseGrade grade = ExerciseGrade.of(id, points, required, partialPercent);
@@ -34,7 +37,7 @@ record AdvisoryGrading(AdvisoryChecks checks, double partialPercent) {
     List<TestResult> tightened =
         results.stream().filter(result -> checks.isTightened(id, result.test())).toList();
     long credited =
-        grade.passed() == 0
+        grade.passed() == 0 && !hasSolvedGivenStep
             ? tightened.stream().filter(result -> result.verdict() == Verdict.PASSED).count()
             : tightened.stream().filter(result -> !isUnstarted(id, result)).count()
                 + checks.removed(id);

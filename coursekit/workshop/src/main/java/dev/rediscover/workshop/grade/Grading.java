@@ -174,7 +174,7 @@ final class Grading {
         Tester tester =
             (version, ids, position) -> {
               Judged judged = judged(version, ids, position, scoring, runner);
-              return scoring.grade(version, explained(judged, version), ids);
+              return scoring.grade(version, explained(judged, version), ids, history);
             };
         outcome =
             new VersionGrading(history, time -> review.lateness().of(submission, module, time))

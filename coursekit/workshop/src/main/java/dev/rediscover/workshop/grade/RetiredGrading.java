@@ -48,7 +48,7 @@ final class RetiredGrading {
       return Optional.empty();
     }
     boolean isStarted = current.state() != ExerciseGrade.State.NOT_STARTED;
-    return Optional.of(scoring.grade(current.exercise(), current.pointsMax(), ran))
+    return Optional.of(scoring.grade(current.exercise(), current.pointsMax(), ran, false))
         .filter(old -> submission.counts(old.points(), current.points(), isStarted));
   }
 

@@ -49,7 +49,7 @@ record Scoring(
   }
 
   /// The grade of these exercises.
-  WeekGrade grade(Sources sources, Judged judged, Set<String> ids) {
+  WeekGrade grade(Sources sources, Judged judged, Set<String> ids, Versions history) {
     Map<String, TestResult> results =
         judged.results().stream().collect(Collectors.toMap(TestResult::test, result -> result));
     boolean isThere = !sources.files().isEmpty() || !sources.problem().isEmpty();
@@ -64,7 +64,7 @@ record Scoring(
       } else {
         List<TestResult> own = counting.stream().map(results::get).toList();
         own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
-        var grade = advisory.grade(id, points(id), own);
+        var grade = advisory.grade(id, points(id), own, history.solvesGivenStep(id, sources));
         List<Listed> old = tests.retired().getOrDefault(id, List.of());
         var better = retired.better(grade, old, results, advisory);
         List<TestResult> judging = better.isEmpty() ? own : RetiredGrading.ran(old, results);

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GitObjects;
 import dev.rediscover.workshop.course.GitObjects.Unreadable;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -80,6 +82,15 @@ final class Versions {
     return other ->
         other.files.equals(files)
             || (!own.isEmpty() && own.equals(code(other.files).comparable(id)));
+  }
+
+  /// Whether a version has its own solution of a step of the exercise that is now given.
+  boolean solvesGivenStep(String id, Sources version) {
+    return Optional.ofNullable(module.pages().get(id))
+            .filter(
+                page -> LessonPage.read(page).steps().stream().anyMatch(LessonPage.Step::isGiven))
+            .isPresent()
+        && code(version.files()).replacesGiven(id);
   }
 
   Map<String, String> reachable(String id, Version version) {

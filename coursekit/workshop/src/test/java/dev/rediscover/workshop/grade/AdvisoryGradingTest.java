@@ -17,6 +17,9 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.workshop.submission.Origin;
+import dev.rediscover.workshop.submission.Submission.Sources;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -24,6 +27,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,12 +68,33 @@ class AdvisoryGradingTest {
               "toy.T#" + TESTS.get(results.size()), Verdict.valueOf(verdict), "1.1", "why", 1));
     }
 
-    ExerciseGrade grade = scoring.grade("1.1", 12, results);
+    ExerciseGrade grade = scoring.grade("1.1", 12, results, false);
 
     assertThat(grade.state()).isEqualTo(state);
     assertThat(grade.points()).isEqualTo(points);
     assertThat(scoring.advice(grade, results).isPresent())
         .isEqualTo(state == ExerciseGrade.State.DONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'' | 0",
+        "fail(answer); | 6",
+        "throw new UnsupportedOperationException(\"exercise 4.2: handle\"); | 0"
+      })
+  void ownSolutionOfAGivenStep_keepsItsPartialCredit(String code, double points) {
+    CourseModule week = Course.at(COURSE).find("week03").orElseThrow();
+    StarterTree tree = StarterTree.of(week);
+    var files = new TreeMap<>(tree.starterTexts());
+    files.replaceAll((_, text) -> text.replaceFirst("private void answered\\(.*", "$0" + code));
+    var sources = new Sources(files, Origin.NONE, List.of());
+    boolean isSolved = new Versions(week, tree, sources, Set.of()).solvesGivenStep("4.2", sources);
+    var scoring = new AdvisoryGrading(new AdvisoryChecks(HISTORY, ClassReleases.of(_ -> "1")), 100);
+    var results = List.of(new TestResult("toy.T#first", Verdict.NOT_DONE, "1.1", "why", 1));
+
+    assertThat(scoring.grade("1.1", 12, results, isSolved).points()).isEqualTo(points);
   }
 
   @Test
