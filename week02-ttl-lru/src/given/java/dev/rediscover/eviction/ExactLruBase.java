@@ -46,26 +46,26 @@ public abstract class ExactLruBase extends AbstractExactLru {
     int seen = 0;
     int before = NONE;
     for (int at = newest; at != NONE; at = older(at)) {
-      check(keyspace.isRecord(at), "record %d is on the list but free", at);
+      check(keyspace.isRecord(at), "entry %d is on the list but free", at);
       int newer = records.get(at, Stamps.NEWER);
       if (newer != before) {
         throw new AssertionError(newerLink(at, before, newer));
       }
       before = at;
       seen++;
-      check(seen <= keyspace.size(), "the list has a cycle, or holds removed records");
+      check(seen <= keyspace.size(), "the list has a cycle, or holds removed entries");
     }
-    check(before == oldest, "the list ends with record %d, oldest is %d", before, oldest);
-    check(seen == keyspace.size(), "%d records of %d are on the list", seen, keyspace.size());
+    check(before == oldest, "the list ends with entry %d, oldest is %d", before, oldest);
+    check(seen == keyspace.size(), "%d entries of %d are on the list", seen, keyspace.size());
   }
 
   /// What is wrong with a record's link to the one used after it.
   private static String newerLink(int at, int before, int newer) {
     String place =
         before == NONE
-            ? String.format(Locale.ROOT, "record %d is the newest", at)
-            : String.format(Locale.ROOT, "record %d is the one used before record %d", at, before);
-    String link = newer == NONE ? "to no record" : "to record " + newer;
+            ? String.format(Locale.ROOT, "entry %d is the newest", at)
+            : String.format(Locale.ROOT, "entry %d is the one used before entry %d", at, before);
+    String link = newer == NONE ? "to no entry" : "to entry " + newer;
     return place + ", but its newer link points " + link;
   }
 

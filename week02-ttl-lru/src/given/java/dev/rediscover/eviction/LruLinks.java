@@ -47,7 +47,7 @@ final class LruLinks {
   private static int checked(int handle) {
     if (handle == Keyspace.NONE) {
       throw new IllegalArgumentException(
-          "NONE is not a record and has no links: check for the end of the list first");
+          "NONE is not an entry and has no links: check for the end of the list first");
     }
     return handle;
   }

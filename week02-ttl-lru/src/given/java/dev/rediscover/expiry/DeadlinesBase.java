@@ -122,7 +122,7 @@ public abstract class DeadlinesBase implements Expiry {
         throw new AssertionError(
             String.format(
                 Locale.ROOT,
-                "record %d is at index %d of the list but has position %d",
+                "entry %d is at index %d of the list but has position %d",
                 handle,
                 index,
                 position));
@@ -130,7 +130,7 @@ public abstract class DeadlinesBase implements Expiry {
     }
     if (list.get(size) != Records.NONE) {
       throw new AssertionError(
-          String.format(Locale.ROOT, "the list holds more than its %d records", size));
+          String.format(Locale.ROOT, "the list holds more than its %d entries", size));
     }
   }
 

@@ -106,7 +106,7 @@ public final class SampledLfu extends AbstractLfu implements RankedEviction {
     pool.checkInvariants(keyspace::isRecord);
     keyspace.forEach(handle -> {
       if (!Stamps.isLfu(records.get(handle, Stamps.STAMP))) {
-        throw new AssertionError(String.format(Locale.ROOT, "record %d has no LFU stamp", handle));
+        throw new AssertionError(String.format(Locale.ROOT, "entry %d has no LFU stamp", handle));
       }
     });
   }

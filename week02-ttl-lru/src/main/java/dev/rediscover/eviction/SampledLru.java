@@ -78,7 +78,7 @@ public final class SampledLru extends AbstractLru implements RankedEviction {
     pool.checkInvariants(keyspace::isRecord);
     keyspace.forEach(handle -> {
       if (!Stamps.isLru(records.get(handle, Stamps.STAMP))) {
-        throw new AssertionError(String.format(Locale.ROOT, "record %d has no LRU stamp", handle));
+        throw new AssertionError(String.format(Locale.ROOT, "entry %d has no LRU stamp", handle));
       }
     });
   }

@@ -68,12 +68,12 @@ final class VictimPool {
       }
       if (!isLive.test(handles[at])) {
         throw new AssertionError(
-            String.format(Locale.ROOT, "record %d is in the pool but was removed", handles[at]));
+            String.format(Locale.ROOT, "entry %d is in the pool but was removed", handles[at]));
       }
       for (int other = 0; other < at; other++) {
         if (handles[other] == handles[at]) {
           throw new AssertionError(
-              String.format(Locale.ROOT, "record %d is in the pool twice", handles[at]));
+              String.format(Locale.ROOT, "entry %d is in the pool twice", handles[at]));
         }
       }
     }

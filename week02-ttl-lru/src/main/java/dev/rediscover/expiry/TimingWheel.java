@@ -156,11 +156,11 @@ public final class TimingWheel implements DeadlineListener, Sweeper {
       }
       int before = ~slot;
       for (int at = first[slot]; at != Records.NONE; at = next.get(at)) {
-        check(previous.get(at) == before, "record %d has the wrong previous link", at);
+        check(previous.get(at) == before, "entry %d has the wrong previous link", at);
         int right = slotOf(tickOf(deadlines.deadlineMillis(at)));
         check(
             right == slot || slot == halfEmptied,
-            "record %d is in slot %d instead of %d",
+            "entry %d is in slot %d instead of %d",
             at,
             slot,
             right);
@@ -168,8 +168,8 @@ public final class TimingWheel implements DeadlineListener, Sweeper {
         check(++seen <= size, "a slot's list has a cycle");
       }
     }
-    check(seen == size, "the slots hold %d records, size() is %d", seen, size);
-    check(size == deadlines.size(), "%d records of %d are in the wheel", size, deadlines.size());
+    check(seen == size, "the slots hold %d entries, size() is %d", seen, size);
+    check(size == deadlines.size(), "%d entries of %d are in the wheel", size, deadlines.size());
   }
 
   private static void check(boolean holds, String message, Object... arguments) {
