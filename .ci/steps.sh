@@ -69,15 +69,15 @@ step grader course
   paths "${course[@]}" coursekit/{workshop,alike,grading.yaml}
   tests coursekit/workshop AdviceBoardTest
 
-step term-and-update journeys
+step last-release journeys
   paths '*'
   clones
-  tests TermTest LastRelease{Update,Grading}Test
+  tests LastRelease{Update,Grading}Test
 
 step first-use journeys
   paths '*'
   clones
-  tests StartHereTest FirstWeekTest acceptance/LauncherTest
+  tests StartHereTest FirstWeekTest
 
 step project project
   paths "${base[@]}" coursekit/lessons/src/main {exercises,solutions,coursekit/retired}/project
@@ -120,9 +120,10 @@ step acceptance acceptance
 
 step instructor-tools grading
   paths '*'
+  clones
   tests {Autograder,Cheating,DebuggingHabits,MachineFailure,Court,GermanGrader,Orphans}Test
   tests {Advisory,Class,ClassPoints,Project,Retired,Week}GradingTest
-  tests {DecompiledReference,Handout,ReferenceSimilarity,DesignLabs,Prove}Test
+  tests {DecompiledReference,Handout,ReferenceSimilarity,DesignLabs,Prove,Term}Test
 
 step project-checks grading
   paths '*'

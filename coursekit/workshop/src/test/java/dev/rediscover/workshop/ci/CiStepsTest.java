@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = ".ci/run needs Linux")
 class CiStepsTest {
   private static final List<String> STEPS_WITH_ALL_INPUTS =
-      List.of("lint", "term-and-update", "first-use", "pages");
+      List.of("lint", "last-release", "first-use", "pages");
 
   @TempDir Path scratch;
 

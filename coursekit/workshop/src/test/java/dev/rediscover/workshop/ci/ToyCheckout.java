@@ -33,7 +33,7 @@ final class ToyCheckout {
           Map.entry("a/workshop/hunt/HuntsTest.java", "coursekit/workshop"),
           Map.entry("a/BookTest.java", "coursekit/workshop"),
           Map.entry("a/GradeTest.java", "coursekit/workshop"),
-          Map.entry("a/TermTest.java", "coursekit/workshop"),
+          Map.entry("a/LastReleaseUpdateTest.java", "coursekit/workshop"),
           Map.entry("a/StartHereTest.java", "acceptance"));
 
   /// The tests that `--all` adds.
