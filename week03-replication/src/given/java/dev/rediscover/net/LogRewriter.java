@@ -52,14 +52,14 @@ final class LogRewriter {
     try {
       rewrite.open();
       writeBase(rewrite);
-      while (!node.ask(rewrite::mayPublish)) {
+      while (!node.ask(() -> rewrite.mayPublish())) {
         if (closing && node.ask(log::refusesWrites)) {
           throw new IOException("the server is shutting down");
         }
         Thread.sleep(PAUSE_MILLIS);
       }
       rewrite.publish();
-      node.inside(rewrite::published);
+      node.inside(() -> rewrite.published());
       rewrite.deleteHistory();
     } catch (IOException | UncheckedIOException e) {
       System.err.println("AOF rewrite failed: " + e.getMessage());

@@ -1,11 +1,5 @@
 package dev.rediscover.persistence;
 
-import dev.rediscover.bytes.Numbers;
-import dev.rediscover.bytes.Slice;
-import dev.rediscover.resp.ProtocolException;
-import dev.rediscover.resp.RespLimits;
-import dev.rediscover.resp.RespReader;
-import dev.rediscover.resp.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,60 +19,18 @@ import java.util.List;
 /// @param base null before the first rewrite
 /// @param history to be deleted
 /// @param increments the oldest first
-public record Manifest(LogPart base, List<LogPart> history, List<LogPart> increments) {
+public record Manifest(LogPart base, List<LogPart> history, List<LogPart> increments)
+    implements ManifestBase {
   /// No files.
   public static final Manifest EMPTY = new Manifest(null, List.of(), List.of());
 
   private static final String TEMPORARY = "temp-";
   private static final String SUFFIX = ".manifest";
-  private static final int LINE_BYTES_MAX = 1024;
-  private static final String WRONG_FORM =
-      "Invalid AOF manifest file format: expected file NAME seq NUMBER type b|h|i";
 
   /// Keeps copies of the lists.
   public Manifest {
     history = List.copyOf(history);
     increments = List.copyOf(increments);
-  }
-
-  /// Whether there is nothing to repeat.
-  public boolean isEmpty() {
-    return base == null && increments.isEmpty();
-  }
-
-  /// What is repeated, in this order.
-  public List<LogPart> parts() {
-    List<LogPart> parts = new ArrayList<>();
-    if (base != null) {
-      parts.add(base);
-    }
-    parts.addAll(increments);
-    return parts;
-  }
-
-  /// The increment after the last one.
-  ///
-  /// @param log the first part of all names, `appendonly.aof`
-  public LogPart nextIncrement(String log) {
-    long last = 0;
-    for (LogPart part : increments) {
-      last = Math.max(last, part.number());
-    }
-    for (LogPart part : history) {
-      last = part.name().contains(".incr.") ? Math.max(last, part.number()) : last;
-    }
-    return new LogPart(log + "." + (last + 1) + ".incr.aof", last + 1, LogPart.Kind.INCREMENT);
-  }
-
-  /// The base after this one.
-  ///
-  /// @param format `rdb` or `aof`
-  public LogPart nextBase(String log, String format) {
-    long last = base == null ? 0 : base.number();
-    for (LogPart part : history) {
-      last = part.name().contains(".base.") ? Math.max(last, part.number()) : last;
-    }
-    return new LogPart(log + "." + (last + 1) + ".base." + format, last + 1, LogPart.Kind.BASE);
   }
 
   /// This with one increment more.
@@ -101,18 +53,6 @@ public record Manifest(LogPart base, List<LogPart> history, List<LogPart> increm
   /// This without history.
   public Manifest withoutHistory() {
     return new Manifest(base, List.of(), increments);
-  }
-
-  /// The text of the file.
-  public String format() {
-    StringBuilder text = new StringBuilder();
-    if (base != null) {
-      text.append(base.line());
-    }
-    // As Redis has it: what was given up last comes first.
-    history.reversed().forEach(part -> text.append(part.line()));
-    increments.forEach(part -> text.append(part.line()));
-    return text.toString();
   }
 
   /// Exercise 3.3: replaces the directory's manifest with this one, atomically and durably. A crash
@@ -144,106 +84,13 @@ public record Manifest(LogPart base, List<LogPart> history, List<LogPart> increm
   /// @throws IOException if it can't be read or says something that it must not
   public static Manifest load(Directory directory, String log) throws IOException {
     String name = log + SUFFIX;
-    if (!directory.exists(name)) {
-      return EMPTY;
-    }
-    try (DataFile file = directory.open(name)) {
-      byte[] bytes = new byte[(int) Math.min(file.size(), 1 << 20)];
-      int length = 0;
-      int read = file.read(0, bytes, 0, bytes.length);
-      while (read > 0) {
-        length += read;
-        read = file.read(length, bytes, length, bytes.length - length);
-      }
-      return parse(name, new String(bytes, 0, length, StandardCharsets.ISO_8859_1));
-    }
+    return directory.exists(name) ? ManifestParser.read(directory, name) : EMPTY;
   }
 
   /// What a manifest says.
   ///
   /// @param name of the file, for the message if it is wrong
   public static Manifest parse(String name, String text) throws IOException {
-    if (text.isEmpty()) {
-      throw new IOException(name + ": Found an empty AOF manifest");
-    }
-    if (!text.endsWith("\n")) {
-      throw new IOException(name + ": the last line has no end");
-    }
-    LogPart base = null;
-    List<LogPart> history = new ArrayList<>();
-    List<LogPart> increments = new ArrayList<>();
-    int number = 0;
-    for (String line : text.split("\n")) {
-      number++;
-      if (line.startsWith("#")) {
-        continue;
-      }
-      String where = name + ", line " + number + ": ";
-      LogPart part = part(line, where);
-      switch (part.kind()) {
-        case BASE -> {
-          if (base != null) {
-            throw new IOException(where + "Found duplicate base file information");
-          }
-          base = part;
-        }
-        case HISTORY -> history.addFirst(part);
-        case INCREMENT -> {
-          if (!increments.isEmpty() && increments.getLast().number() >= part.number()) {
-            throw new IOException(where + "Found a non-monotonic sequence number");
-          }
-          increments.add(part);
-        }
-      }
-    }
-    return new Manifest(base, history, increments);
-  }
-
-  /// The errors are in Redis' words: people search for them.
-  private static LogPart part(String line, String where) throws IOException {
-    if (line.length() > LINE_BYTES_MAX) {
-      throw new IOException(where + "The AOF manifest file contains too long line");
-    }
-    Words words = new Words();
-    boolean split = split(line.strip() + "\n", words);
-    if (!split || words.count() < 6 || words.count() % 2 != 0) {
-      throw new IOException(where + WRONG_FORM);
-    }
-    String name = "";
-    long number = 0;
-    Slice type = new Slice();
-    for (int i = 0; i < words.count(); i += 2) {
-      Slice value = words.word(i + 1);
-      if (words.word(i).equalsIgnoreCase("FILE")) {
-        name = new String(value.toBytes(), StandardCharsets.ISO_8859_1);
-      } else if (words.word(i).equalsIgnoreCase("SEQ")) {
-        number = Numbers.parseLong(value).orElse(0);
-      } else if (words.word(i).equalsIgnoreCase("TYPE")) {
-        type = value;
-      }
-    }
-    if (name.isEmpty() || number < 1 || type.isEmpty()) {
-      throw new IOException(where + WRONG_FORM);
-    }
-    if (name.contains("/") || name.contains("\\") || name.equals("..") || name.equals(".")) {
-      throw new IOException(where + "File can't be a path, just a filename");
-    }
-    LogPart.Kind kind = LogPart.Kind.of((char) type.at(0));
-    if (kind == null) {
-      throw new IOException(where + "Unknown AOF file type");
-    }
-    return new LogPart(name, number, kind);
-  }
-
-  /// Splits a line as a server does with what a person types.
-  private static boolean split(String line, Words words) {
-    byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
-    RespReader reader = new RespReader(RespLimits.DEFAULT);
-    reader.feed(bytes, 0, bytes.length);
-    try {
-      return bytes[0] != '*' && reader.next(words);
-    } catch (ProtocolException e) {
-      return false;
-    }
+    return ManifestParser.parse(name, text);
   }
 }

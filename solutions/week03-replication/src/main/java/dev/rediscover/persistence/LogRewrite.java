@@ -20,29 +20,7 @@ import java.io.IOException;
 /// step 4: without its base it would say nothing.
 ///
 /// Thread: one step after another, in the threads that they name.
-public final class LogRewrite {
-  private static final String TEMPORARY = "temp-rewrite.";
-
-  private enum State {
-    NEW,
-    OPENED,
-    BEGUN,
-    PUBLISHED,
-    ENDED
-  }
-
-  private final LogFolder folder;
-
-  /// Null if the node keeps none yet.
-  private final AppendLog log;
-
-  private final boolean beginsLog;
-  private final LogPart base;
-  private State state = State.NEW;
-  private LogPart first;
-  private LogFile increment;
-  private DataFile snapshot;
-
+public final class LogRewrite extends LogRewriteBase {
   /// @param format of the base's file: `rdb` or `aof`
   public LogRewrite(LogFolder folder, AppendLog log, String format) {
     this(folder, log, false, format);
@@ -63,40 +41,6 @@ public final class LogRewrite {
     this.base = folder.manifest().nextBase(folder.log(), format);
   }
 
-  /// Disk: step 1.
-  public void open() throws IOException {
-    go(State.NEW, State.OPENED);
-    folder.forgetAhead();
-    first = folder.manifest().nextIncrement(folder.log());
-    snapshot = folder.directory().create(temporary());
-    if (log != null) {
-      increment = folder.openNew();
-    } else if (beginsLog) {
-      increment = folder.openAhead();
-    }
-  }
-
-  /// The increment that follows the base, or null if the node keeps no log.
-  public LogFile increment() {
-    return increment;
-  }
-
-  /// Engine: step 2, in the turn in which the snapshot begins.
-  ///
-  /// @return where the snapshot is to be written to; not to be closed
-  public DataFile begin() {
-    go(State.OPENED, State.BEGUN);
-    if (log != null) {
-      log.switchTo(increment);
-    }
-    return snapshot;
-  }
-
-  /// Engine: whether step 4 may come: the old increment has got all its entries.
-  public boolean mayPublish() {
-    return state == State.BEGUN && (log == null || !log.isSwitching());
-  }
-
   /// Exercise 3.3: step 4, on the disk thread. Closes the finished [#snapshot] file and makes it
   /// the [#base] in the stored manifest. The manifest must never list a file whose content or name
   /// is not durable.
@@ -109,13 +53,6 @@ public final class LogRewrite {
     folder.directory().sync();
     folder.store(folder.manifest().rebased(base, first));
     // exercise 3.3 end
-  }
-
-  /// Engine: when step 4 is done.
-  public void published() {
-    if (log != null) {
-      log.rewritten();
-    }
   }
 
   /// Disk: step 5.
@@ -138,31 +75,11 @@ public final class LogRewrite {
     // exercise 3.3 end
   }
 
-  /// Disk: gives up after a step that failed. The log goes on with one increment more; one that was to
-  /// begin has not, and nobody may write to it any more.
-  public void abandon() {
-    state = State.ENDED;
-    try {
-      if (snapshot != null) {
-        snapshot.close();
-        if (folder.directory().exists(temporary())) {
-          folder.directory().delete(temporary());
-        }
-      }
-      folder.forgetAhead();
-    } catch (IOException e) {
-      // It is in nobody's way: the next rewrite tries that again, or begins with making it empty.
-    }
-  }
-
   private String temporary() {
-    return TEMPORARY + base.name();
+    return temporaryFileName();
   }
 
   private void go(State from, State to) {
-    if (state != from) {
-      throw new IllegalStateException("a step out of order: " + from + " is due, it is " + state);
-    }
-    state = to;
+    changeState(from, to);
   }
 }

@@ -31,7 +31,7 @@ class PublicApiTest {
   }
 
   /// A member or a supertype may move to a superclass, where the compiler and the JVM still find
-  /// it.
+  /// it. An instance method may also move to an interface.
   private static boolean isOffered(String line, Set<String> current) {
     if (current.contains(line)) {
       return true;
@@ -43,8 +43,8 @@ class PublicApiTest {
         && current.stream()
             .filter(fact -> fact.startsWith(is))
             .map(fact -> fact.substring(is.length()))
-            .anyMatch(parent ->
-                current.contains(parent + " class") && isOffered(parent + member, current));
+            .filter(parent -> current.contains(parent + " class") || !member.contains(" static "))
+            .anyMatch(parent -> isOffered(parent + member, current));
   }
 
   private static String type(String line) {
@@ -98,5 +98,11 @@ class PublicApiTest {
     Set<String> current =
         Set.of("A class", "A is B", "B class", "B f()V", "B static N:I", "B <init>()V", "C g()V");
     assertThat(breaks(released, current)).containsExactly("A <init>()V", "A g()V");
+  }
+
+  @Test
+  void methodsThatMoveToAnInterface_areBreaksOnlyIfStatic() {
+    Set<String> current = Set.of("A is B", "B interface", "B f()V", "B static g()V");
+    assertThat(breaks(Set.of("A f()V", "A static g()V"), current)).containsExactly("A static g()V");
   }
 }
