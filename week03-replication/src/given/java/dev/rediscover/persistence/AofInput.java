@@ -18,6 +18,7 @@ final class AofInput {
   private final String name;
   private final DataFile file;
   private final long size;
+  private final CommandFraming framing = new CommandFraming(this);
 
   private byte[] buffer;
   private long bufferOffset;
@@ -55,6 +56,13 @@ final class AofInput {
   private DamagedLogException unexpected(char expected) {
     boolean lineEnd = expected == '\r' || expected == '\n';
     return malformed(lineEnd ? "expected the end of a line" : "expected '" + expected + "'");
+  }
+
+  /// The length of the RESP command that starts at index 0, or 0 if the file ends first.
+  ///
+  /// @throws DamagedLogException if the bytes are not the start of a command
+  int commandLength() throws IOException {
+    return framing.length();
   }
 
   /// The length of the record up to and including its first `\n`, or 0 if the file ends first.

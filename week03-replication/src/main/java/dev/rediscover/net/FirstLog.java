@@ -37,7 +37,7 @@ public final class FirstLog implements NodeLog, AutoCloseable {
     return true;
   }
 
-  /// Exercise 3.0: appends the bytes of one entry to [#file], unchanged.
+  /// Exercise 3.0: appends the bytes of one command to [#file], unchanged.
   ///
   /// @param resp the command in RESP, as a view of part of a larger array
   @Override

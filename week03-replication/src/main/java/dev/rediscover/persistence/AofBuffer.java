@@ -3,7 +3,7 @@ package dev.rediscover.persistence;
 import dev.rediscover.bytes.Slice;
 import org.jspecify.annotations.NullMarked;
 
-/// Buffers AOF entries, hands them to the disk thread in batches, and tracks how far they have got.
+/// Buffers AOF commands, hands them to the disk thread in batches, and tracks their progress.
 /// Offsets count bytes since the log was opened, across all of its files.
 ///
 /// ```
@@ -24,7 +24,7 @@ final class AofBuffer {
   long written;
   long durable;
 
-  /// The database of the latest SELECT, or -1 if the next entry needs a SELECT in any case.
+  /// The database of the latest SELECT, or -1 if the next command needs a SELECT in any case.
   int selectedDatabase = -1;
 
   /// The offset at which the current file ends, or `Long.MAX_VALUE` if no file switch is in
@@ -35,30 +35,22 @@ final class AofBuffer {
     this.batch = batch;
   }
 
-  /// Exercise 3.1: buffers an entry, after a SELECT unless its database is already selected.
+  /// Exercise 3.1: buffers a command, after a SELECT unless its database is already selected.
+  ///
+  /// @param entry the command in RESP
   void append(int database, Slice entry) {
     throw new UnsupportedOperationException(
-        "exercise 3.1: buffer the entry, after a SELECT if its database differs");
+        "exercise 3.1: buffer the command, after a SELECT if its database differs");
   }
 
-  /// Exercise 3.1: buffers an annotation, a complete comment line that belongs to no database.
-  void annotate(Slice line) {
-    throw new UnsupportedOperationException("exercise 3.1: buffer the line as it is");
-  }
-
-  /// Exercise 3.1: ends the current file after the bytes appended so far. The next entry belongs to
-  /// a new file, which has no selected database.
-  ///
-  /// @throws IllegalStateException if the previous switch is still in progress
-  void switchFile() {
-    throw new UnsupportedOperationException("exercise 3.1: mark the end of the current file");
-  }
-
-  /// Exercise 3.1: moves the pending bytes before [#fileEnd] to the end of the batch, which is then
-  /// in flight even if it is empty.
+  /// Exercise 3.1: moves [#bytesReadyForBatch()] pending bytes to the end of the batch, which is
+  /// then in flight even if it is empty.
   ///
   /// @throws IllegalStateException if a batch is already in flight
   void take() {
+    if (inFlight) {
+      throw new IllegalStateException("a batch is already in flight");
+    }
     throw new UnsupportedOperationException("exercise 3.1: form the next batch");
   }
 
@@ -67,5 +59,28 @@ final class AofBuffer {
   void complete(boolean wasWritten, boolean isDurable) {
     throw new UnsupportedOperationException(
         "exercise 3.1: end the batch, and advance the offsets as far as it got");
+  }
+
+  /// How many pending bytes the next batch takes: all of them, except during a file switch.
+  int bytesReadyForBatch() {
+    return (int) (Math.min(appended, fileEnd) - taken);
+  }
+
+  /// Buffers an annotation, a complete comment line that belongs to no database.
+  void annotate(Slice line) {
+    pending.append(line);
+    appended += line.length();
+  }
+
+  /// Ends the current file after the bytes appended so far. The next command belongs to
+  /// a new file, which has no selected database.
+  ///
+  /// @throws IllegalStateException if the previous switch is still in progress
+  void switchFile() {
+    if (fileEnd != Long.MAX_VALUE) {
+      throw new IllegalStateException("the previous file switch is still in progress");
+    }
+    fileEnd = appended;
+    selectedDatabase = -1;
   }
 }

@@ -3,22 +3,23 @@ package dev.rediscover.persistence;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
-/// Finds the end of one AOF record, which is an entry or an annotation.
+/// Finds the end of one AOF record, which is a command or an annotation.
 ///
 /// ```
-///   entry        *2\r\n$3\r\nDEL\r\n$1\r\nk\r\n
+///   command      *2\r\n$3\r\nDEL\r\n$1\r\nk\r\n
 ///   annotation   #TS:1700000000\r\n
 /// ```
 ///
 /// Thread: any one at a time.
 @NullMarked
 final class AofParser {
+  // The limits of a count or a length, which the given code checks.
   static final int MAX_DIGITS = 10;
   static final int MAX_NUMBER = 1 << 30;
 
   final AofInput input;
 
-  /// The index of the next unread byte, counted from the start of the record.
+  /// The index just past the record, and so its length.
   int position;
 
   AofParser(AofInput input) {

@@ -27,7 +27,19 @@ final class BatchWriter {
   /// @param size the end of the last complete batch; a failure may have left bytes after it
   /// @throws IOException the first error, even if the cleanup after it fails too
   static void append(DataFile file, long size, byte[] bytes, int length) throws IOException {
+    if (file.size() > size) {
+      file.truncate(size);
+    }
     throw new UnsupportedOperationException(
         "exercise 3.1: append the entire batch, or leave none of it in the file");
+  }
+
+  /// Truncates the file to `size` after a failed write. If that fails too, the next append does it.
+  static void undoPartialBatch(DataFile file, long size, IOException writeError) {
+    try {
+      file.truncate(size);
+    } catch (IOException cleanup) {
+      writeError.addSuppressed(cleanup);
+    }
   }
 }

@@ -43,4 +43,21 @@ final class CrashRecovery {
     throw new UnsupportedOperationException(
         "exercise 3.2: scan the file, and tell a torn write from corruption");
   }
+
+  /// Like [#scan()], but it also returns the reason for a malformed record or a checksum mismatch,
+  /// and moves [#validEnd] back before the damaged bytes.
+  ///
+  /// @throws DamagedLogException if the AOF has no checksums to show where its unsynced tail
+  ///     begins, and the malformed bytes are not just the zeros that a power loss leaves
+  @Nullable String scanToFirstDefect() throws IOException {
+    try {
+      return scan();
+    } catch (DamagedLogException e) {
+      validEnd = Math.min(validEnd, e.offset());
+      if (!integrity.usesChecksums() && !integrity.isZeroFrom(validEnd)) {
+        throw integrity.corruption(validEnd, e.what());
+      }
+      return e.what();
+    }
+  }
 }

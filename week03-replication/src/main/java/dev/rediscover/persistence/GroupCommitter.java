@@ -17,7 +17,7 @@ final class GroupCommitter {
 
   final AofBuffer buffer;
 
-  /// The `appendfsync` setting, which can change between any two calls.
+  /// The `appendfsync` setting, which can change at any time. Read it with [#activePolicy()].
   FsyncPolicy policy;
 
   /// Set during a rewrite if Redis' `no-appendfsync-on-rewrite` is on.
@@ -40,24 +40,18 @@ final class GroupCommitter {
     this.policy = policy;
   }
 
-  /// Exercise 3.1: completes the batch in flight and records its error, if any. An error in a batch
-  /// that is written but not durable is a failed fsync.
-  void finish(long nowMillis, boolean written, boolean durable, @Nullable IOException error) {
+  /// Exercise 3.1: the offset up to which the policy allows writes to be acknowledged.
+  long acknowledged() {
     throw new UnsupportedOperationException(
-        "exercise 3.1: complete the batch, and record whether and how it failed");
+        "exercise 3.1: return the offset up to which replies may be sent");
   }
 
-  /// Exercise 3.1: whether the server must reject write commands, because the latest batch failed
-  /// or because no rewrite has repaired a failed fsync yet.
-  boolean rejectsWrites() {
+  /// Exercise 3.1: removes and sends every reply whose offset is at most `upTo`, oldest first.
+  ///
+  /// @param held the waiting replies, whose offsets never decrease from head to tail
+  static <R> void release(Queue<HeldReply<R>> held, long upTo, Consumer<R> send) {
     throw new UnsupportedOperationException(
-        "exercise 3.1: decide whether write commands are rejected");
-  }
-
-  /// Exercise 3.1: whether the server must exit, which it does under [FsyncPolicy#ALWAYS] whenever
-  /// it would reject writes.
-  boolean mustStop() {
-    throw new UnsupportedOperationException("exercise 3.1: decide whether the server must exit");
+        "exercise 3.1: send every reply whose offset is acknowledged, in order");
   }
 
   /// Exercise 3.1: takes a batch from the buffer, whatever the policy says. No batch is in flight.
@@ -74,21 +68,48 @@ final class GroupCommitter {
   /// @param atLeast what the caller needs for its own purposes, such as closing a file
   /// @return what the disk thread must do with the batch, or [Flush#NONE] if none was started
   Flush poll(long nowMillis, Flush atLeast) {
+    if (buffer.inFlight || isPausedAfterFailure(nowMillis)) {
+      return Flush.NONE;
+    }
+    if (atLeast == Flush.WRITE_AND_FSYNC) {
+      return start(nowMillis, true);
+    }
     throw new UnsupportedOperationException(
         "exercise 3.1: start the next batch if one is due, and apply the fsync policy");
   }
 
-  /// Exercise 3.1: the offset up to which the policy allows writes to be acknowledged.
-  long acknowledged() {
+  /// Exercise 3.1: completes the batch in flight and records its error, if any. An error in a batch
+  /// that is written but not durable is a failed fsync.
+  void finish(long nowMillis, boolean written, boolean durable, @Nullable IOException error) {
     throw new UnsupportedOperationException(
-        "exercise 3.1: return the offset up to which replies may be sent");
+        "exercise 3.1: complete the batch, and record whether and how it failed");
   }
 
-  /// Exercise 3.1: removes and sends every reply whose offset is at most `upTo`, oldest first.
-  ///
-  /// @param held the waiting replies, whose offsets never decrease from head to tail
-  static <R> void release(Queue<HeldReply<R>> held, long upTo, Consumer<R> send) {
-    throw new UnsupportedOperationException(
-        "exercise 3.1: send every reply whose offset is acknowledged, in order");
+  /// The policy that applies now, which is [FsyncPolicy#NO] while fsync is suspended.
+  FsyncPolicy activePolicy() {
+    return fsyncSuspended ? FsyncPolicy.NO : policy;
+  }
+
+  /// Whether a batch is needed even if no fsync is due.
+  boolean hasWriteToDo(Flush atLeast) {
+    // Only a successful batch clears a failure, so retry even if there is nothing to write.
+    return atLeast == Flush.WRITE || buffer.written < buffer.appended || failure != null;
+  }
+
+  /// Whether a failure forbids the next batch, for good or until the retry is due.
+  boolean isPausedAfterFailure(long nowMillis) {
+    return mustStop() || (failure != null && nowMillis - failureMillis < RETRY_DELAY_MILLIS);
+  }
+
+  /// Whether the server must reject write commands, because the latest batch failed
+  /// or because no rewrite has repaired a failed fsync yet.
+  boolean rejectsWrites() {
+    return failure != null || failedFsyncOffset >= 0;
+  }
+
+  /// Whether the server must exit, which it does under [FsyncPolicy#ALWAYS] whenever
+  /// it would reject writes.
+  boolean mustStop() {
+    return policy == FsyncPolicy.ALWAYS && rejectsWrites();
   }
 }

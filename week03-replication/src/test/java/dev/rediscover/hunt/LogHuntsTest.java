@@ -18,7 +18,7 @@ class LogHuntsTest {
   void cut_findsTheMistake() {
     Hunt.of("3.32", LogHunts.class, "cut")
         .lookAgainAt(
-            "an entry is complete only when its last byte is present, and a file can end"
+            "a command is complete only when its last byte is present, and a file can end"
                 + " at any byte")
         .judge();
   }
@@ -28,7 +28,7 @@ class LogHuntsTest {
   void future_findsTheMistake() {
     Hunt.of("3.33", LogHunts.class, "future")
         .lookAgainAt(
-            "a snapshot holds the records that existed when it began, but a new record"
+            "a snapshot holds the entries that existed when it began, but a new entry"
                 + " can reuse a handle that was free then")
         .judge();
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(20)
 @Exercise("3.3")
 @Step(2)
-@SeeHint(5)
+@SeeHint(4)
 class DurableNodeTest {
   private final AtomicReference<Throwable> bug = new AtomicReference<>();
 

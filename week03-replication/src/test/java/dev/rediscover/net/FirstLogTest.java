@@ -47,7 +47,7 @@ class FirstLogTest {
     log.append(0, Slice.of(ENTRY));
     log.append(0, Slice.of(ENTRY));
 
-    rule("each entry is at the end of the file by the time append() returns")
+    rule("each command is at the end of the file by the time append() returns")
         .did("append SET k v", "append SET k v")
         .expect(ENTRY + ENTRY)
         .got(Files.readString(path));
@@ -87,7 +87,7 @@ class FirstLogTest {
     open(path).append(0, Slice.of(ENTRY));
     open(path).append(0, Slice.of(ENTRY));
 
-    rule("after a restart, new entries are appended to the existing file")
+    rule("after a restart, new commands are appended to the existing file")
         .did("append SET k v", "a new FirstLog on the same file", "append SET k v")
         .expect(ENTRY + ENTRY)
         .got(Files.readString(path));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(20)
 @Exercise("3.2")
 @Step(3)
-@SeeHint(5)
+@SeeHint(4)
 class RepeatedLogTest {
   @TempDir Path folder;
 

@@ -15,10 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Entries move through the buffer once and in order, and the four offsets follow them.
+/// Commands move through the buffer once and in order, and the four offsets follow them.
 @Exercise("3.1")
 @SmallTests
-@Step(3)
+@Step(2)
 class AofBufferTest {
   private final AofBuffer buffer = new AofBuffer(new LogBuffer());
   private final List<String> history = new ArrayList<>();
@@ -60,7 +60,7 @@ class AofBufferTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(2)
   void append_selectsWhenTheDatabaseChanges() {
     set(0, "a");
     set(0, "b");
@@ -68,7 +68,7 @@ class AofBufferTest {
     set(0, "d");
     take();
     expectBatch(
-        "a SELECT precedes an entry exactly when its database is not the selected one",
+        "a SELECT precedes a command exactly when its database is not the selected one",
         "SELECT 0",
         "SET a 1",
         "SET b 1",
@@ -81,7 +81,7 @@ class AofBufferTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(2)
   void annotate_addsOnlyItsBytes() {
     for (String key : List.of("a", "b")) {
       history.add("the annotation #x");
@@ -103,9 +103,9 @@ class AofBufferTest {
     set(0, "c");
     expectBatch("a batch does not change while it is in flight", "SELECT 0", "SET a 1");
     complete(true, true);
-    expectOffsets("a batch ends at taken, before the entries that came later", 104, 50, 50, 50);
+    expectOffsets("a batch ends at taken, before the commands that came later", 104, 50, 50, 50);
     take();
-    expectBatch("the next batch holds exactly the later entries", "SET b 1", "SET c 1");
+    expectBatch("the next batch holds exactly the later commands", "SET b 1", "SET c 1");
     complete(true, true);
     expectOffsets("one fsync makes the whole batch durable", 104, 104, 104, 104);
   }
@@ -139,7 +139,7 @@ class AofBufferTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(3)
   void take_allowsOneBatchInFlight() {
     take();
     check("an empty batch is in flight too").expect(true, "inFlight").got(buffer.inFlight);

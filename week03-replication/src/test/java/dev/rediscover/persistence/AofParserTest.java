@@ -15,9 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// A record is complete, torn or malformed.
-@Exercise(value = "3.2", points = 3)
+@Exercise("3.2")
 @SmallTests
 @Step(1)
+@SeeHint(1)
 class AofParserTest {
   private static final String SET = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n";
   private static final String ANNOTATION = "#TS:1700000000\r\n";
@@ -50,7 +51,6 @@ class AofParserTest {
   }
 
   @Test
-  @SeeHint(1)
   void completeRecords_areParsedOneAtATime() throws IOException {
     expect("an empty file has no record", "", "END");
     expect(
@@ -63,7 +63,6 @@ class AofParserTest {
   }
 
   @Test
-  @SeeHint(1)
   void truncatedAtEveryByte_isTorn() throws IOException {
     for (String record : List.of(SET, ANNOTATION, "*2\r\n$10\r\n0123456789\r\n$0\r\n\r\n")) {
       for (int length = 1; length < record.length(); length++) {
@@ -73,7 +72,6 @@ class AofParserTest {
   }
 
   @Test
-  @SeeHint(2)
   void arguments_areBinary_andMayBeEmpty() throws IOException {
     expect(
         "only its length delimits an argument, which may be empty or contain any byte",
@@ -88,7 +86,6 @@ class AofParserTest {
   }
 
   @Test
-  @SeeHint(1)
   void wrongFramingByte_isMalformed() throws IOException {
     for (int i = 0; i < SET.length(); i++) {
       if (!Character.isLetter(SET.charAt(i))) {
@@ -106,7 +103,6 @@ class AofParserTest {
   }
 
   @Test
-  @SeeHint(2)
   void invalidNumber_isMalformed() throws IOException {
     String rule = "a number has 1 to MAX_DIGITS digits, no sign, and is at most MAX_NUMBER";
     for (String number : List.of("", "-1", "+1", ":", "1073741825", "4294967297", "00000000001")) {
@@ -114,12 +110,11 @@ class AofParserTest {
       expect(rule, "*1\r\n$" + number + "\r\na\r\n", "malformed at 0");
     }
     expect(rule, "*1\r\n$\r\n\r\n", "malformed at 0");
-    expect("an entry has at least one argument", "*0\r\n" + SET, "malformed at 0");
+    expect("a command has at least one argument", "*0\r\n" + SET, "malformed at 0");
     expect("leading zeros are allowed", "*1\r\n$0000000001\r\na\r\n", "ENTRY of 20", "END");
   }
 
   @Test
-  @SeeHint(2)
   void declaredSizeBeyondTheFile_isTorn() throws IOException {
     String rule = "a valid number that exceeds the rest of the file means a torn record";
     expect(rule, "*1\r\n$1073741824\r\nab", "TORN");
@@ -127,20 +122,18 @@ class AofParserTest {
   }
 
   @Test
-  @SeeHint(2)
   void fileAbove2GiB_isParsed() throws IOException {
     rule("available() is a 64-bit number")
-        .did("the first entry of an AOF of 3 GB")
+        .did("the first command of an AOF of 3 GB")
         .expect("ENTRY of 27")
         .got(parse(SET, 3_000_000_000L).getFirst());
   }
 
   @LargeTest
   @Test
-  @SeeHint(2)
   void entryLargerThanTheBuffer_isParsed() throws IOException {
     String file = SET + "*1\r\n$700000\r\n" + "v".repeat(700_000) + "\r\n" + SET;
-    rule("an entry may be larger than the input's buffer")
+    rule("a command may be larger than the input's buffer")
         .did("SET k v", "an argument of 700,000 bytes", "SET k v")
         .expect(List.of("ENTRY of 27", "ENTRY of 700015", "ENTRY of 27", "END"))
         .got(parse(file, file.length()));

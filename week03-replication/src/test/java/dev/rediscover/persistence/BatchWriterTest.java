@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A batch reaches the file entirely or not at all, and the flags say how far it got.
-@Exercise(value = "3.1", points = 4)
+@Exercise("3.1")
 @SmallTests
 class BatchWriterTest {
   /// Ends a write loop that never advances, so that the failure shows what it wrote.
@@ -29,8 +29,8 @@ class BatchWriterTest {
   private final SimulatedDisk disk = new SimulatedDisk();
   private DataFile file;
 
-  /// Bypasses `append`, which belongs to the next step.
-  private record DirectOutput(DataFile file) implements AofOutput {
+  /// Bypasses `append`, which belongs to a later step.
+  record DirectOutput(DataFile file) implements AofOutput {
     @Override
     public void write(byte[] bytes, int length) throws IOException {
       ChunkWriter.writeAll(file, bytes, length);
@@ -84,8 +84,8 @@ class BatchWriterTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(2)
+  @Step(5)
+  @SeeHint(9)
   void append_healthyDisk_onlyWrites() throws IOException {
     List<DiskCall> calls = new ArrayList<>();
     disk.faults((call, _) -> {
@@ -107,8 +107,8 @@ class BatchWriterTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(2)
+  @Step(5)
+  @SeeHint(9)
   void append_shortWrites_areContinued() {
     var large = new LargeFile("");
     large.limit = FULL_AT;
@@ -121,8 +121,8 @@ class BatchWriterTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(2)
+  @Step(5)
+  @SeeHint(9)
   void append_diskFillsUp_truncatesAndThrows() {
     var large = new LargeFile("first");
     large.limit = 7;
@@ -140,8 +140,8 @@ class BatchWriterTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(2)
+  @Step(5)
+  @SeeHint(9)
   void append_cleanupFailsToo_throwsTheFirstError() {
     disk.room(3);
     String writeError = append(file, 0, "first");
@@ -155,8 +155,8 @@ class BatchWriterTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(2)
+  @Step(5)
+  @SeeHint(9)
   void append_leftoverBytes_areRemovedFirst() {
     for (String batch : List.of("second", "")) {
       var large = new LargeFile("first?");
@@ -171,8 +171,8 @@ class BatchWriterTest {
   }
 
   @Test
-  @Step(2)
-  @SeeHint(2)
+  @Step(5)
+  @SeeHint(9)
   void append_leftoverCannotBeRemoved_writesNothing() throws IOException {
     append(file, 0, "first?");
     disk.faults((call, _) -> call == DiskCall.TRUNCATE ? DiskFault.ERROR : DiskFault.NONE);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Exercise("3.2")
 @SmallTests
 @Step(3)
-@SeeHint(5)
+@SeeHint(4)
 class CommandBaseTest {
   private static SimulatedDisk written() throws IOException {
     Databases databases = new Databases(Databases.COUNT, _ -> Keyspace.standalone());

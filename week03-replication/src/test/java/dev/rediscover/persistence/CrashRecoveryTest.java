@@ -95,16 +95,16 @@ class CrashRecoveryTest {
 
   @Test
   @Step(2)
-  @SeeHint(4)
+  @SeeHint(3)
   void intactFile_isKeptEntirely() throws IOException {
     for (String file : List.of("", SET, ANNOTATION + SET + ANNOTATION, checksummed(SET) + SET)) {
-      expectScanned("complete entries and annotations are valid", file, "", null);
+      expectScanned("complete commands and annotations are valid", file, "", null);
     }
   }
 
   @Test
   @Step(2)
-  @SeeHint(4)
+  @SeeHint(3)
   void tornRecord_isDropped() throws IOException {
     for (String valid : List.of("", SET, checksummed(SET), checksummed(SET) + SET)) {
       for (String torn : List.of("*", SET.substring(0, 26), "#SUM:01")) {
@@ -115,18 +115,18 @@ class CrashRecoveryTest {
 
   @Test
   @Step(2)
-  @SeeHint(3)
+  @SeeHint(2)
   void completeTransaction_isKept() throws IOException {
     String rule = "EXEC adds its whole transaction to the valid prefix";
     expectScanned(rule, MULTI + SET + EXEC, "", null);
     expectScanned(
         rule, MULTI + EXEC + checksummed(MULTI + ANNOTATION + SET + EXEC) + SET, "", null);
-    expectScanned("an EXEC without a MULTI is an ordinary entry", EXEC + SET, "", null);
+    expectScanned("an EXEC without a MULTI is an ordinary command", EXEC + SET, "", null);
   }
 
   @Test
   @Step(2)
-  @SeeHint(3)
+  @SeeHint(2)
   void unfinishedTransaction_isDropped() throws IOException {
     for (String valid : List.of("", SET, MULTI + SET + EXEC, checksummed(SET))) {
       for (String rest : List.of(MULTI, MULTI + SET, MULTI + SET + ANNOTATION)) {
@@ -146,7 +146,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(2)
-  @SeeHint(4)
+  @SeeHint(3)
   void scan_startsAtAnyOffset() throws IOException {
     for (String valid : List.of("", SET)) {
       rule("validEnd is a 64-bit file offset that starts at the first record")
@@ -158,7 +158,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(2)
-  @SeeHint(4)
+  @SeeHint(3)
   void scan_malformedRecord_throwsAndKeepsItsProgress() throws IOException {
     for (String rest : List.of("x", MULTI + SET + "x" + EXEC)) {
       expectScanned(
@@ -171,7 +171,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(2)
-  @SeeHint(4)
+  @SeeHint(3)
   void scan_verifiesEveryChecksum() throws IOException {
     String rule = "an annotation is verified before it counts, even inside a transaction";
     String line = checksummed(SET).substring(SET.length());
@@ -182,7 +182,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void recover_intactFileOrTornWrite_returnsTheResultOfTheScan() throws IOException {
     String rule = "without corruption, recover returns the result of the scan";
     for (String valid : List.of("", SET, checksummed(SET), checksummed(SET) + SET)) {
@@ -195,7 +195,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void recover_offsetsHave64Bits() throws IOException {
     rule("the offset of a defect is a 64-bit number")
         .did("from offset " + LargeFile.START + ", the file is " + show(SET + "x"))
@@ -205,7 +205,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void checksumMismatch_isCorruptionFromItsFirstByte() throws IOException {
     String rule = "every checksum is verified, and a mismatch invalidates all bytes that it covers";
     String changed = checksummed(SET + SET).replace('v', 'w');
@@ -216,7 +216,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void defectBeforeAChecksum_isCorruption() throws IOException {
     String rule = "any defect is corruption if a checksum line follows the valid prefix";
     for (String valid : List.of(SET, checksummed(SET))) {
@@ -228,7 +228,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void malformedRecord_withoutChecksums_isCorruption() throws IOException {
     String rule =
         "without checksums, a malformed record is corruption unless only zeros are dropped";
@@ -241,7 +241,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void malformedRecord_afterTheLastChecksum_isDropped() throws IOException {
     String rule = "in an AOF with checksums, a defect after the last one is a torn write";
     expectKept(rule, checksummed(SET) + SET, "x" + SET, reasonFor("x"));
@@ -261,7 +261,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(2)
-  @SeeHint(4)
+  @SeeHint(3)
   void scan_readError_propagates() throws IOException {
     DataFile file = unreadableFile();
     rule("scan catches no exception")
@@ -272,7 +272,7 @@ class CrashRecoveryTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void readError_isNoDefectOfTheFile() throws IOException {
     DataFile file = unreadableFile();
     rule("a read error propagates, because it says nothing about the file's content")

@@ -11,6 +11,7 @@ import static dev.rediscover.persistence.LoggedNode.entry;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
@@ -19,7 +20,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /// Failures, the fsync policies and acknowledgments, with the test in the role of the disk thread.
 @Exercise("3.1")
@@ -30,6 +33,12 @@ class GroupCommitterTest {
   private AofBuffer buffer;
   private GroupCommitter committer;
   private long now = LoggedNode.START_MILLIS;
+  private boolean isLastStep;
+
+  @BeforeEach
+  void readStep(TestInfo test) {
+    isLastStep = test.getTestMethod().orElseThrow().getAnnotation(Step.class).value() == 6;
+  }
 
   private void open(FsyncPolicy policy) {
     open(policy, 0);
@@ -73,7 +82,15 @@ class GroupCommitterTest {
 
   private void succeed(boolean durable) {
     history.add("finish: written true, durable " + durable + ", no error");
-    committer.finish(now, true, durable, null);
+    try {
+      committer.finish(now, true, durable, null);
+    } catch (UnsupportedOperationException e) {
+      if (isLastStep || NotDone.in(e).isEmpty()) {
+        throw e;
+      }
+      // The earlier steps must pass while finish is still a placeholder.
+      buffer.complete(true, durable);
+    }
   }
 
   private void fail(boolean written, boolean durable) {
@@ -123,8 +140,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(4)
-  @SeeHint(5)
+  @Step(6)
+  @SeeHint(10)
   void finish_withoutError_isNoFailure() {
     for (FsyncPolicy policy : FsyncPolicy.values()) {
       open(policy);
@@ -142,8 +159,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(4)
-  @SeeHint(5)
+  @Step(6)
+  @SeeHint(10)
   void failedWrite_rejectsWritesUntilABatchSucceeds() {
     for (FsyncPolicy policy : List.of(EVERYSEC, NO)) {
       open(policy);
@@ -167,8 +184,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(4)
-  @SeeHint(5)
+  @Step(6)
+  @SeeHint(10)
   void failedFsync_isRepairedOnlyByARewrite() {
     for (long offset : new long[] {0, 3_000_000_000L}) {
       open(EVERYSEC, offset);
@@ -187,8 +204,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(4)
-  @SeeHint(5)
+  @Step(6)
+  @SeeHint(10)
   void failedFsync_recordsTheEndOfItsBatch() {
     open(EVERYSEC);
     set();
@@ -209,8 +226,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(4)
-  @SeeHint(5)
+  @Step(6)
+  @SeeHint(10)
   void errorAfterTheFsync_isNoFailedFsync() {
     open(EVERYSEC);
     set();
@@ -224,8 +241,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(4)
-  @SeeHint(5)
+  @Step(6)
+  @SeeHint(10)
   void always_anyFailure_stopsTheServer() {
     for (boolean written : new boolean[] {false, true}) {
       open(ALWAYS);
@@ -239,8 +256,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(6)
+  @Step(6)
+  @SeeHint(7)
   void start_takesABatch_andRecordsOnlyAnFsync() {
     open(NO);
     long first = now;
@@ -260,8 +277,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(6)
+  @Step(4)
+  @SeeHint(8)
   void always_fsyncsEveryBatch_oneAtATime() {
     open(ALWAYS, Integer.MAX_VALUE - 60L);
     set();
@@ -270,13 +287,13 @@ class GroupCommitterTest {
     set();
     expectNoBatch("no batch starts while another is in flight");
     succeed(true);
-    run("the entries that arrived meanwhile share one fsync", WRITE_AND_FSYNC);
+    run("the commands that arrived meanwhile share one fsync", WRITE_AND_FSYNC);
     run("no batch is needed when everything is durable", NONE);
   }
 
   @Test
-  @Step(5)
-  @SeeHint(7)
+  @Step(4)
+  @SeeHint(8)
   void everysec_countsFromTheStartOfTheLastFsync() {
     open(EVERYSEC);
     set();
@@ -285,10 +302,10 @@ class GroupCommitterTest {
     succeed(true);
     elapse(599);
     set();
-    run("within 1000 ms of the last fsync, entries are written at once but not synced", WRITE);
+    run("within 1000 ms of the last fsync, commands are written at once but not synced", WRITE);
     run("no batch is needed until the next fsync is due", NONE);
     elapse(1);
-    run("an fsync is due after 1000 ms, even without a new entry", WRITE_AND_FSYNC);
+    run("an fsync is due after 1000 ms, even without a new command", WRITE_AND_FSYNC);
     elapse(30 * 86_400_000L);
     run("no fsync is due when everything is durable", NONE);
     set();
@@ -298,8 +315,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(7)
+  @Step(4)
+  @SeeHint(8)
   void no_writesWithoutFsync() {
     open(NO, Integer.MAX_VALUE - 10L);
     set();
@@ -311,14 +328,14 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(7)
+  @Step(4)
+  @SeeHint(8)
   void suspendedFsync_isMadeUpAfterwards() {
     for (FsyncPolicy policy : List.of(ALWAYS, EVERYSEC)) {
       open(policy);
       suspendFsync(true);
       set();
-      run("while fsync is suspended, batches are only written", WRITE);
+      run("poll follows activePolicy(), which is NO while fsync is suspended", WRITE);
       run("while fsync is suspended, written bytes need no further batch", NONE);
       suspendFsync(false);
       run("the policy applies again after the suspension", WRITE_AND_FSYNC);
@@ -326,12 +343,12 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(6)
+  @Step(4)
+  @SeeHint(8)
   void atLeast_isALowerBound() {
     for (FsyncPolicy policy : FsyncPolicy.values()) {
       open(policy);
-      poll("atLeast starts a batch even if the log is idle", WRITE, WRITE);
+      poll("a batch starts whenever hasWriteToDo(atLeast), even in an idle log", WRITE, WRITE);
       succeed(false);
       suspendFsync(true);
       poll("atLeast overrides the policy and a suspension", WRITE_AND_FSYNC, WRITE_AND_FSYNC);
@@ -343,8 +360,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(6)
+  @Step(6)
+  @SeeHint(8)
   void failedBatch_isRetriedAfterTheDelay() {
     open(EVERYSEC);
     set();
@@ -361,8 +378,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(5)
-  @SeeHint(6)
+  @Step(6)
+  @SeeHint(8)
   void failure_isRetriedWithNothingToWrite() {
     for (boolean durable : new boolean[] {true, false}) {
       open(NO);
@@ -374,13 +391,13 @@ class GroupCommitterTest {
       run("a failure needs another batch, even an empty one", WRITE);
       run("the retries end when a batch succeeds", NONE);
       set();
-      run("entries are still written, even while a rewrite is needed", WRITE);
+      run("commands are still written, even while a rewrite is needed", WRITE);
     }
   }
 
   @Test
-  @Step(5)
-  @SeeHint(6)
+  @Step(6)
+  @SeeHint(8)
   void always_afterAFailure_startsNoBatch() {
     for (boolean written : new boolean[] {false, true}) {
       open(ALWAYS);
@@ -393,8 +410,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(6)
-  @SeeHint(8)
+  @Step(3)
+  @SeeHint(5)
   void acknowledged_followsThePolicy() {
     for (FsyncPolicy policy : FsyncPolicy.values()) {
       open(policy, LargeFile.START);
@@ -408,7 +425,7 @@ class GroupCommitterTest {
           .expect(LargeFile.START + (policy == ALWAYS ? 0 : 50))
           .got(acknowledged());
       suspendFsync(true);
-      check("a suspension affects only ALWAYS, which then acknowledges written bytes")
+      check("acknowledged follows activePolicy(), which is NO while fsync is suspended")
           .expect(LargeFile.START + 50)
           .got(acknowledged());
     }
@@ -423,8 +440,8 @@ class GroupCommitterTest {
   }
 
   @Test
-  @Step(6)
-  @SeeHint(8)
+  @Step(3)
+  @SeeHint(6)
   void release_sendsEachAcknowledgedReplyOnce_inOrder() {
     Queue<HeldReply<String>> held = new ArrayDeque<>();
     held.add(new HeldReply<>(50, "a"));

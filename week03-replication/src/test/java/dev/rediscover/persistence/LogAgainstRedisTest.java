@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Exercise("3.3")
 @Timeout(30)
 @Step(2)
-@SeeHint(5)
+@SeeHint(4)
 class LogAgainstRedisTest {
   private static final String LOG = "appendonly.aof";
 

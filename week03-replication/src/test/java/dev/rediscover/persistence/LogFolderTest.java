@@ -81,7 +81,7 @@ class LogFolderTest {
     file(SECOND);
 
     rule("a torn write is accepted if all later files are empty")
-        .did("incr 1: SET a 1, then 6 bytes of an entry", "incr 2: empty")
+        .did("incr 1: SET a 1, then 6 bytes of a command", "incr 2: empty")
         .expect(List.of("SET a 1"))
         .got(load(true));
   }
@@ -93,7 +93,7 @@ class LogFolderTest {
     file(SECOND, "SET a 2");
 
     rule("a torn write before a non-empty file leaves a gap, so the server refuses to start")
-        .did("incr 1: SET a 1, then 6 bytes of an entry", "incr 2: SET a 2")
+        .did("incr 1: SET a 1, then 6 bytes of a command", "incr 2: SET a 2")
         .expectThrown(
             DamagedLogException.class,
             FIRST
@@ -176,7 +176,7 @@ class LogFolderTest {
 
     rule("a torn write is truncated at startup, so that the following files load"
             + " after the next restart")
-        .did("appendonly.aof: SET a 1, then 6 bytes of an entry", "start, SET a 2", "restart")
+        .did("appendonly.aof: SET a 1, then 6 bytes of a command", "start, SET a 2", "restart")
         .expect(List.of("SET a 1", "SET a 2"))
         .got(load(true));
   }
@@ -196,7 +196,7 @@ class LogFolderTest {
             words -> seen.add(LoggedNode.text(words)),
             true);
 
-    rule("a base file may be an RDB preamble followed by entries")
+    rule("a base file may be an RDB preamble followed by commands")
         .did("a base file with a 12-byte RDB preamble, then SET a 2")
         .expect(List.of("snapshot b", "SET a 2"))
         .got(seen);

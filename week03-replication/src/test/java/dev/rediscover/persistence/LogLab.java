@@ -60,7 +60,7 @@ final class LogLab {
 
   /// A loop of turns, each with a few entries, as a server has them.
   private static void entries(FileDirectory directory, FsyncPolicy policy) throws IOException {
-    String name = "entries." + policy;
+    String name = "commands." + policy;
     AppendLog log = new AppendLog(new LogFile(name, directory.create(name), 0, 0), policy);
     ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     long entries = 0;
@@ -95,7 +95,7 @@ final class LogLab {
     log.file().close();
     System.out.printf(
         Locale.ROOT,
-        "%s: %.1f million entries/s, %.0f batches/s, CPU per entry: %d ns engine, %d"
+        "%s: %.1f million commands/s, %.0f batches/s, CPU per command: %d ns engine, %d"
             + " ns total; stalls %d%n",
         policy,
         entries / seconds / 1e6,

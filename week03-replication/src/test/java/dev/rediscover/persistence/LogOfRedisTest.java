@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Exercise("3.2")
 @Timeout(30)
 @Step(3)
-@SeeHint(5)
+@SeeHint(4)
 class LogOfRedisTest {
   private static final String LOG = "appendonly.aof";
 

@@ -35,7 +35,7 @@ final class LogPrinter {
   }
 
   private static void print(LogReader reader) throws IOException {
-    System.out.println(" offset  entry");
+    System.out.println(" offset  record");
     LogReader.Found found = reader.next();
     for (int i = 0; i < SHOWN && isWhole(found); i++) {
       String text = found == LogReader.Found.NOTE ? reader.note() : command(reader);

@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /// A counter is written to while its log is made short. Whatever happens, no INCR is lost or doubled.
-@Exercise(value = "3.3", points = 3)
+@Exercise("3.3")
 @SmallTests
 @Step(2)
 @SeeHint(3)
@@ -128,7 +128,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(5)
   void rewrite_done_oldFilesAreGone() throws IOException {
     Counter counter = started();
     counter.rewrite();
@@ -145,7 +145,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(5)
+  @SeeHint(4)
   void rewrite_done_baseIsClosed() throws IOException {
     Counter counter = started();
     counter.rewrite();
@@ -170,7 +170,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(5)
   void killed_beforeAnyCall_nothingIsLostOrDoubled() throws IOException {
     List<Life> lives =
         endsAnywhere((disk, seed) -> {
@@ -314,7 +314,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(5)
   void deleteHistory_deletesEveryFileThatExists() throws IOException {
     for (String existing : List.of("old1 old2 old3", "old1 old3")) {
       SimulatedDisk disk = new SimulatedDisk();
@@ -333,7 +333,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(5)
   void deleteHistory_deleteFails_nextCallFinishes() throws IOException {
     SimulatedDisk disk = new SimulatedDisk();
     LogFolder folder = withHistory(disk, "old1", "old2", "old3");
@@ -352,7 +352,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(5)
+  @SeeHint(4)
   void publish_syncFails_manifestStays() throws IOException {
     for (DiskCall call : List.of(DiskCall.SYNC, DiskCall.SYNC_DIRECTORY)) {
       Counter counter = started();
@@ -374,7 +374,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(5)
+  @SeeHint(4)
   void publish_renameOrStoreFails_throws() throws IOException {
     for (DiskCall call : List.of(DiskCall.RENAME, DiskCall.WRITE)) {
       Counter counter = started();
@@ -401,7 +401,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(5)
   void deleteHistory_finishes_whicheverFilesAreLeft() throws IOException {
     for (String existing : List.of("", "old1", "old2", "old3", "old1 old2", "old2 old3")) {
       SimulatedDisk disk = new SimulatedDisk();
@@ -420,7 +420,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(5)
+  @SeeHint(4)
   void emptySnapshot_isPublished_withOrWithoutOtherFiles() throws IOException {
     for (boolean beginsLog : new boolean[] {true, false}) {
       SimulatedDirectory directory = new SimulatedDirectory(new SimulatedDisk());
@@ -453,7 +453,7 @@ class LogRewriteTest {
   }
 
   @Test
-  @SeeHint(5)
+  @SeeHint(4)
   void publish_replacesALeftoverBaseFile() throws IOException {
     Counter counter = started();
     counter.folder.directory().create(LOG + ".1.base.aof").close();

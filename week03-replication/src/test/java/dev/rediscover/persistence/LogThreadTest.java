@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Engine and disk in two threads, on a real file.
 @Exercise("3.1")
 @Timeout(20)
-@Step(5)
-@SeeHint(6)
+@Step(6)
+@SeeHint(8)
 class LogThreadTest {
   private static final int ENTRIES = 2_000;
 
@@ -31,12 +31,12 @@ class LogThreadTest {
       String name = policy.name();
       AppendLog log = run(name, policy);
 
-      rule("entries appended while the disk thread works reach the file once, in order")
-          .did(ENTRIES + " entries with appendfsync " + policy)
+      rule("commands appended while the disk thread works reach the file once, in order")
+          .did(ENTRIES + " commands with appendfsync " + policy)
           .expect(expected())
           .got(LoggedNode.lines(Files.readAllBytes(folder.resolve(name))));
-      rule("after shutdown every entry is durable")
-          .did(ENTRIES + " entries with appendfsync " + policy, "close")
+      rule("after shutdown every command is durable")
+          .did(ENTRIES + " commands with appendfsync " + policy, "close")
           .expect(log.appended())
           .got(log.durable());
     }
@@ -62,8 +62,12 @@ class LogThreadTest {
           task.run();
         }
       }
-      while (log.written() < log.appended()) {
+      for (int batches = 0; log.written() < log.appended(); batches++) {
         give(log, thread, policy);
+        requireProgress(batches);
+        rule("while bytes are unwritten, poll keeps a batch in flight")
+            .expect(true, "inFlight")
+            .got(log.isUnderWay());
         engine.take().run();
       }
     }
@@ -81,11 +85,19 @@ class LogThreadTest {
       log.done(0);
     }
     DiskWork work = log.finish(0);
-    while (work != null) {
+    for (int batches = 0; work != null; batches++) {
+      requireProgress(batches);
       work.carryOut();
       log.done(0);
       work = log.finish(0);
     }
+  }
+
+  private static void requireProgress(int batches) {
+    rule("each batch takes the pending bytes, and its outcome advances the offsets")
+        .did("no further commands arrive")
+        .expectThat("fewer than 100 more batches", Integer.class, n -> n < 100)
+        .got(batches);
   }
 
   private static List<String> expected() {

@@ -126,7 +126,7 @@ final class LoggedNode {
       works++;
       if (works == WORKS_MAX) {
         rule("once everything is written and durable, the log hands out no more batches")
-            .did("step() again and again, with no new entries")
+            .did("step() again and again, with no new commands")
             .expect("step() returns null")
             .got(works + " batches and still more");
       }

@@ -77,8 +77,7 @@ class ManifestTest {
     int images = 0;
     for (SimulatedDisk image : directory.disk().powerLossImages(PowerLoss.ANY).atMost(10_000)) {
       images++;
-      rule("once store() returns, the manifest's content and its directory entry are"
-              + " both durable")
+      rule("once store() returns, the manifest's content and its name are" + " both durable")
           .did("store()", "power loss, which leaves " + image.list())
           .expect(OLD)
           .got(load(image));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Made-up lives of a node, each ended by a power cut at a made-up moment, and its log repeated.
 @Exercise("3.2")
 @Step(3)
-@SeeHint(5)
+@SeeHint(4)
 class PowerLossTest {
   private static final int LIVES = 5_000;
 

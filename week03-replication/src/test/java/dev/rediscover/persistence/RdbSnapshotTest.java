@@ -129,7 +129,7 @@ class RdbSnapshotTest {
     while (load.step(1)) {
       steps++;
     }
-    rule("step(1) loads one record, and one more step reads the end of the file")
+    rule("step(1) loads one entry, and one more step reads the end of the file")
         .did("step(1) until it returns false")
         .expect(ITS_KEYS.size() + 1)
         .got(steps);

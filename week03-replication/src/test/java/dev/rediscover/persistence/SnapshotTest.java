@@ -19,13 +19,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// A snapshot is what the store held when it began, whatever happens while it is written.
-@Exercise(value = "3.5", points = 4)
+@Exercise("3.5")
 @SmallTests
-@SeeHint(4)
+@SeeHint(1)
 class SnapshotTest {
   private static final String POINT_IN_TIME =
       "a snapshot holds each key as it was when the snapshot began";
-  private static final String ONCE = "each record is written once";
+  private static final String ONCE = "each entry is written once";
 
   private final Databases databases = new Databases(2, _ -> keyspace());
   private final Keyspace keyspace = databases.get(0);
@@ -75,14 +75,14 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(1)
   void step_looksAtNoMoreThanItWasAllowed() {
     fill(100);
     var snapshot = new Snapshot(databases, notebook);
     boolean more = snapshot.step(7);
     rule("step(n) visits n handles and then returns, so that clients can run")
         .did("100 keys", "step(7)")
-        .expect(7, "records written")
+        .expect(7, "entries written")
         .got(notebook.order().size());
     rule("step() returns true exactly when handles remain to be visited")
         .did("100 keys", "step(7)")
@@ -96,7 +96,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(1)
+  @SeeHint(2)
   void overwrittenKey_isWrittenAsItWas() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -113,7 +113,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(1)
+  @SeeHint(2)
   void keyThatTheWalkHasPassed_isNotWrittenAgain() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -135,7 +135,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(1)
+  @SeeHint(2)
   void changedTwice_isWrittenBeforeTheFirstChange() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -151,7 +151,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(1)
+  @SeeHint(2)
   void deletedKey_isInTheSnapshot() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -164,7 +164,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(2)
+  @SeeHint(3)
   void newKey_isNotInTheSnapshot() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -177,7 +177,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(2)
+  @SeeHint(3)
   void newKey_withTheHandleOfADeletedOne_isNotInTheSnapshot() {
     fill(3);
     int handle = keyspace.record(slice("k3"));
@@ -198,7 +198,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(2)
+  @SeeHint(3)
   void newKey_inAGapThatWasThereBefore_isNotInTheSnapshot() {
     fill(3);
     keyspace.delete(slice("k2"));
@@ -219,7 +219,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(1)
+  @SeeHint(2)
   void deadline_isThatOfTheStart() {
     fill(2);
     keyspace.setDeadlineMillis(keyspace.record(slice("k1")), 1000);
@@ -239,7 +239,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(1)
+  @SeeHint(2)
   void renamedKey_isWrittenUnderItsOldName() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -252,7 +252,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(4)
   void flushedStore_isInTheSnapshot() {
     fill(100);
     Map<String, String> before = Notebook.copyOf(0, keyspace);
@@ -261,7 +261,7 @@ class SnapshotTest {
     keyspace.clear();
     fill(5);
     finish(snapshot);
-    rule("clearing() writes every remaining record before the keyspace is flushed")
+    rule("clearing() writes every remaining entry before the keyspace is flushed")
         .did(
             "100 keys",
             "the snapshot begins",
@@ -275,7 +275,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(4)
   void flushedStore_isInTheSnapshot_evenIfTheSinkIsFull() {
     fill(3);
     Map<String, String> before = Notebook.copyOf(0, keyspace);
@@ -284,7 +284,7 @@ class SnapshotTest {
     keyspace.clear();
     notebook.full = false;
     finish(snapshot);
-    rule("clearing() writes the remaining records even if the sink is full")
+    rule("clearing() writes the remaining entries even if the sink is full")
         .did("3 keys", "the snapshot begins", "the sink is full", "FLUSHDB", "the sink drains")
         .expect(before)
         .got(notebook.contents());
@@ -292,7 +292,7 @@ class SnapshotTest {
 
   @LargeTest
   @Test
-  @SeeHint(2)
+  @SeeHint(3)
   void growingTable_losesAndDoublesNothing() {
     fill(500);
     Map<String, String> before = Notebook.copyOf(0, keyspace);
@@ -316,7 +316,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(1)
   void fullSink_letsTheWalkWait_butNotARecordThatChanges() {
     fill(3);
     var snapshot = new Snapshot(databases, notebook);
@@ -331,7 +331,7 @@ class SnapshotTest {
         .expect(true)
         .got(more);
     set("k2", "new");
-    rule("a record that is about to change is written even if the sink is full")
+    rule("an entry that is about to change is written even if the sink is full")
         .did("3 keys", "the sink is full", "SET k2 new")
         .expect(Map.of("k2", "old2"))
         .got(notebook.contents());
@@ -349,9 +349,9 @@ class SnapshotTest {
     int written = notebook.order().size();
     set("k1", "new");
     keyspace.delete(slice("k2"));
-    rule("a closed snapshot writes no more records")
+    rule("a closed snapshot writes no more entries")
         .did("a complete snapshot of 3 keys", "SET k1 new", "DEL k2")
-        .expect(written, "records written")
+        .expect(written, "entries written")
         .got(notebook.order().size());
   }
 
@@ -429,7 +429,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(1)
   void sinkThatFillsDuringAStep_stopsTheWalk() {
     fill(10);
     var snapshot = new Snapshot(databases, notebook);
@@ -437,19 +437,19 @@ class SnapshotTest {
     snapshot.step(10);
 
     rule("step() checks isFull() before each handle")
-        .did("10 keys", "a sink that is full after 3 records", "step(10)")
+        .did("10 keys", "a sink that is full after 3 entries", "step(10)")
         .expect(List.of("k1", "k2", "k3"))
         .got(notebook.order());
     notebook.capacity = Integer.MAX_VALUE;
     finish(snapshot);
     rule("the scan resumes at the handle where it stopped")
-        .did("10 keys", "the sink fills up after 3 records", "the sink drains")
+        .did("10 keys", "the sink fills up after 3 entries", "the sink drains")
         .expect(Notebook.copyOf(0, keyspace))
         .got(notebook.contents());
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(4)
   void flushedStore_withGapsAndChangedKeys_isWrittenOnce() {
     Keyspace other = databases.get(1);
     for (String key : List.of("a", "b", "c", "d", "e")) {
@@ -461,21 +461,21 @@ class SnapshotTest {
     other.clear();
     finish(snapshot);
 
-    rule("clearing() writes each remaining record once, and skips free and finished handles")
+    rule("clearing() writes each remaining entry once, and skips free and finished handles")
         .did("a to e in database 1", "DEL b", "the snapshot begins", "SET d new", "FLUSHDB")
         .expect(List.of("1:a", "1:c", "1:d", "1:e"))
         .got(notebook.order().stream().sorted().toList());
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(1)
   void step_countsFreeHandles_andEndsWithTheLastOne() {
     fill(5);
     keyspace.delete(slice("k2"));
     var scan = new KeyspaceSnapshot(0, keyspace, notebook);
     scan.step(3);
 
-    rule("step(n) visits n handles, whether or not they have a record to write")
+    rule("step(n) visits n handles, whether or not they have an entry to write")
         .did("k1 to k5", "DEL k2", "the snapshot begins", "step(3)")
         .expect(List.of("k1", "k3"))
         .got(notebook.order());
@@ -486,7 +486,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(1)
   void step_countsWrittenHandles_andEndsEvenIfTheSinkIsFull() {
     fill(3);
     var scan = new KeyspaceSnapshot(0, keyspace, notebook);
@@ -510,7 +510,7 @@ class SnapshotTest {
   }
 
   @Test
-  @SeeHint(2)
+  @SeeHint(4)
   void flush_writesNoKeyThatIsNewerThanTheSnapshot() {
     for (String deleted : List.of("k1", "k2", "k3")) {
       fill(3);
@@ -591,7 +591,7 @@ class SnapshotTest {
           rule("step() visits that many handles, or all that remain")
               .did("1,100 keys", "step(1)", "step(" + handles + ")");
       check.expect(handles < 1099, "handles remain").got(scan.step(handles));
-      check.expect(1 + Math.min(handles, 1099), "records").got(sink.order().size());
+      check.expect(1 + Math.min(handles, 1099), "entries").got(sink.order().size());
     }
   }
 }

@@ -12,7 +12,7 @@ class LogPredictionsTest {
     Prediction.of("3.21", LogPredictions.torn())
         .inTheForm("four numbers, such as 0 23 23 50", "(\\d+ ){3}\\d+")
         .lookAgainAt(
-            "the valid prefix ends after a complete entry, but not every complete entry is valid")
+            "the valid prefix ends after a complete command, but not every complete command is valid")
         .is("b6d2987d5e410f6e");
   }
 
@@ -33,7 +33,7 @@ class LogPredictionsTest {
     Prediction.of("3.23", LogPredictions.photograph())
         .inTheForm("each key followed by its value, such as d4 a1", "[a-e]\\d( [a-e]\\d)*")
         .lookAgainAt(
-            "a snapshot writes each original record once: when the scan reaches it, or"
+            "a snapshot writes each original entry once: when the scan reaches it, or"
                 + " just before it changes")
         .is("fc47310cb0c87850");
   }

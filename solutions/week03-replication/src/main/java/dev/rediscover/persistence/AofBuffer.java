@@ -3,7 +3,7 @@ package dev.rediscover.persistence;
 import dev.rediscover.bytes.Slice;
 import org.jspecify.annotations.NullMarked;
 
-/// Buffers AOF entries, hands them to the disk thread in batches, and tracks how far they have got.
+/// Buffers AOF commands, hands them to the disk thread in batches, and tracks their progress.
 /// Offsets count bytes since the log was opened, across all of its files.
 ///
 /// ```
@@ -24,7 +24,7 @@ final class AofBuffer {
   long written;
   long durable;
 
-  /// The database of the latest SELECT, or -1 if the next entry needs a SELECT in any case.
+  /// The database of the latest SELECT, or -1 if the next command needs a SELECT in any case.
   int selectedDatabase = -1;
 
   /// The offset at which the current file ends, or `Long.MAX_VALUE` if no file switch is in
@@ -35,9 +35,11 @@ final class AofBuffer {
     this.batch = batch;
   }
 
-  /// Exercise 3.1: buffers an entry, after a SELECT unless its database is already selected.
+  /// Exercise 3.1: buffers a command, after a SELECT unless its database is already selected.
+  ///
+  /// @param entry the command in RESP
   void append(int database, Slice entry) {
-    // exercise 3.1 begin: buffer the entry, after a SELECT if its database differs
+    // exercise 3.1 begin: buffer the command, after a SELECT if its database differs
     int before = pending.length();
     if (database != selectedDatabase) {
       selectedDatabase = database;
@@ -48,38 +50,16 @@ final class AofBuffer {
     // exercise 3.1 end
   }
 
-  /// Exercise 3.1: buffers an annotation, a complete comment line that belongs to no database.
-  void annotate(Slice line) {
-    // exercise 3.1 begin: buffer the line as it is
-    pending.append(line);
-    appended += line.length();
-    // exercise 3.1 end
-  }
-
-  /// Exercise 3.1: ends the current file after the bytes appended so far. The next entry belongs to
-  /// a new file, which has no selected database.
-  ///
-  /// @throws IllegalStateException if the previous switch is still in progress
-  void switchFile() {
-    // exercise 3.1 begin: mark the end of the current file
-    if (fileEnd != Long.MAX_VALUE) {
-      throw new IllegalStateException("the previous file switch is still in progress");
-    }
-    fileEnd = appended;
-    selectedDatabase = -1;
-    // exercise 3.1 end
-  }
-
-  /// Exercise 3.1: moves the pending bytes before [#fileEnd] to the end of the batch, which is then
-  /// in flight even if it is empty.
+  /// Exercise 3.1: moves [#bytesReadyForBatch()] pending bytes to the end of the batch, which is
+  /// then in flight even if it is empty.
   ///
   /// @throws IllegalStateException if a batch is already in flight
   void take() {
-    // exercise 3.1 begin: form the next batch
     if (inFlight) {
       throw new IllegalStateException("a batch is already in flight");
     }
-    int count = (int) (Math.min(appended, fileEnd) - taken);
+    // exercise 3.1 begin: form the next batch
+    int count = bytesReadyForBatch();
     if (count > 0) {
       pending.moveHead(count, batch);
       taken += count;
@@ -101,5 +81,28 @@ final class AofBuffer {
       durable = taken;
     }
     // exercise 3.1 end
+  }
+
+  /// How many pending bytes the next batch takes: all of them, except during a file switch.
+  int bytesReadyForBatch() {
+    return (int) (Math.min(appended, fileEnd) - taken);
+  }
+
+  /// Buffers an annotation, a complete comment line that belongs to no database.
+  void annotate(Slice line) {
+    pending.append(line);
+    appended += line.length();
+  }
+
+  /// Ends the current file after the bytes appended so far. The next command belongs to
+  /// a new file, which has no selected database.
+  ///
+  /// @throws IllegalStateException if the previous switch is still in progress
+  void switchFile() {
+    if (fileEnd != Long.MAX_VALUE) {
+      throw new IllegalStateException("the previous file switch is still in progress");
+    }
+    fileEnd = appended;
+    selectedDatabase = -1;
   }
 }

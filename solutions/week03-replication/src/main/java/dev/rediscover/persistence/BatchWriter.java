@@ -33,23 +33,28 @@ final class BatchWriter {
   /// @param size the end of the last complete batch; a failure may have left bytes after it
   /// @throws IOException the first error, even if the cleanup after it fails too
   static void append(DataFile file, long size, byte[] bytes, int length) throws IOException {
-    // exercise 3.1 begin: append the entire batch, or leave none of it in the file
     if (file.size() > size) {
       file.truncate(size);
     }
+    // exercise 3.1 begin: append the entire batch, or leave none of it in the file
     try {
       int offset = 0;
       while (offset < length) {
         offset += file.write(bytes, offset, length - offset);
       }
     } catch (IOException e) {
-      try {
-        file.truncate(size);
-      } catch (IOException cleanup) {
-        e.addSuppressed(cleanup);
-      }
+      undoPartialBatch(file, size, e);
       throw e;
     }
     // exercise 3.1 end
+  }
+
+  /// Truncates the file to `size` after a failed write. If that fails too, the next append does it.
+  static void undoPartialBatch(DataFile file, long size, IOException writeError) {
+    try {
+      file.truncate(size);
+    } catch (IOException cleanup) {
+      writeError.addSuppressed(cleanup);
+    }
   }
 }

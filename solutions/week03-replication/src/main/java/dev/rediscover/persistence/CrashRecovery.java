@@ -57,20 +57,28 @@ final class CrashRecovery {
   /// @throws DamagedLogException if the defect is corruption
   @Nullable String recover() throws IOException {
     // exercise 3.2 begin: scan the file, and tell a torn write from corruption
-    String reason;
-    try {
-      reason = scan();
-    } catch (DamagedLogException e) {
-      validEnd = Math.min(validEnd, e.offset());
-      reason = e.what();
-      if (!integrity.usesChecksums() && !integrity.isZeroFrom(validEnd)) {
-        throw integrity.corruption(validEnd, reason);
-      }
-    }
+    String reason = scanToFirstDefect();
     if (reason != null && integrity.hasChecksumFrom(validEnd)) {
       throw integrity.corruption(validEnd, reason);
     }
     return reason;
     // exercise 3.2 end
+  }
+
+  /// Like [#scan()], but it also returns the reason for a malformed record or a checksum mismatch,
+  /// and moves [#validEnd] back before the damaged bytes.
+  ///
+  /// @throws DamagedLogException if the AOF has no checksums to show where its unsynced tail
+  ///     begins, and the malformed bytes are not just the zeros that a power loss leaves
+  @Nullable String scanToFirstDefect() throws IOException {
+    try {
+      return scan();
+    } catch (DamagedLogException e) {
+      validEnd = Math.min(validEnd, e.offset());
+      if (!integrity.usesChecksums() && !integrity.isZeroFrom(validEnd)) {
+        throw integrity.corruption(validEnd, e.what());
+      }
+      return e.what();
+    }
   }
 }

@@ -17,7 +17,7 @@ final class GroupCommitter {
 
   final AofBuffer buffer;
 
-  /// The `appendfsync` setting, which can change between any two calls.
+  /// The `appendfsync` setting, which can change at any time. Read it with [#activePolicy()].
   FsyncPolicy policy;
 
   /// Set during a rewrite if Redis' `no-appendfsync-on-rewrite` is on.
@@ -40,34 +40,21 @@ final class GroupCommitter {
     this.policy = policy;
   }
 
-  /// Exercise 3.1: completes the batch in flight and records its error, if any. An error in a batch
-  /// that is written but not durable is a failed fsync.
-  void finish(long nowMillis, boolean written, boolean durable, @Nullable IOException error) {
-    // exercise 3.1 begin: complete the batch, and record whether and how it failed
-    buffer.complete(written, durable);
-    failure = error;
-    if (error != null) {
-      failureMillis = nowMillis;
-      if (written && !durable) {
-        failedFsyncOffset = buffer.taken;
-      }
+  /// Exercise 3.1: the offset up to which the policy allows writes to be acknowledged.
+  long acknowledged() {
+    // exercise 3.1 begin: return the offset up to which replies may be sent
+    return activePolicy() == FsyncPolicy.ALWAYS ? buffer.durable : buffer.written;
+    // exercise 3.1 end
+  }
+
+  /// Exercise 3.1: removes and sends every reply whose offset is at most `upTo`, oldest first.
+  ///
+  /// @param held the waiting replies, whose offsets never decrease from head to tail
+  static <R> void release(Queue<HeldReply<R>> held, long upTo, Consumer<R> send) {
+    // exercise 3.1 begin: send every reply whose offset is acknowledged, in order
+    while (!held.isEmpty() && held.element().offset() <= upTo) {
+      send.accept(held.remove().reply());
     }
-    // exercise 3.1 end
-  }
-
-  /// Exercise 3.1: whether the server must reject write commands, because the latest batch failed
-  /// or because no rewrite has repaired a failed fsync yet.
-  boolean rejectsWrites() {
-    // exercise 3.1 begin: decide whether write commands are rejected
-    return failure != null || failedFsyncOffset >= 0;
-    // exercise 3.1 end
-  }
-
-  /// Exercise 3.1: whether the server must exit, which it does under [FsyncPolicy#ALWAYS] whenever
-  /// it would reject writes.
-  boolean mustStop() {
-    // exercise 3.1 begin: decide whether the server must exit
-    return policy == FsyncPolicy.ALWAYS && rejectsWrites();
     // exercise 3.1 end
   }
 
@@ -90,15 +77,17 @@ final class GroupCommitter {
   /// @param atLeast what the caller needs for its own purposes, such as closing a file
   /// @return what the disk thread must do with the batch, or [Flush#NONE] if none was started
   Flush poll(long nowMillis, Flush atLeast) {
-    // exercise 3.1 begin: start the next batch if one is due, and apply the fsync policy
-    if (buffer.inFlight || mustStop() || isWaitingToRetry(nowMillis)) {
+    if (buffer.inFlight || isPausedAfterFailure(nowMillis)) {
       return Flush.NONE;
     }
-    if (atLeast == Flush.WRITE_AND_FSYNC || isFsyncDue(nowMillis)) {
+    if (atLeast == Flush.WRITE_AND_FSYNC) {
       return start(nowMillis, true);
     }
-    // Only a successful batch clears a failure, so retry even if there is nothing to write.
-    if (atLeast == Flush.WRITE || buffer.written < buffer.appended || failure != null) {
+    // exercise 3.1 begin: start the next batch if one is due, and apply the fsync policy
+    if (isFsyncDue(nowMillis)) {
+      return start(nowMillis, true);
+    }
+    if (hasWriteToDo(atLeast)) {
       return start(nowMillis, false);
     }
     return Flush.NONE;
@@ -106,15 +95,11 @@ final class GroupCommitter {
   }
 
   // solution 3.1 begin
-  private boolean isWaitingToRetry(long nowMillis) {
-    return failure != null && nowMillis - failureMillis < RETRY_DELAY_MILLIS;
-  }
-
   private boolean isFsyncDue(long nowMillis) {
-    if (fsyncSuspended || buffer.durable == buffer.appended) {
+    if (buffer.durable == buffer.appended) {
       return false;
     }
-    return switch (policy) {
+    return switch (activePolicy()) {
       case ALWAYS -> true;
       case EVERYSEC -> nowMillis - lastFsyncMillis >= FSYNC_INTERVAL_MILLIS;
       case NO -> false;
@@ -123,24 +108,46 @@ final class GroupCommitter {
 
   // solution 3.1 end
 
-  /// Exercise 3.1: the offset up to which the policy allows writes to be acknowledged.
-  long acknowledged() {
-    // exercise 3.1 begin: return the offset up to which replies may be sent
-    if (policy != FsyncPolicy.ALWAYS) {
-      return buffer.written;
+  /// Exercise 3.1: completes the batch in flight and records its error, if any. An error in a batch
+  /// that is written but not durable is a failed fsync.
+  void finish(long nowMillis, boolean written, boolean durable, @Nullable IOException error) {
+    // exercise 3.1 begin: complete the batch, and record whether and how it failed
+    buffer.complete(written, durable);
+    failure = error;
+    if (error != null) {
+      failureMillis = nowMillis;
+      if (written && !durable) {
+        failedFsyncOffset = buffer.taken;
+      }
     }
-    return fsyncSuspended ? buffer.written : buffer.durable;
     // exercise 3.1 end
   }
 
-  /// Exercise 3.1: removes and sends every reply whose offset is at most `upTo`, oldest first.
-  ///
-  /// @param held the waiting replies, whose offsets never decrease from head to tail
-  static <R> void release(Queue<HeldReply<R>> held, long upTo, Consumer<R> send) {
-    // exercise 3.1 begin: send every reply whose offset is acknowledged, in order
-    while (!held.isEmpty() && held.element().offset() <= upTo) {
-      send.accept(held.remove().reply());
-    }
-    // exercise 3.1 end
+  /// The policy that applies now, which is [FsyncPolicy#NO] while fsync is suspended.
+  FsyncPolicy activePolicy() {
+    return fsyncSuspended ? FsyncPolicy.NO : policy;
+  }
+
+  /// Whether a batch is needed even if no fsync is due.
+  boolean hasWriteToDo(Flush atLeast) {
+    // Only a successful batch clears a failure, so retry even if there is nothing to write.
+    return atLeast == Flush.WRITE || buffer.written < buffer.appended || failure != null;
+  }
+
+  /// Whether a failure forbids the next batch, for good or until the retry is due.
+  boolean isPausedAfterFailure(long nowMillis) {
+    return mustStop() || (failure != null && nowMillis - failureMillis < RETRY_DELAY_MILLIS);
+  }
+
+  /// Whether the server must reject write commands, because the latest batch failed
+  /// or because no rewrite has repaired a failed fsync yet.
+  boolean rejectsWrites() {
+    return failure != null || failedFsyncOffset >= 0;
+  }
+
+  /// Whether the server must exit, which it does under [FsyncPolicy#ALWAYS] whenever
+  /// it would reject writes.
+  boolean mustStop() {
+    return policy == FsyncPolicy.ALWAYS && rejectsWrites();
   }
 }

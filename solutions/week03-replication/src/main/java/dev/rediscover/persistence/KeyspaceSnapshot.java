@@ -21,7 +21,7 @@ import java.util.BitSet;
 /// A large hash or set of the server is a table as the keyspace is, so this serves for its elements as well.
 ///
 /// Thread: engine.
-/// Invariant: a record that was there at the start and was not written yet is still as it was at the start.
+/// Invariant: an entry that was there at the start and was not written yet is still as it was at the start.
 ///
 /// Exercise 3.5.
 public final class KeyspaceSnapshot implements RecordGuard {
@@ -29,13 +29,13 @@ public final class KeyspaceSnapshot implements RecordGuard {
   private final Keyspace keyspace;
   private final RecordSink sink;
 
-  /// The highest handle when the snapshot began. Every record above it is newer.
+  /// The highest handle when the snapshot began. Every entry above it is newer.
   private final int last;
 
   /// The walk has passed every handle below this one.
   private int next = 1;
 
-  /// Handles that the walk must pass by: written already, or of a record that is newer than the snapshot.
+  /// Handles that the walk must pass by: written already, or of an entry that is newer than the snapshot.
   private final BitSet done;
 
   /// Begins a snapshot of a keyspace: the point in time is now.
@@ -49,7 +49,7 @@ public final class KeyspaceSnapshot implements RecordGuard {
     keyspace.plugIn(this);
   }
 
-  /// Exercise 3.5: visits up to `handles` more handles in ascending order, and writes each record
+  /// Exercise 3.5: visits up to `handles` more handles in ascending order, and writes each entry
   /// that still belongs in the snapshot. It stops as soon as the sink is full.
   ///
   /// @return whether any handles remain to be visited
@@ -63,28 +63,28 @@ public final class KeyspaceSnapshot implements RecordGuard {
     // exercise 3.5 end
   }
 
-  /// Exercise 3.5: called before a record is modified or deleted. If the record existed when the
+  /// Exercise 3.5: called before an entry is modified or deleted. If the entry existed when the
   /// snapshot began and has not been written, it is written now, even if the sink is full.
   @Override
   public void changing(int handle) {
     sink.changing(database, handle);
-    // exercise 3.5 begin: preserve the record's old state in the snapshot
+    // exercise 3.5 begin: preserve the entry's old state in the snapshot
     write(handle);
     // exercise 3.5 end
   }
 
-  /// Exercise 3.5: called after a record is inserted. The record must never appear in the snapshot,
+  /// Exercise 3.5: called after an entry is inserted. The entry must never appear in the snapshot,
   /// even if it reuses a handle that the scan has not reached.
   @Override
   public void added(int handle) {
-    // exercise 3.5 begin: keep the new record out of the snapshot
+    // exercise 3.5 begin: keep the new entry out of the snapshot
     if (handle <= last) {
       done.set(handle);
     }
     // exercise 3.5 end
   }
 
-  /// Exercise 3.5: called before all records are removed. Every record that the snapshot still
+  /// Exercise 3.5: called before all entries are removed. Every entry that the snapshot still
   /// needs is written now, even if the sink is full.
   @Override
   public void clearing() {

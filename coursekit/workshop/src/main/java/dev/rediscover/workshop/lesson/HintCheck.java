@@ -14,7 +14,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class HintCheck {
   /// From this week on, the open text gives the contract but not the recipe.
-  private static final int FIRST_FOLDED_WEEK = 3;
+  private static final int FIRST_HINTED_WEEK = 3;
+
+  /// From this week on, the pitfalls are folded too.
+  private static final int FIRST_FOLDED_WEEK = 4;
 
   private HintCheck() {}
 
@@ -26,8 +29,8 @@ public final class HintCheck {
   /// Checks one page against the tests of its exercise.
   static List<Problem> check(ExercisePage page, List<Listed> tests) {
     var problems = new ArrayList<Problem>();
-    boolean isFolded = ExerciseId.week(page.id()) >= FIRST_FOLDED_WEEK;
-    if (isFolded) {
+    int week = ExerciseId.week(page.id());
+    if (week >= FIRST_FOLDED_WEEK) {
       for (Markdown.Heading heading : page.content().markdown().headings()) {
         if (heading.text().equals(ExercisePageCheck.PITFALLS)) {
           String text = "from week " + FIRST_FOLDED_WEEK + " on, pitfalls belong in folded hints";
@@ -49,7 +52,7 @@ public final class HintCheck {
     List<String> texts = page.content().hints().stream().map(Fold::body).toList();
     for (Listed test : tests) {
       String name = TestResult.shortName(test.test());
-      if (test.hint() == 0 && isFolded && !page.isShort()) {
+      if (test.hint() == 0 && week >= FIRST_HINTED_WEEK && !page.isShort()) {
         problems.add(Problem.at(page.name(), 1, name + " has no @SeeHint"));
       } else if (test.hint() < 0 || test.hint() > texts.size()) {
         String text = name + " names hint " + test.hint() + ", which the page does not have";

@@ -31,14 +31,15 @@ class HintCheckTest {
   }
 
   @Test
-  void fromWeek3On_pitfallsAreFolded_andEveryTestNamesAHint() {
+  void everyTestNamesAHintFromWeek3_andPitfallsAreFoldedFromWeek4() {
     String page = "## Where it goes wrong\n\n" + HINTS;
     assertThat(problems("2.1", page, 0)).isEmpty();
     assertThat(problems("3.0", HINTS, 0)).isEmpty();
     assertThat(problems("3.1", HINTS, 1)).isEmpty();
-    assertThat(problems("3.1", page, 0))
+    assertThat(problems("3.1", page, 0)).containsExactly("LogTest#merge has no @SeeHint");
+    assertThat(problems("4.1", page, 0))
         .containsExactly(
-            "from week 3 on, pitfalls belong in folded hints", "LogTest#merge has no @SeeHint");
+            "from week 4 on, pitfalls belong in folded hints", "LogTest#merge has no @SeeHint");
   }
 
   @Test
