@@ -164,10 +164,10 @@ final class WeekWalk {
     return new Screen(result.output());
   }
 
-  /// Every core page of weeks 1 and 2 must have a session.
+  /// Every core page of weeks 1 to 3 must have a session.
   private void requireEndOfExercise(String id, String page) throws IOException {
     int session = page.indexOf("\n## On your server");
-    if (week <= 2 || session >= 0) {
+    if (week <= 3 || session >= 0) {
       assertThat(screen.pages())
           .as(screen.text())
           .startsWith(clone.path(week, id + "-*.md") + "#on-your-server");

@@ -196,7 +196,9 @@ class SplitStarterTest {
             + "/dev/rediscover/lessons/desk/Update.java learner");
     for (Released file : files) {
       if (!PROTOCOLS.contains(file.path())) {
-        assertThat(file.in(clone, Work.SOLVED)).content().containsPattern("extends \\w+Base\\b");
+        assertThat(file.in(clone, Work.SOLVED))
+            .content()
+            .containsPattern("(extends|implements) \\w+Base\\b");
       }
     }
     return clone;
