@@ -68,6 +68,8 @@ class RetiredGradingTest {
     withheld = folder.grade("week01").lines();
 
     toy.write(RetiredPolicy.FILE, "week01-toy");
+    // A report folder keeps its first rules.
+    TemporaryFiles.delete(folder.report());
     folder.submit("wrong", "Digit", DELEGATION, "return 0;");
     folder.submit("unstarted", "Digit", DELEGATION, PLACEHOLDER);
     folder.submit("redoing", "Digit", DELEGATION, "return text.charAt(0) - '0';");
