@@ -1,5 +1,8 @@
 package dev.rediscover.persistence;
 
+import static dev.rediscover.persistence.AofParser.MAX_DIGITS;
+import static dev.rediscover.persistence.AofParser.MAX_NUMBER;
+
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +21,7 @@ final class AofInput {
   private final String name;
   private final DataFile file;
   private final long size;
-  private final CommandFraming framing = new CommandFraming(this);
+  private final CommandFraming framing = new CommandFraming();
 
   private byte[] buffer;
   private long bufferOffset;
@@ -161,5 +164,53 @@ final class AofInput {
   @Override
   public String toString() {
     return "AofInput[" + name + ", offset=" + offset() + ", available=" + available() + "]";
+  }
+
+  /// Finds the end of a RESP command, without copying its arguments.
+  private final class CommandFraming {
+    /// The index of the next unread byte, counted from the start of the command.
+    private int position;
+
+    int length() throws IOException {
+      position = 0;
+      return skipCommand() ? position : 0;
+    }
+
+    private boolean skipCommand() throws IOException {
+      int count = readHeader('*', 1);
+      for (int i = 0; i < count; i++) {
+        int length = readHeader('$', 0);
+        if (length == EOF || length + 2 > available() - position) {
+          return false;
+        }
+        position += length;
+        if (!skipCrlf()) {
+          return false;
+        }
+      }
+      return count != EOF;
+    }
+
+    /// Reads a line such as `$12\r\n`, and returns its number, or EOF if the file ends first.
+    private int readHeader(char type, int minimum) throws IOException {
+      if (!expect(position++, type)) {
+        return EOF;
+      }
+      int first = position;
+      long number = 0;
+      int next = byteAt(position);
+      while (next >= '0' && next <= '9' && position - first < MAX_DIGITS) {
+        number = 10 * number + next - '0';
+        next = byteAt(++position);
+      }
+      if (next != EOF && (position == first || number < minimum || number > MAX_NUMBER)) {
+        throw malformed("invalid number after '" + type + "'");
+      }
+      return skipCrlf() ? (int) number : EOF;
+    }
+
+    private boolean skipCrlf() throws IOException {
+      return expect(position++, '\r') && expect(position++, '\n');
+    }
   }
 }

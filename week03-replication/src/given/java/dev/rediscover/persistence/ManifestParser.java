@@ -14,13 +14,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Reads and validates a manifest file.
 @NullMarked
 final class ManifestParser {
+  /// The constructor of a manifest.
+  interface Factory<M> {
+    M create(@Nullable LogPart base, List<LogPart> history, List<LogPart> increments);
+  }
+
   private ManifestParser() {}
 
-  static Manifest read(Directory directory, String name) throws IOException {
+  static String text(Directory directory, String name) throws IOException {
     try (DataFile file = directory.open(name)) {
       byte[] bytes = new byte[(int) Math.min(file.size(), 1 << 20)];
       int length = 0;
@@ -29,12 +35,12 @@ final class ManifestParser {
         length += read;
         read = file.read(length, bytes, length, bytes.length - length);
       }
-      return parse(name, new String(bytes, 0, length, StandardCharsets.ISO_8859_1));
+      return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     }
   }
 
   /// Parses the text of a manifest, whose file `name` appears in errors.
-  static Manifest parse(String name, String text) throws IOException {
+  static <M> M parse(String name, String text, Factory<M> factory) throws IOException {
     if (text.isEmpty()) {
       throw new IOException(name + ": Found an empty AOF manifest");
     }
@@ -68,7 +74,7 @@ final class ManifestParser {
         }
       }
     }
-    return new Manifest(base, history, increments);
+    return factory.create(base, history, increments);
   }
 
   /// The errors match those of Redis, so that operators can search for them.

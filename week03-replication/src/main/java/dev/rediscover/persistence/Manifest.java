@@ -84,13 +84,13 @@ public record Manifest(LogPart base, List<LogPart> history, List<LogPart> increm
   /// @throws IOException if it can't be read or says something that it must not
   public static Manifest load(Directory directory, String log) throws IOException {
     String name = log + SUFFIX;
-    return directory.exists(name) ? ManifestParser.read(directory, name) : EMPTY;
+    return directory.exists(name) ? parse(name, ManifestParser.text(directory, name)) : EMPTY;
   }
 
   /// What a manifest says.
   ///
   /// @param name of the file, for the message if it is wrong
   public static Manifest parse(String name, String text) throws IOException {
-    return ManifestParser.parse(name, text);
+    return ManifestParser.parse(name, text, Manifest::new);
   }
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 @SuppressWarnings("NullAway.Init")
 abstract class CopyMachineBase extends BaseStateMachine {
-  static final Logger LOG = LoggerFactory.getLogger(CopyMachine.class);
+  static final Logger LOG = LoggerFactory.getLogger("dev.rediscover.consensus.CopyMachine");
 
   Copy copy;
   Leadership leadership;
