@@ -45,7 +45,7 @@ final class AofMove implements RewriteRun.Opening {
 
   @Override
   public void opened(LogRewrite rewrite) throws IOException {
-    LogFile inTarget = rewrite.increment();
+    LogFile inTarget = Objects.requireNonNull(rewrite.increment());
     inTarget.close();
     LogFile inSource = source.folder().openNew();
     inSource.close();
