@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// SHUTDOWN, and what keeps a server from ending.
 final class ShutdownTest {
@@ -154,6 +156,38 @@ final class ShutdownTest {
       server.await("it waits", () -> isEnding(server));
       server.clock().advance(101_000);
       awaitExit(server);
+    }
+  }
+
+  /// Ctrl-C signals a playground's nodes while the playground tells them to stop, in either order.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void forcedShutdown_prevailsOverASignal(boolean isSignalFirst) {
+    try (RunningServer server = start("save", "3600 1", "repl-diskless-sync-delay", "0");
+        Wire replica = server.connect();
+        Wire wire = server.connect()) {
+      replica.sendCommand("PSYNC", "?", "-1").readUntil("FULLRESYNC");
+      wire.ask("SET", "a", "1");
+      Shutdown shutdown = server.node().shutdown();
+      var signal = new ShutdownMode(false, false, false, false);
+
+      server.runOnEngine(() -> {
+        if (isSignalFirst) {
+          shutdown.schedule(signal, null);
+          shutdown.cron(0);
+        }
+        shutdown.schedule(ShutdownRequests.NOW_FORCE, null);
+        if (!isSignalFirst) {
+          shutdown.schedule(signal, null);
+        }
+        shutdown.cron(0);
+      });
+
+      assertThat(server.death()).isEqualTo("exit");
+    }
+    try (RunningServer server = start();
+        Wire wire = server.connect()) {
+      assertThat(wire.ask("GET", "a")).isEqualTo("$1\r\n1\r\n");
     }
   }
 

@@ -134,6 +134,9 @@ public final class Shutdown implements Subsystem {
   ///
   /// @param first what is to be done before it, or null
   public void schedule(ShutdownMode newMode, LastHandover first) {
+    if (signalled != null && signalled.now() && signalled.force()) {
+      return;
+    }
     if (signalled == null || newMode.now()) {
       handover = newMode.now() ? null : first;
     }
@@ -164,6 +167,10 @@ public final class Shutdown implements Subsystem {
     if (signalled != null && (handover == null || handover.isOver(nowMillis))) {
       ShutdownMode newMode = signalled;
       signalled = null;
+      if (newMode.now()) {
+        // This replaces a shutdown that is waiting for replicas.
+        mode = null;
+      }
       begin(newMode);
     }
     if (mode != null && (nowMillis >= endMillis || replicasBehind() == 0)) {
