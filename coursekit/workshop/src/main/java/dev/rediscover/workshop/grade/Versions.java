@@ -17,11 +17,11 @@ import dev.rediscover.workshop.submission.CloneHistory.Commit;
 import dev.rediscover.workshop.submission.Origin;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.SubmissionTime;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -43,6 +43,7 @@ final class Versions {
   private final Map<String, String> tests;
   private final List<Version> all = new ArrayList<>();
   private final Map<String, Map<String, String>> unmerged = new TreeMap<>();
+  private final Map<String, Boolean> hasGivenStep = new HashMap<>();
   private final SourceFile.Parser parser = new SourceFile.Parser();
 
   /// Most commits leave a module as it was.
@@ -86,11 +87,14 @@ final class Versions {
 
   /// Whether a version has its own solution of a step of the exercise that is now given.
   boolean solvesGivenStep(String id, Sources version) {
-    return Optional.ofNullable(module.pages().get(id))
-            .filter(
-                page -> LessonPage.read(page).steps().stream().anyMatch(LessonPage.Step::isGiven))
-            .isPresent()
+    return hasGivenStep.computeIfAbsent(id, this::pageHasGivenStep)
         && code(version.files()).replacesGiven(id);
+  }
+
+  private boolean pageHasGivenStep(String id) {
+    Path page = module.pages().get(id);
+    return page != null
+        && LessonPage.read(page).steps().stream().anyMatch(LessonPage.Step::isGiven);
   }
 
   Map<String, String> reachable(String id, Version version) {
