@@ -10,7 +10,7 @@ final class Findings {
     void run() throws IOException;
   }
 
-  private final List<AssertionError> failures = new ArrayList<>();
+  private final List<String> failures = new ArrayList<>();
 
   /// Returns whether the check passed.
   boolean check(String where, Check check) throws IOException {
@@ -18,16 +18,14 @@ final class Findings {
       check.run();
       return true;
     } catch (AssertionError e) {
-      failures.add(new AssertionError(where, e));
+      failures.add(where + ": " + e.getMessage());
       return false;
     }
   }
 
   void requireNone() {
     if (!failures.isEmpty()) {
-      var all = new AssertionError("Failed: " + failures.stream().map(Error::getMessage).toList());
-      failures.forEach(all::addSuppressed);
-      throw all;
+      throw new AssertionError(String.join("\n\n", failures));
     }
   }
 }
