@@ -153,7 +153,7 @@ class SplitStarterTest {
 
   private List<Released> splitStarters(String release) throws Exception {
     var files = new ArrayList<Released>();
-    for (CourseModule week : course.taught().subList(0, 3)) {
+    for (CourseModule week : course.taught().subList(0, 5)) {
       Set<String> paths = week.solutionSources().keySet();
       for (String path : paths) {
         String file = week.folderName() + MAIN + path;
