@@ -2,7 +2,7 @@ package dev.rediscover.connection;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 
 /// The memory of the connections, see [Client#heldBytes()]. It counts as used memory, and when it reaches
 /// `maxmemory-clients`, those connections are cut that take most.

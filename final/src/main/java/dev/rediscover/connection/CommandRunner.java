@@ -3,7 +3,7 @@ package dev.rediscover.connection;
 import dev.rediscover.blocking.Waiter;
 import dev.rediscover.command.Outcome;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dev.rediscover.connection;
 
-import dev.rediscover.engine.JvmMemoryLimits;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;

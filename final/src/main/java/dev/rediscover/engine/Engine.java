@@ -16,6 +16,8 @@ import dev.rediscover.command.Session;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.Trait;
+import dev.rediscover.engine.admission.MemoryBudget;
+import dev.rediscover.engine.admission.WriteAdmission;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.notification.Notifications;
 import dev.rediscover.rdb.ModuleTypes;
@@ -531,7 +533,6 @@ public final class Engine {
     notifications.begin();
     long beganNanos = System.nanoTime();
     try {
-      keyspaces.releaseFlushed(words);
       Outcome outcome = dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
       observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
       return outcome;
@@ -544,8 +545,6 @@ public final class Engine {
   /// Runs a command of this node's own log while that is loaded: as [#apply(Words, Session, RespWriter)],
   /// but nobody hears of it, and it does not count.
   public Outcome repeat(Words words, Session session, RespWriter reply) {
-    // No client waits, and the next commands may need the memory.
-    keyspaces.releaseFlushed();
     return dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
   }
 

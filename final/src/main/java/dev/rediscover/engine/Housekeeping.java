@@ -2,6 +2,8 @@ package dev.rediscover.engine;
 
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.Handler;
+import dev.rediscover.engine.admission.ManagedMemory;
+import dev.rediscover.engine.admission.MemoryBudget;
 import dev.rediscover.eviction.AbstractExactLru;
 import dev.rediscover.eviction.Candidates;
 import dev.rediscover.eviction.EvictionPolicy;
@@ -28,9 +30,7 @@ import java.util.stream.IntStream;
 /// that a node may do depends on its role: a replica waits for its primary to say so.
 ///
 /// Thread: engine.
-public final class Housekeeping {
-  /// The batches of 500 evictions in one step of a large eviction, which takes a few milliseconds.
-  static final int BATCHES_PER_STEP = 16;
+public final class Housekeeping implements ManagedMemory.Evictor {
 
   private final CachedClock clock;
   private final LongSupplier usedBytes;
@@ -120,7 +120,7 @@ public final class Housekeeping {
     if (activeExpiry) {
       expire();
     }
-    int batches = evictsByItself() ? BATCHES_PER_STEP : 0;
+    int batches = evictsByItself() ? MemoryBudget.BATCHES_PER_STEP : 0;
     while (batches-- > 0
         && makeRoom() == Room.MORE_TO_DO
         && usedBytes.getAsLong() - clientBytes > memory.maxBytes()) {}
@@ -199,7 +199,8 @@ public final class Housekeeping {
 
   /// Returns how much eviction is sure to free, but at most `wanted`. Tables are left out, because
   /// they shrink later.
-  long evictableBytes(long wanted) {
+  @Override
+  public long evictableBytes(long wanted) {
     if (!evictsByItself()) {
       return 0;
     }
@@ -230,7 +231,8 @@ public final class Housekeeping {
   /// Evicts keys of about this size, whatever `maxmemory` is, in a bounded batch.
   ///
   /// @return whether any key was removed
-  boolean evict(long bytes) {
+  @Override
+  public boolean evict(long bytes) {
     if (!evictsByItself()
         || (memory.policy() == EvictionPolicy.NOEVICTION
             && importEviction.abandonedBytes(1) == 0)) {
@@ -306,6 +308,7 @@ public final class Housekeeping {
   }
 
   /// The limit of memory and who is evicted to stay below it.
+  @Override
   public MemoryLimit memoryLimit() {
     return memory;
   }

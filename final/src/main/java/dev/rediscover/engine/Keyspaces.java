@@ -6,11 +6,10 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.Databases;
 import dev.rediscover.command.Effects;
+import dev.rediscover.engine.admission.ManagedMemory;
 import dev.rediscover.eviction.Evictions;
 import dev.rediscover.notification.Notifications;
-import dev.rediscover.resp.Words;
 import dev.rediscover.sharding.SlotSet;
-import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener;
 import dev.rediscover.store.KeyspaceListener.Removal;
@@ -27,7 +26,7 @@ import java.util.List;
 /// Commands see them as numbered [Databases].
 ///
 /// Thread: engine.
-public final class Keyspaces {
+public final class Keyspaces implements ManagedMemory.Reclaimer {
   /// Buckets that are moved between two looks at the clock.
   private static final int REHASH_STEPS = 100;
 
@@ -121,7 +120,7 @@ public final class Keyspaces {
     beforeEmptying.run();
     Keyspace emptied = retired.empty(keyspace);
     if (!retired.isLazy()) {
-      releaseAll();
+      while (release(Integer.MAX_VALUE)) {}
     }
     return emptied;
   }
@@ -150,7 +149,8 @@ public final class Keyspaces {
     return keyspace;
   }
 
-  Databases databases() {
+  @Override
+  public Databases databases() {
     return databases;
   }
 
@@ -264,7 +264,8 @@ public final class Keyspaces {
   }
 
   /// Returns the memory of flushed keys, deleted values and free records that is not released yet.
-  long lazyFreeBytes() {
+  @Override
+  public long lazyFreeBytes() {
     long bytes = retired.bytes() + compaction.pendingBytes();
     for (int i = 0; i < databases.count(); i++) {
       bytes += RetiredKeyspaces.droppedBytes(databases.get(i));
@@ -274,7 +275,8 @@ public final class Keyspaces {
   }
 
   /// Returns the memory of flushed keys that the running snapshot still reads.
-  long guardedBytes() {
+  @Override
+  public long guardedBytes() {
     return retired.guardedBytes();
   }
 
@@ -286,12 +288,14 @@ public final class Keyspaces {
   }
 
   /// Releases some free records, and returns whether there are more. No command may be running.
-  boolean compactSome() {
+  @Override
+  public boolean compactSome() {
     return compaction.step(COMPACT_STEPS);
   }
 
   /// See [Defragmenter#step(long, long)].
-  boolean defragment(long steps, long toleratedBytes) {
+  @Override
+  public boolean defragment(long steps, long toleratedBytes) {
     try {
       return defragmenter.step(steps, toleratedBytes);
     } catch (RuntimeException | Error fault) {
@@ -303,7 +307,8 @@ public final class Keyspaces {
   /// Frees deleted values and flushed keys, up to `steps` elements of each database.
   ///
   /// @return whether more can be freed now
-  boolean release(long steps) {
+  @Override
+  public boolean release(long steps) {
     int bounded = (int) Math.min(steps, Integer.MAX_VALUE);
     boolean more = retired.release(bounded);
     for (int i = 0; i < databases.count(); i++) {
@@ -311,41 +316,6 @@ public final class Keyspaces {
       more |= besides != null && besides.get(i).release(bounded);
     }
     return more;
-  }
-
-  /// Frees all deleted values and flushed keys that no snapshot needs.
-  ///
-  /// @return whether there were any
-  boolean releaseAll() {
-    boolean wereAny = canRelease();
-    while (release(Integer.MAX_VALUE)) {}
-    return wereAny;
-  }
-
-  /// Returns whether [#release(long)] has anything to free.
-  boolean canRelease() {
-    return release(0);
-  }
-
-  /// Loading and replication bypass admission, which otherwise frees deleted values before they
-  /// take the cells that a write needs.
-  private void releaseIfCellsAreScarce() {
-    ByteArena arena = memory.arena();
-    while (arena.cells() > arena.cellsMax() / 2 && release(RELEASE_STEPS)) {}
-  }
-
-  /// Frees flushed keys in proportion to a replicated write, so that freeing keeps up with it.
-  void releaseFlushed(Words write) {
-    if (retired.isPending()) {
-      retired.release(write.count() + (int) (write.wordBytes() / WriteCost.ELEMENT_BYTES));
-    }
-    releaseIfCellsAreScarce();
-  }
-
-  /// Frees all flushed keys that no snapshot needs.
-  void releaseFlushed() {
-    retired.releaseAll();
-    releaseIfCellsAreScarce();
   }
 
   /// Goes on with tables that change their size, and gives back what was dropped, for a limited time.
@@ -367,8 +337,12 @@ public final class Keyspaces {
   }
 
   /// Frees deleted values and flushed keys for a few milliseconds.
-  void releaseSlice() {
+  @Override
+  public boolean releaseSlice() {
     long end = System.nanoTime() + RELEASE_NANOS_MAX;
-    while (release(RELEASE_STEPS) && System.nanoTime() < end) {}
+    failStop.guard(() -> {
+      while (release(RELEASE_STEPS) && System.nanoTime() < end) {}
+    });
+    return release(0);
   }
 }

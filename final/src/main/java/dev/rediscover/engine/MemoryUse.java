@@ -1,6 +1,7 @@
 package dev.rediscover.engine;
 
 import dev.rediscover.command.Databases;
+import dev.rediscover.engine.admission.ManagedMemory;
 import dev.rediscover.store.ArrayPool;
 import dev.rediscover.store.ByteArena;
 import java.util.function.LongSupplier;
@@ -8,7 +9,7 @@ import java.util.function.LongSupplier;
 /// Counts the memory that a node uses: its data, the buffers of its connections, the stream of writes.
 ///
 /// Thread: engine.
-public final class MemoryUse {
+public final class MemoryUse implements ManagedMemory.Counters {
   private final ArrayPool pool = new ArrayPool(Runtime.getRuntime().maxMemory() / 16);
   private final CellLoans loans = new CellLoans();
   private final ByteArena arena = new ByteArena(pool, loans);
@@ -31,6 +32,7 @@ public final class MemoryUse {
   private long peakBytes;
 
   /// Where keys and values lie.
+  @Override
   public ByteArena arena() {
     return arena;
   }
@@ -67,12 +69,14 @@ public final class MemoryUse {
   }
 
   /// Returns the size of the arrays that wait to be used again.
-  long spareBytes() {
+  @Override
+  public long spareBytes() {
     return pool.waitingBytes();
   }
 
   /// Returns the size of the free cells in pages that are partly in use.
-  long freeCellBytes() {
+  @Override
+  public long freeCellBytes() {
     return arena.reservedBytes() - pool.waitingBytes() - arena.usedBytes();
   }
 
@@ -83,7 +87,8 @@ public final class MemoryUse {
   }
 
   /// What counts for the limit of memory.
-  long limitedBytes() {
+  @Override
+  public long limitedBytes() {
     long besidesBytes = besides == null ? 0 : besides.usedBytes();
     return databases.usedBytes() + besidesBytes + clientBytes + backlogBytes + scriptBytes;
   }
@@ -137,7 +142,8 @@ public final class MemoryUse {
     clientBytes = bytes;
   }
 
-  long clientBytes() {
+  @Override
+  public long clientBytes() {
     return clientBytes;
   }
 
@@ -157,6 +163,7 @@ public final class MemoryUse {
   }
 
   /// Lets go of memory that waits to be used again, for the garbage collector to find.
+  @Override
   public void releaseSpare() {
     pool.clear();
   }

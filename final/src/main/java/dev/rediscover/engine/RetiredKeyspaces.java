@@ -94,10 +94,6 @@ final class RetiredKeyspaces {
     return isLazy;
   }
 
-  boolean isPending() {
-    return !full.isEmpty() || !guarded.isEmpty();
-  }
-
   long pendingKeys() {
     return guarded.stream().mapToLong(keyspace -> keyspace.size()).sum()
         + full.stream().mapToLong(each -> each.keyspace().size()).sum();
@@ -119,10 +115,6 @@ final class RetiredKeyspaces {
       bytes += guarded.get(i).isGuarded() ? bytesOf(guarded.get(i)) : 0;
     }
     return bytes;
-  }
-
-  void releaseAll() {
-    while (release(Integer.MAX_VALUE)) {}
   }
 
   /// Gives back the memory of keyspaces that nobody needs any more.

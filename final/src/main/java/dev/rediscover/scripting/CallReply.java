@@ -1,6 +1,6 @@
 package dev.rediscover.scripting;
 
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.resp.Overflow;
 import dev.rediscover.resp.RespWriter;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.rediscover.scripting;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.Words;
 import dev.rediscover.scripting.lua.LuaBinding;

@@ -6,7 +6,7 @@ import dev.rediscover.command.CommandFlag;
 import dev.rediscover.command.Gate;
 import dev.rediscover.command.Outcome;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.resp.DoubleText;
 import dev.rediscover.resp.RespError;

@@ -3,7 +3,7 @@ package dev.rediscover.scripting;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Handler;
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.scripting.lua.LuaMachine;

@@ -1,6 +1,6 @@
 package dev.rediscover.storage;
 
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.persistence.ChunkSink;
 import dev.rediscover.persistence.DataFile;
 import dev.rediscover.persistence.RdbWriter;

@@ -1,7 +1,6 @@
 package dev.rediscover.storage;
 
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.Reclaimer;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -99,7 +98,7 @@ public final class Loading {
   }
 
   private boolean step() throws IOException {
-    if (!Reclaimer.makeRoomForLoad(engine)) {
+    if (!engine.budget().makeRoomForLoad()) {
       return true;
     }
     if (keyDelayMicros.getAsLong() == 0) {

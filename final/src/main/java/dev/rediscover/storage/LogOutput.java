@@ -136,18 +136,13 @@ public final class LogOutput implements Durability, WriteLog {
   }
 
   /// Limits the buffer for a writer that can be neither refused nor paused: if an entry of this
-  /// size would make it too large, the earlier entries are written first.
+  /// size would make it too large, the earlier entries are written first, unless the disk has failed.
   public void makeRoom(long entryBytes) {
     long unwritten = unwritten();
     if (unwritten > SMALL_BUFFER_BYTES
-        && unwritten + entryBytes > engine.budget().ceiling().diskQueueBytesMax()) {
-      drain();
-    }
-  }
-
-  /// Writes the buffered entries now and waits for the disk, unless the disk has failed.
-  public void drain() {
-    if (unwritten() > 0 && !isClosed && !writer.log().refusesWrites()) {
+        && unwritten + entryBytes > engine.budget().ceiling().diskQueueBytesMax()
+        && !isClosed
+        && !writer.log().refusesWrites()) {
       writer.drain();
     }
   }

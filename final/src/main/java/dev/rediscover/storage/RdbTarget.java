@@ -1,6 +1,6 @@
 package dev.rediscover.storage;
 
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.persistence.Directory;
 import dev.rediscover.persistence.FileDirectory;
 import java.io.IOException;

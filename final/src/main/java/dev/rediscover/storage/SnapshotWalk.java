@@ -1,8 +1,8 @@
 package dev.rediscover.storage;
 
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.SnapshotCopies;
 import dev.rediscover.engine.SnapshotCosts;
+import dev.rediscover.engine.admission.SnapshotCopies;
 import dev.rediscover.persistence.SnapshotRun;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;

@@ -1,7 +1,8 @@
 package dev.rediscover.storage;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.engine.MemoryBudget;
+import dev.rediscover.engine.admission.MemoryBudget;
+import dev.rediscover.engine.admission.Share;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -44,7 +45,7 @@ public final class Spool {
 
   /// A spool whose memory comes out of the reserve.
   public Spool(Supplier<Path> folder, MemoryBudget budget) {
-    this(folder, () -> budget.ceiling().reserveBytes() / 32);
+    this(folder, () -> budget.ceiling().share(Share.SPOOL));
   }
 
   public Spool(Supplier<Path> folder, LongSupplier memoryBytesMax) {

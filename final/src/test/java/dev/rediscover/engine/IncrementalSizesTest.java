@@ -81,7 +81,7 @@ final class IncrementalSizesTest {
       recount += keyspace().droppedBytes() + RecordCompaction.surplusBytes(keyspace());
       assertThat(keyspaces.lazyFreeBytes()).isEqualTo(recount);
     }
-    keyspaces.releaseAll();
+    while (keyspaces.release(Integer.MAX_VALUE)) {}
     assertThat(keyspaces.lazyFreeBytes()).isEqualTo(RecordCompaction.surplusBytes(keyspace()));
   }
 

@@ -3,6 +3,7 @@ package dev.rediscover.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
 import dev.rediscover.store.Keyspace;
@@ -209,7 +210,7 @@ final class LargeWriteEvictionTest {
     engine.admission().setLogCopies(() -> 12);
     AtomicLong drainedKeys = new AtomicLong();
     engine.budget().setBuffers(() -> 2000 * (engine.evictedKeys() - drainedKeys.get()), () -> {});
-    engine.budget().setLogDrain(() -> drainedKeys.set(engine.evictedKeys()));
+    engine.budget().setAofLimit(_ -> drainedKeys.set(engine.evictedKeys()));
 
     assertThat(2000 * set("large", 2 * MB)).isGreaterThan(RESERVE);
   }
@@ -233,12 +234,6 @@ final class LargeWriteEvictionTest {
         IntStream.range(removed, keys).filter(i -> pageOf(i) != pages.get(i - removed)).count();
     assertThat(moved).isBetween(1L, 2L * removed);
     assertThat(engine.memory().freeCellBytes()).isLessThan(80 << 10);
-  }
-
-  @Test
-  void contiguousHeap_isCheckedWithoutATrialAllocation() {
-    // No real heap could hold the trial allocation.
-    assertThat(new HeapCanary(4L << 40, true).hasRoom(3L << 40)).isTrue();
   }
 
   private byte[] pageOf(int number) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
+import dev.rediscover.engine.admission.MemoryCeiling;
+import dev.rediscover.engine.admission.WriteCost;
 import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
 import dev.rediscover.persistence.RdbInfo;

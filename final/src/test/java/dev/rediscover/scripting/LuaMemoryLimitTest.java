@@ -2,7 +2,7 @@ package dev.rediscover.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.engine.JvmMemoryLimits;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.scripting.lua.ScriptMemory;
 import dev.rediscover.server.testing.RunningServer;

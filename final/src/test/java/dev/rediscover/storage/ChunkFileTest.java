@@ -2,7 +2,7 @@ package dev.rediscover.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.persistence.RdbWriter;
 import java.io.IOException;

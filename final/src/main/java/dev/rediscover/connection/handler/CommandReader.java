@@ -10,7 +10,7 @@ import dev.rediscover.connection.PartialRequest;
 import dev.rediscover.connection.ReplyBuffer;
 import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.resp.ProtocolException;
 import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.RespWriter;

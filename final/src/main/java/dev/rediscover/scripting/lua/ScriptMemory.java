@@ -1,6 +1,6 @@
 package dev.rediscover.scripting.lua;
 
-import dev.rediscover.engine.JvmMemoryLimits;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 

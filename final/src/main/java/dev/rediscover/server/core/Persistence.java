@@ -72,8 +72,7 @@ public record Persistence(
             lock::isHeld);
     lock.register(SnapshotLock.User.AOF_REWRITE, aof::isRewriting);
     context.writeLogs().addFile(aof.output(), aof.output()::bufferedBytes);
-    engine.budget().setLogDrain(aof.output()::drain);
-    engine.admission().setLogLimit(() -> aof.output().makeRoom(0));
+    engine.budget().setAofLimit(aof.output()::makeRoom);
     var startup = new Startup(engine, loading, aof, formats, disk);
     return new Persistence(
         formats, loading, snapshots, aof, startup, diskThread, isLoadingFromPrimary);

@@ -5,7 +5,6 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.gate.PermissionGate;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.Reclaimer;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subsystem;
@@ -44,7 +43,7 @@ public final class KeyspaceSubsystem implements Subsystem {
     this.sharesHeap = config.hasSeveralEngines();
     EngineSettings.connect(config, engine);
     CompactSettings.connect(config, limits);
-    MemoryWiring.connect(context, core.io().clients(), core.loop());
+    MemoryWiring.connect(context, core.io().clients(), core.loop(), core.environment().ceiling());
   }
 
   @Override
@@ -88,14 +87,14 @@ public final class KeyspaceSubsystem implements Subsystem {
   }
 
   private void scheduleRelease() {
-    isReleasing = Reclaimer.canRelease(engine);
+    isReleasing = engine.keyspaces().release(0);
     if (isReleasing) {
       loop.nextTurn(this::releaseSlice);
     }
   }
 
   private void releaseSlice() {
-    Reclaimer.releaseSlice(engine);
+    engine.budget().releaseSlice();
     scheduleRelease();
   }
 

@@ -4,8 +4,8 @@ import dev.rediscover.connection.Client;
 import dev.rediscover.connection.Clients;
 import dev.rediscover.connection.FaultLog;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.JvmMemoryLimits;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.transport.EngineEventLoop;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts a server under the JVM's memory ceiling, and logs what the operator should know about it.
+/// Puts a server under its memory ceiling, and logs what the operator should know about it.
 ///
 /// Thread: engine.
 @NullMarked
@@ -32,9 +32,9 @@ final class MemoryWiring {
     this.engine = context.engine();
   }
 
-  /// @param loop the server's share of the ceiling is returned when this has terminated
-
-  static void connect(NodeContext context, Clients clients, EngineEventLoop loop) {
+  /// @param loop the server's part of the ceiling is returned when this has terminated
+  static void connect(
+      NodeContext context, Clients clients, EngineEventLoop loop, MemoryCeiling ceiling) {
     MemoryWiring wiring = new MemoryWiring(context, clients);
     Engine engine = context.engine();
 
@@ -47,9 +47,7 @@ final class MemoryWiring {
             context.fatal());
     engine.admission().setLogCopies(context.writeLogs()::copies);
     engine.admission().onRefusal(wiring::warnOfRefusal);
-    engine
-        .budget()
-        .setCeiling(context.isEmbedded() ? MemoryCeiling.ofHostJvm() : MemoryCeiling.ofThisJvm());
+    engine.budget().setCeiling(ceiling);
     engine.budget().setBuffers(wiring::bufferBytes, wiring::dropLaggingReplicas);
     loop.whenStopped(engine.budget()::close);
     context.config().memory.maxmemory.whenSet(_ -> wiring.checkMaxmemory());

@@ -5,7 +5,7 @@ import dev.rediscover.command.Call;
 import dev.rediscover.command.KeyFlag;
 import dev.rediscover.command.KeyVisitor;
 import dev.rediscover.connection.Client;
-import dev.rediscover.engine.MemoryBudget;
+import dev.rediscover.engine.admission.MemoryBudget;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.persistence.ReplaySession;
 import dev.rediscover.plugin.CommandContext;

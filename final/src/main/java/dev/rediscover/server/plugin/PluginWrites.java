@@ -2,7 +2,7 @@ package dev.rediscover.server.plugin;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
-import dev.rediscover.engine.MemoryBudget;
+import dev.rediscover.engine.admission.MemoryBudget;
 import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.rdb.ModuleValue;
 import dev.rediscover.resp.RespError;

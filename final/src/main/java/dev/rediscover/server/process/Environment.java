@@ -1,5 +1,6 @@
 package dev.rediscover.server.process;
 
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.storage.Disk;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -33,6 +34,11 @@ public record Environment(
   public Environment(
       LongSupplier clock, LongSupplier uptime, Disk disk, Runnable exit, Consumer<String> death) {
     this(clock, uptime, disk, exit, death, false);
+  }
+
+  /// The memory ceiling of a server in this environment.
+  public MemoryCeiling ceiling() {
+    return isEmbedded ? MemoryCeiling.ofHostJvm() : MemoryCeiling.ofThisJvm();
   }
 
   public static long uptimeMillis() {

@@ -1,8 +1,8 @@
 package dev.rediscover.server.process;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import dev.rediscover.engine.JvmMemoryLimits;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.rediscover.server.process;
 
-import dev.rediscover.engine.JvmMemoryLimits;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import java.security.SecureRandom;
 import org.jspecify.annotations.NullMarked;
 

@@ -6,6 +6,7 @@ import dev.rediscover.consensus.Copy;
 import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.Place;
+import dev.rediscover.engine.admission.Share;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.process.Environment;
@@ -33,9 +34,6 @@ import org.slf4j.LoggerFactory;
 final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   private static final Logger LOG = LoggerFactory.getLogger(RaftDriver.class);
   private static final byte[] NO_REPLY = {};
-
-  /// Ratis waits when this much committed log is queued for the engine.
-  private static final long QUEUED_BYTES_MAX = RatisNode.BUFFER_BYTES / 2;
 
   /// How long clients stay paused for a new leader to commit its first entry.
   private static final long NEW_LEADER_MILLIS = 1_000;
@@ -69,6 +67,9 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   private final AtomicLong queuedBytes = new AtomicLong();
   private final CommitRecords records = new CommitRecords(System.nanoTime());
 
+  /// Ratis waits when half this much committed log is queued for the engine.
+  private final long bufferBytes;
+
   private boolean isIdleCheckScheduled;
   private @Nullable RatisNode node;
 
@@ -91,6 +92,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
     this.files = files;
     this.stats = stats;
     this.owner = owner;
+    this.bufferBytes = context.engine().budget().ceiling().share(Share.RAFT_BUFFER);
     var spool = new Spool(context.config().general.dir::get, context.engine().budget());
     this.session = new RaftSession(self, this, System::nanoTime, spool);
     this.compaction = new RaftCompaction(context.config().raft);
@@ -99,7 +101,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
         new PacedAppends(
             chunks -> openNode().append(chunks),
             context.loop()::execute,
-            (int) (RatisNode.BUFFER_BYTES / EntryChunks.PAYLOAD_BYTES));
+            (int) (bufferBytes / EntryChunks.PAYLOAD_BYTES));
     this.staleness = new Staleness(this::readIndex, context.loop()::execute, System::nanoTime);
   }
 
@@ -218,7 +220,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   @Override
   public CompletableFuture<byte[]> apply(Place at, byte[] entry) {
     CompletableFuture<byte[]> done = new CompletableFuture<>();
-    boolean mustWait = queuedBytes.addAndGet(entry.length) > QUEUED_BYTES_MAX;
+    boolean mustWait = queuedBytes.addAndGet(entry.length) > bufferBytes / 2;
     context
         .loop()
         .execute(() -> {

@@ -190,7 +190,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     open.open(
         self(),
         new AgreedLogs.Part(next, next),
-        RatisNode.SETTINGS,
+        RatisNode.settings(context.engine().budget().ceiling()),
         lastIndex -> onOpened(next, lastIndex),
         why -> {
           next.session().close();

@@ -3,7 +3,8 @@ package dev.rediscover.server.raft;
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
+import dev.rediscover.engine.admission.Share;
 import dev.rediscover.server.raft.rpc.RaftTransport;
 import dev.rediscover.server.raft.rpc.RatisReplication;
 import java.io.IOException;
@@ -35,33 +36,9 @@ import org.jspecify.annotations.Nullable;
 /// Thread: any.
 @NullMarked
 final class RatisNode {
-  /// The size of a log segment, and the unit of the other buffers between the network and the
-  /// engine. Ratis caches whole segments on the heap, and they have to fit in the reserve.
-  static final long BUFFER_BYTES =
-      Math.clamp(MemoryCeiling.ofHostJvm().reserveBytes() / 16, 2 << 20, 16 << 20);
 
   /// The most that Ratis puts into one AppendEntries request.
   private static final long REQUEST_BYTES = 4 << 20;
-
-  /// [RaftCompaction] decides when to take a snapshot and purges the log as soon as it is complete.
-  /// By default Ratis would purge only 1,024 entries or more, and cache 200 MB of log on the heap.
-  static final AgreedLogs.Customizer SETTINGS =
-      new AgreedLogs.Customizer() {
-        @Override
-        public void configure(RaftProperties properties, Parameters parameters) {
-          RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
-          RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-          // CommitRecords decides when to append the commit index.
-          RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-          RatisReplication.configure(properties);
-          RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
-          RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(BUFFER_BYTES));
-          RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
-              properties, SizeInBytes.valueOf(2 * BUFFER_BYTES));
-          GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(
-              properties, (int) Math.max(2, 2 * BUFFER_BYTES / REQUEST_BYTES));
-        }
-      };
 
   private final AgreedLog log;
   private final RaftServer.Division division;
@@ -73,6 +50,28 @@ final class RatisNode {
     this.transport = transport;
     this.log = log;
     this.division = log.division();
+  }
+
+  /// [RaftCompaction] decides when to take a snapshot and purges the log as soon as it is complete.
+  /// By default Ratis would purge only 1,024 entries or more, and cache 200 MB of log on the heap.
+  static AgreedLogs.Customizer settings(MemoryCeiling ceiling) {
+    long bufferBytes = ceiling.share(Share.RAFT_BUFFER);
+    return new AgreedLogs.Customizer() {
+      @Override
+      public void configure(RaftProperties properties, Parameters parameters) {
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
+        RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
+        // CommitRecords decides when to append the commit index.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+        RatisReplication.configure(properties);
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(bufferBytes));
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
+            properties, SizeInBytes.valueOf(2 * bufferBytes));
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(
+            properties, (int) Math.max(2, 2 * bufferBytes / REQUEST_BYTES));
+      }
+    };
   }
 
   AgreedLog log() {

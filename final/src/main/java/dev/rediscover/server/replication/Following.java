@@ -3,8 +3,9 @@ package dev.rediscover.server.replication;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Outcome;
 import dev.rediscover.command.WriteLog;
-import dev.rediscover.engine.MemoryBudget;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryBudget;
+import dev.rediscover.engine.admission.MemoryCeiling;
+import dev.rediscover.engine.admission.Share;
 import dev.rediscover.replication.AppliedLog;
 import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.replication.LargeEntry;
@@ -128,7 +129,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     @Override
     public void append(int database, Slice resp) {
       // A large entry is about to enter the backlog.
-      context.persistence().aof().output().makeRoom(resp.length() + largeEntry.size());
+      context.node().engine().budget().limitAof(resp.length() + largeEntry.size());
       context.node().writeLogs().append(database, resp);
     }
   }
@@ -420,7 +421,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   private void dropReplicasIfTooFarBehind() {
     MemoryCeiling ceiling = context.node().engine().budget().ceiling();
     long lag = stream.backlog().size() - stream.backlog().capacity();
-    if (lag > ceiling.reserveBytes() / 4 && ceiling.usedBytes() > ceiling.bytes()) {
+    if (lag > ceiling.share(Share.REPLICA_LAG) && ceiling.usedBytes() > ceiling.bytes()) {
       node.dropReplicas("a replica is " + lag + " bytes behind and memory is at the ceiling");
     }
   }
@@ -429,7 +430,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   private void dropReplicasUnlessRoomFor(long entryBytes) {
     MemoryBudget budget = context.node().engine().budget();
     if (node.hasReplicas()
-        && !budget.canAllocate(entryBytes + budget.ceiling().reserveBytes() / 32)) {
+        && !budget.canAllocate(entryBytes + budget.ceiling().share(Share.SPOOL))) {
       node.dropReplicas("there is no memory to forward a write of " + entryBytes + " bytes");
     }
   }

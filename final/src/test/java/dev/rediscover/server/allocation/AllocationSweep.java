@@ -3,7 +3,7 @@ package dev.rediscover.server.allocation;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.engine.RequestAdmission;
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.server.allocation.AllocationPoints.Point;
 import dev.rediscover.server.allocation.Cases.Case;
 import dev.rediscover.server.allocation.TrialServer.Run;

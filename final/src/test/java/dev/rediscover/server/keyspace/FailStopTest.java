@@ -7,7 +7,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.SlotSet;

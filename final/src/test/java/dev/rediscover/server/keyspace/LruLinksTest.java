@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.eviction.ExactLru;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;

@@ -3,7 +3,7 @@ package dev.rediscover.server.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.persistence.ReplaySession;
 import dev.rediscover.resp.RespWriter;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;

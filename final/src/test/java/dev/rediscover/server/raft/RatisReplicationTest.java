@@ -2,6 +2,7 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.server.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ class RatisReplicationTest {
 
   private RaftServer newFollower() throws IOException {
     var properties = new RaftProperties();
-    RatisNode.SETTINGS.configure(properties, new Parameters());
+    RatisNode.settings(MemoryCeiling.ofThisJvm()).configure(properties, new Parameters());
     RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     // The test plays the leader, so the follower must not start an election.

@@ -2,7 +2,7 @@ package dev.rediscover.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.engine.MemoryCeiling;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FakeReplica;

@@ -92,6 +92,8 @@ class RoomsTest {
           parts("project.raft project.raft.host project.raft.program"),
           "command",
           parts("command command.traits"),
+          "engine",
+          parts("engine.admission engine"),
           "types",
           parts("types.encoding types types.zset types.* types.registry"),
           "scripting",

@@ -2,7 +2,6 @@ package dev.rediscover.server.replication.fullsync;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Databases;
-import dev.rediscover.engine.Reclaimer;
 import dev.rediscover.persistence.RdbException;
 import dev.rediscover.rdb.CollectionFormats;
 import dev.rediscover.replication.SnapshotInbox;
@@ -96,7 +95,7 @@ public final class PrimarySnapshot {
       return false;
     }
     LOG.info("Loading the primary's snapshot, {} bytes", inbox.received());
-    if (isBesides && !Reclaimer.fitsBeside(context.engine(), inbox.memoryBytes())) {
+    if (isBesides && !context.engine().budget().fitsBeside(inbox.memoryBytes())) {
       LOG.warn("Discarding the old data set before the load: memory cannot hold both");
       isBesides = false;
       isServed = false;
@@ -161,7 +160,7 @@ public final class PrimarySnapshot {
 
   /// @return whether there is more
   private boolean step() {
-    if (!Reclaimer.makeRoomForLoad(context.engine())) {
+    if (!context.engine().budget().makeRoomForLoad()) {
       return true;
     }
     boolean more =

@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread: engine.
 @NullMarked
-final class WriteCost {
+public final class WriteCost {
   /// What a key or an element takes in a table or tree besides its own bytes.
-  static final int ELEMENT_BYTES = 64;
+  public static final int ELEMENT_BYTES = 64;
 
   private static final int APPEND_SPARE_MAX = 1 << 20;
   private static final int CELL_HEADER_BYTES = 64;

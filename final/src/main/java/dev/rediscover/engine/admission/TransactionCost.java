@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;

@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;

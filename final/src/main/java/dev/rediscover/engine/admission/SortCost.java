@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

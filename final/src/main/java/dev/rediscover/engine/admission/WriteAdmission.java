@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Command;
@@ -7,7 +7,8 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.command.traits.Trait;
-import dev.rediscover.engine.MemoryAccount.Limit;
+import dev.rediscover.engine.admission.ManagedMemory.Counters;
+import dev.rediscover.engine.admission.MemoryAccount.Limit;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.resp.RespError;
@@ -33,10 +34,9 @@ public final class WriteAdmission {
   private static final long SHORT_QUEUE_BYTES = 256 << 10;
 
   private final MemoryBudget budget;
-  private final MemoryUse memory;
+  private final Counters memory;
   private IntSupplier logCopySource = () -> 0;
   private LongConsumer refusalListener = _ -> {};
-  private Runnable limitLog = () -> {};
 
   /// Read again whenever the allowance is used up, which every large request does.
   private int logCopies;
@@ -46,12 +46,12 @@ public final class WriteAdmission {
 
   private CostModel lastKind = CostModel.PLAIN;
 
-  WriteAdmission(MemoryBudget budget, MemoryUse memory) {
+  public WriteAdmission(MemoryBudget budget, Counters memory) {
     this.memory = memory;
     this.budget = budget;
   }
 
-  /// Sets how many copies of a write are made to log it: see [WriteLogs#copies()].
+  /// Sets how many copies of a write are made to log it.
   public void setLogCopies(IntSupplier copies) {
     logCopySource = copies;
   }
@@ -61,17 +61,11 @@ public final class WriteAdmission {
     refusalListener = listener;
   }
 
-  /// Sets what keeps the AOF's buffer small during a script or transaction, which cannot be paused
-  /// like a client. The buffer doubles when it is full, and no check of the heap precedes that.
-  public void setLogLimit(Runnable limit) {
-    limitLog = limit;
-  }
-
   /// Admits a write command.
   ///
   /// @return false if it only reads with these arguments, or leaves the writing to a script
   /// @throws RespError if there is no memory for it
-  boolean admit(Call call) {
+  public boolean admit(Call call) {
     Command command = call.command();
     Words words = call.words();
     CostModel kind = costModel(command);
@@ -94,7 +88,7 @@ public final class WriteAdmission {
   }
 
   /// The gate for commands from a log or a primary: reclaims free space and lets them all pass.
-  boolean admitReplayed(Call call, RespWriter reply) {
+  public boolean admitReplayed(Call call, RespWriter reply) {
     CostModel kind = costModel(call.command());
     long growth =
         kind == CostModel.INSERT ? 0 : WriteCost.ofGrowth(kind, call.words(), call.keyspace(), 0);
@@ -117,7 +111,8 @@ public final class WriteAdmission {
 
   private void admitSlowly(CostModel kind, Call call, long knownGrowth) {
     if (call.isNested()) {
-      limitLog.run();
+      // The buffer doubles when it is full, and no check of the heap precedes that.
+      budget.limitAof(0);
     }
     Words words = call.words();
     logCopies = logCopySource.getAsInt();
@@ -158,7 +153,7 @@ public final class WriteAdmission {
   /// its place in the queue.
   ///
   /// @throws RespError if there is no memory for it
-  void admitInTransaction(Call call) {
+  public void admitInTransaction(Call call) {
     Transaction transaction = ((TransactionClient) call.session()).transaction();
     if (CommandTraits.has(call, Trait.EXECUTES_TRANSACTION)) {
       admitExec(call, transaction);
@@ -184,7 +179,7 @@ public final class WriteAdmission {
 
   /// Returns whether a script may add data. Keys are evicted for it now, so that usually none
   /// disappears while it runs.
-  boolean hasRoomForScript() {
+  public boolean hasRoomForScript() {
     return budget.tryTake(1 << 10) || budget.take(1 << 10, Limit.CEILING);
   }
 

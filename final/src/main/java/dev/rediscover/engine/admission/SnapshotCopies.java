@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -1,6 +1,6 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
-import dev.rediscover.engine.MemoryAccount.Limit;
+import dev.rediscover.engine.admission.MemoryAccount.Limit;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.transaction.TransactionCommands;
 import org.jspecify.annotations.NullMarked;
@@ -25,8 +25,6 @@ public final class RequestAdmission {
   /// A connection may always hold this much, so that a full server stays usable.
   public static final int UNCHECKED_BYTES = 16 << 10;
 
-  private static final long HEADROOM_MAX = 32 << 20;
-
   private final MemoryBudget budget;
   private long credit;
 
@@ -49,7 +47,7 @@ public final class RequestAdmission {
       credit -= bytes;
       return true;
     }
-    long headroom = Math.min(budget.ceiling().reserveBytes() / 8, HEADROOM_MAX);
+    long headroom = budget.ceiling().share(Share.HEADROOM);
     long wanted = bytes + headroom;
     boolean fits =
         (bytes < headroom / 2 && budget.ceiling().isHeapUnused(wanted))

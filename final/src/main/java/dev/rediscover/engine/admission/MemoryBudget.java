@@ -1,24 +1,23 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import dev.rediscover.command.Databases;
-import dev.rediscover.engine.MemoryAccount.Limit;
+import dev.rediscover.engine.admission.ManagedMemory.Counters;
+import dev.rediscover.engine.admission.ManagedMemory.Evictor;
+import dev.rediscover.engine.admission.ManagedMemory.Reclaimer;
+import dev.rediscover.engine.admission.MemoryAccount.Limit;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// One server's share of the [MemoryCeiling]: it grants memory to writes, and evicts keys to make
+/// One server's part of the [MemoryCeiling]: it grants memory to writes, and evicts keys to make
 /// room for them.
-///
-/// Adding up the usage is too slow to do for each write. So the server takes a small **allowance**
-/// from the ceiling, and a write only subtracts its estimated cost from that. The allowance shrinks
-/// near the ceiling, where an estimate that is too low would matter.
-///
-/// A write that would need a long eviction does one **step** of it and leaves the rest as a debt,
-/// which [#cron()] repays step by step. The debt is bounded, so sustained large writes soon have to
-/// do all of their own eviction.
 ///
 /// Thread: engine.
 @NullMarked
 public final class MemoryBudget {
+  /// The batches of 500 evictions in one step of a large eviction, which takes a few milliseconds.
+  public static final int BATCHES_PER_STEP = 16;
+
   private static final long ALLOWANCE_MAX = 256 << 10;
 
   /// Small writes may allocate this many times their estimate, for example when a listpack becomes
@@ -28,7 +27,7 @@ public final class MemoryBudget {
   /// An allocation up to this size is never checked against the real heap.
   private static final long SMALL_BYTES = 64 << 10;
 
-  /// An allocation above this size, or above a sixteenth of the reserve, always is.
+  /// An allocation above this size, or above [Share#UNCHECKED], always is.
   private static final long LARGE_BYTES = 32 << 20;
 
   /// A write with many keys takes long anyway, so its step has one more batch for this many.
@@ -38,29 +37,29 @@ public final class MemoryBudget {
   private static final int SCAN_STEPS = 1000;
   private static final int RELEASE_STEPS = 1000;
 
-  private final MemoryUse memory;
-  private final Keyspaces keyspaces;
+  private final Counters memory;
+  private final Reclaimer reclaimer;
   private final Databases databases;
-  private final Housekeeping housekeeping;
+  private final Evictor evictor;
   private final FreeCells freeCells;
   private final LargestValue largestValue;
   private final SnapshotCopies snapshot = new SnapshotCopies();
   private final MemoryAccount account;
   private Runnable shedBuffers = () -> {};
-  private Runnable drainLog = () -> {};
+  private LongConsumer aofLimit = _ -> {};
   private long allowance;
   private long replayedBytes;
   private boolean isTight;
 
-  MemoryBudget(MemoryUse memory, Keyspaces keyspaces, Housekeeping housekeeping) {
+  public MemoryBudget(Counters memory, Reclaimer reclaimer, Evictor evictor) {
     this.memory = memory;
-    this.keyspaces = keyspaces;
-    this.databases = keyspaces.databases();
-    this.housekeeping = housekeeping;
-    this.freeCells = new FreeCells(memory, keyspaces);
+    this.reclaimer = reclaimer;
+    this.databases = reclaimer.databases();
+    this.evictor = evictor;
+    this.freeCells = new FreeCells(memory, reclaimer);
     this.largestValue = new LargestValue(databases);
     this.account =
-        new MemoryAccount(memory, keyspaces, freeCells, largestValue, snapshot, ALLOWANCE_MAX);
+        new MemoryAccount(memory, reclaimer, freeCells, largestValue, snapshot, ALLOWANCE_MAX);
   }
 
   /// Moves this server under a ceiling. A new engine has none.
@@ -87,12 +86,18 @@ public final class MemoryBudget {
     shedBuffers = shed;
   }
 
-  /// Sets what writes the AOF's buffer to its file in the middle of a long eviction.
-  public void setLogDrain(Runnable drain) {
-    drainLog = drain;
+  /// Sets what carries out [#limitAof(long)].
+  public void setAofLimit(LongConsumer limit) {
+    aofLimit = limit;
   }
 
-  /// Returns this server's share to the ceiling.
+  /// Writes the AOF's buffer to its file if this much more would make it too large. It is for
+  /// writers that cannot be paused like a client: a script, a transaction, an eviction or a primary.
+  public void limitAof(long moreBytes) {
+    aofLimit.accept(moreBytes);
+  }
+
+  /// Returns this server's part to the ceiling.
   public void close() {
     allowance = 0;
     account.close();
@@ -102,14 +107,45 @@ public final class MemoryBudget {
   public boolean canAllocate(long bytes) {
     MemoryCeiling ceiling = ceiling();
     if (bytes <= SMALL_BYTES
-        || (bytes < Math.min(LARGE_BYTES, ceiling.reserveBytes() / 16)
+        || (bytes < Math.min(LARGE_BYTES, ceiling.share(Share.UNCHECKED))
             && ceiling.usedBytes() <= ceiling.bytes() + ceiling.overdraftBytes())) {
       return true;
     }
     if (bytes > ceiling.bytes() - ceiling.usedBytes()) {
       memory.releaseSpare();
     }
-    return ceiling.heapHasRoom(bytes) || (keyspaces.releaseAll() && canAllocate(bytes));
+    return ceiling.heapHasRoom(bytes) || (releaseAll() && canAllocate(bytes));
+  }
+
+  private boolean releaseAll() {
+    boolean wasAny = reclaimer.release(0);
+    while (reclaimer.release(Integer.MAX_VALUE)) {}
+    return wasAny;
+  }
+
+  /// Frees deleted values and flushed keys for a few milliseconds, and returns their memory to the
+  /// ceiling. Returns whether more are left.
+  public boolean releaseSlice() {
+    if (!reclaimer.release(0)) {
+      return false;
+    }
+    boolean hasMore = reclaimer.releaseSlice();
+    cron();
+    return hasMore;
+  }
+
+  /// Takes one step toward freeing the old data set, and returns whether a load may continue. The
+  /// new data set may need the whole ceiling, so a snapshot that holds more of the old one than its
+  /// share is completed first, or aborted if it goes to a socket.
+  public boolean makeRoomForLoad() {
+    boolean isHeld = reclaimer.guardedBytes() + snapshot.bytes() > ceiling().share(Share.SNAPSHOT);
+    return !(isHeld && snapshot.relieve()) && !releaseSlice();
+  }
+
+  /// Returns whether a second data set of this size fits under the ceiling beside the current one.
+  public boolean fitsBeside(long bytes) {
+    cron();
+    return bytes <= ceiling().bytes() - ceiling().usedBytes() + reclaimer.lazyFreeBytes();
   }
 
   /// As [#canAllocate(long)], but evicts keys if necessary. Call it between commands only.
@@ -129,7 +165,7 @@ public final class MemoryBudget {
   public void noteStored(long growthBytes, long valueBytes) {
     largestValue.note(valueBytes);
     if (!tryTake(growthBytes)) {
-      account.excess(MemoryDemand.NONE, Limit.CEILING);
+      account.claim(MemoryDemand.NONE, Limit.CEILING);
     }
   }
 
@@ -145,7 +181,7 @@ public final class MemoryBudget {
 
   /// Notes that the running snapshot may copy a string of this size.
   void noteCopy(long bytes) {
-    if (snapshot.note(bytes, ceiling().reserveBytes() / 16)) {
+    if (snapshot.note(bytes, ceiling().share(Share.UNCHECKED))) {
       allowance = 0;
     }
   }
@@ -167,7 +203,7 @@ public final class MemoryBudget {
     allowance = 0;
     noteCopy(Math.max(peak, ALLOWANCE_MAX));
     // Lazy freeing must keep up with new data: each write frees about as much as it may take.
-    keyspaces.release(Math.max(peak, ALLOWANCE_MAX) / WriteCost.ELEMENT_BYTES);
+    reclaimer.release(Math.max(peak, ALLOWANCE_MAX) / WriteCost.ELEMENT_BYTES);
     boolean hasLargeRequest = demand.requestBytes() > SMALL_BYTES;
     if (hasLargeRequest) {
       account.setSpentRequest(0);
@@ -177,14 +213,14 @@ public final class MemoryBudget {
     }
     boolean fits;
     if (limit == Limit.HEAP) {
-      while (account.excess(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
+      while (account.claim(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
       fits = canAllocate(peak);
     } else {
-      boolean isWithinLimit = account.excess(demand, limit) <= 0 || makeRoom(demand, limit);
+      boolean isWithinLimit = account.claim(demand, limit) <= 0 || makeRoom(demand, limit);
       fits = isWithinLimit && makeRoomOnHeap(peak);
     }
     if (!fits) {
-      account.excess(MemoryDemand.NONE, limit);
+      account.claim(MemoryDemand.NONE, limit);
       return false;
     }
     if (hasLargeRequest) {
@@ -205,7 +241,7 @@ public final class MemoryBudget {
   /// Above `maxmemory` each command evicts one batch, which a large write outruns. So once eviction
   /// is two such writes behind, the write evicts up to twice its size.
   private void keepPaceWithMaxmemory(long bytes) {
-    long maxBytes = housekeeping.memoryLimit().maxBytes();
+    long maxBytes = evictor.memoryLimit().maxBytes();
     long goal = Math.max(maxBytes + 2 * bytes, memory.limitedBytes() - 2 * bytes);
     while (maxBytes > 0 && memory.limitedBytes() > goal && evict(memory.limitedBytes() - goal)) {}
   }
@@ -213,18 +249,21 @@ public final class MemoryBudget {
   /// Reclaims free space for a write from a log or a primary, as admission did when the write was
   /// accepted. It neither evicts nor refuses. No command may be running.
   void reclaimForReplay(long bytes) {
+    // Deleted values must not keep the cells that this write needs.
+    while (memory.arena().cells() > memory.arena().cellsMax() / 2
+        && reclaimer.release(RELEASE_STEPS)) {}
     replayedBytes += bytes;
     if (replayedBytes < SMALL_BYTES) {
       return;
     }
     MemoryDemand demand = MemoryDemand.of(bytes);
     noteCopy(replayedBytes);
-    keyspaces.release(replayedBytes / WriteCost.ELEMENT_BYTES);
-    freeCells.keepPace(replayedBytes, -account.excess(demand, Limit.CEILING));
+    reclaimer.release(replayedBytes / WriteCost.ELEMENT_BYTES);
+    freeCells.keepPace(replayedBytes, -account.claim(demand, Limit.CEILING));
     replayedBytes = 0;
-    while (account.excess(demand, Limit.CEILING) > 0
-        && (keyspaces.release(RELEASE_STEPS)
-            || keyspaces.compactSome()
+    while (account.claim(demand, Limit.CEILING) > 0
+        && (reclaimer.release(RELEASE_STEPS)
+            || reclaimer.compactSome()
             || freeCells.reclaim()
             || relieveSnapshot())) {}
   }
@@ -246,7 +285,7 @@ public final class MemoryBudget {
         return false;
       }
       while (databases.usedBytes() > goal && evict(databases.usedBytes() - goal)) {}
-      keyspaces.release(bytes);
+      reclaimer.release(bytes);
       reclaimAll();
     }
     return true;
@@ -259,7 +298,7 @@ public final class MemoryBudget {
 
   /// Returns whether there are keys to evict, and enough of them for this allocation.
   private boolean fitsHeapAfterEviction(long bytes) {
-    long evictable = housekeeping.evictableBytes(Math.max(1, bytes));
+    long evictable = evictor.evictableBytes(Math.max(1, bytes));
     return evictable > 0 && canAllocate(bytes - evictable - freeCells.reclaimableBytes());
   }
 
@@ -275,12 +314,12 @@ public final class MemoryBudget {
     boolean isEvicting = false;
     long usedBefore = databases.usedBytes();
     long loggedBefore = account.evictionLogBytes();
-    int batches = Housekeeping.BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
-    while (account.excess(demand, limit) > 0) {
-      if (keyspaces.release(RELEASE_STEPS) || relieveSnapshot()) {
+    int batches = BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
+    while (account.claim(demand, limit) > 0) {
+      if (reclaimer.release(RELEASE_STEPS) || relieveSnapshot()) {
         continue;
       }
-      long excess = account.excess(demand, limit);
+      long excess = account.claim(demand, limit);
       long missing = excess - freeCells.reclaimableBytes();
       if (--batches < 0
           && limit == Limit.CEILING
@@ -300,7 +339,7 @@ public final class MemoryBudget {
       if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {
         // The evicted keys may have left free cells that no pass reclaims. The overdraft covers
         // them.
-        return isEvicting && account.excess(demand, Limit.OVERDRAFT) <= 0;
+        return isEvicting && account.claim(demand, Limit.OVERDRAFT) <= 0;
       }
     }
     return true;
@@ -330,7 +369,7 @@ public final class MemoryBudget {
   /// No key is evicted for a write that cannot fit anyway, or to make room for a stalled log.
   private boolean isWorthEvicting(long bytes, MemoryDemand demand) {
     return account.bufferedBytes() <= ceiling().bytes() / 4
-        && housekeeping.evictableBytes(bytes) >= bytes
+        && evictor.evictableBytes(bytes) >= bytes
         && (demand.peakBytes() <= SMALL_BYTES || fitsHeapAfterEviction(demand.peakBytes()));
   }
 
@@ -342,10 +381,10 @@ public final class MemoryBudget {
     if (isLong && account.isEvictionLogFull()) {
       return false;
     }
-    boolean evicted = account.whileEvicting(() -> housekeeping.evict(excess));
+    boolean evicted = account.whileEvicting(() -> evictor.evict(excess));
     noteCopy(excess);
     if (isLong && account.evictionLogBytes() > logMarginBytes()) {
-      drainLog.run();
+      limitAof(account.evictionLogBytes());
     }
     return evicted;
   }
@@ -360,12 +399,12 @@ public final class MemoryBudget {
 
   /// DELs up to this size need no attention.
   private long logMarginBytes() {
-    return ceiling().reserveBytes() / 16;
+    return ceiling().share(Share.UNCHECKED);
   }
 
   /// Repays a part of the debt, and reports the usage, which also changes through replication,
   /// loading and expiry.
-  void cron() {
+  public void cron() {
     if (account.recallDebt()) {
       makeRoom(MemoryDemand.NONE, Limit.CEILING);
     }
@@ -373,7 +412,7 @@ public final class MemoryBudget {
       largestValue.scan(SCAN_STEPS);
     }
     snapshot.count();
-    while (account.excess(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
+    while (account.claim(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
     isTight = ceiling().usedBytes() > ceiling().bytes() / 2;
     allowance = 0;
   }

@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -6,22 +6,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// The amount of memory that all servers in one JVM may use together, whatever `maxmemory` says.
-///
-/// ```
-///   |------------ ceiling ------------|---------------- reserve ----------------|
-///     data, tables, buffers             overdraft | the JVM's own objects, saving,
-///                                                 | administration, the collector
-/// ```
-///
-/// Each server reports its usage here, so Raft shards share one ceiling. The overdraft is a quarter
-/// of the reserve. It lets a transaction or script finish, and admits the writes that Redis also
-/// allows above `maxmemory`, such as EXPIRE. [MemoryAccount] borrows from the reserve as well.
+/// Each server reports its usage here, so Raft shards share one ceiling.
 ///
 /// Thread: any.
 @NullMarked
 public final class MemoryCeiling {
-  /// Covers the objects of an empty server and the buffers of the AOF and of a snapshot.
-  private static final long FIXED_RESERVE_BYTES = 20L << 20;
 
   private final long capacityBytes;
   private final long reserveBytes;
@@ -51,14 +40,15 @@ public final class MemoryCeiling {
     return new MemoryCeiling(ceilingBytes + reserveBytes, reserveBytes, null);
   }
 
-  static long reserveFor(long capacityBytes) {
-    return Math.min(FIXED_RESERVE_BYTES + capacityBytes / 6, capacityBytes / 3 * 2);
-  }
-
   /// Returns the ceiling. It is lower than usual while the heap is fuller than the servers count.
   public long bytes() {
     long nominal = capacityBytes - reserveBytes;
     return canary == null ? nominal : Math.clamp(canary.limitBytes(), 0, nominal);
+  }
+
+  /// Returns the size of a share of the reserve.
+  public long share(Share share) {
+    return share.of(reserveBytes);
   }
 
   /// Returns the memory that is kept free above the ceiling.
@@ -74,32 +64,31 @@ public final class MemoryCeiling {
   /// Returns how much may wait in memory for the disk before writers have to wait too. Near the
   /// ceiling that is a small part of the reserve.
   public long diskQueueBytesMax() {
-    return Math.max(reserveBytes / 16, (bytes() - usedBytes()) / 4);
+    return Math.max(share(Share.DISK_QUEUE), (bytes() - usedBytes()) / 4);
   }
 
   /// Returns how far some writes may exceed the ceiling.
   long overdraftBytes() {
-    return canary != null && isLowered() ? canary.bytes() / 2 : reserveBytes / 4;
+    return canary != null && isLowered() ? canary.bytes() / 2 : share(Share.OVERDRAFT);
   }
 
   /// Returns how much of the reserve one server may have in use when it adds temporary copies.
   /// They never take the fixed part, and none at all while the heap is fuller than counted.
   long temporaryBytesMax() {
-    long spare = Math.min(reserveBytes / 2, reserveBytes - FIXED_RESERVE_BYTES);
-    return isLowered() ? 0 : shareOf(Math.max(0, spare));
+    return isLowered() ? 0 : perServer(share(Share.TEMPORARY));
   }
 
   /// Returns how much of the reserve the DELs of one server's evicted keys may take in its logs.
   long evictionLogBytesMax() {
-    return Math.max(shareOf(reserveBytes / 4), temporaryBytesMax());
+    return Math.max(perServer(share(Share.EVICTION_LOG)), temporaryBytesMax());
   }
 
   /// Returns how much eviction one server may leave for later.
   long debtBytesMax() {
-    return shareOf(overdraftBytes() / 2);
+    return perServer(overdraftBytes() / 2);
   }
 
-  private long shareOf(long bytes) {
+  private long perServer(long bytes) {
     return bytes / Math.max(1, servers.get());
   }
 
@@ -152,7 +141,7 @@ public final class MemoryCeiling {
       long capacity = limits.capacityBytes();
       HeapCanary canary =
           hasCanary ? new HeapCanary(limits.heapBytes(), JvmMemoryLimits.isSerialGc()) : null;
-      return new MemoryCeiling(capacity, reserveFor(capacity), canary);
+      return new MemoryCeiling(capacity, Share.reserveFor(capacity), canary);
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;

@@ -1,6 +1,8 @@
-package dev.rediscover.engine;
+package dev.rediscover.engine.admission;
 
 import dev.rediscover.command.Databases;
+import dev.rediscover.engine.admission.ManagedMemory.Counters;
+import dev.rediscover.engine.admission.ManagedMemory.Reclaimer;
 import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Keyspace;
 import java.util.function.BooleanSupplier;
@@ -9,12 +11,6 @@ import org.jspecify.annotations.NullMarked;
 
 /// Adds up what one server counts against the [MemoryCeiling], and reports it there. The arena's
 /// limit on the number of cells is enforced in the same way: see [#arenaRoom(Limit)].
-///
-/// Two kinds of memory are borrowed from the reserve instead, each up to a bound:
-///
-/// - **Temporary copies** of writes, which are gone once the logs have passed them on. Evicting
-///   keys for those would leave the memory unused a moment later.
-/// - The **debt**: memory that eviction or defragmentation has yet to free for accepted writes.
 ///
 /// Thread: engine.
 /// Invariant: `reportedBytes` is this server's part of [MemoryCeiling#usedBytes()].
@@ -35,8 +31,8 @@ final class MemoryAccount {
     HEAP
   }
 
-  private final MemoryUse memory;
-  private final Keyspaces keyspaces;
+  private final Counters memory;
+  private final Reclaimer reclaimer;
   private final Databases databases;
   private final FreeCells freeCells;
   private final LargestValue largestValue;
@@ -62,15 +58,15 @@ final class MemoryAccount {
 
   /// @param allowanceBytes the most that is written between two reports
   MemoryAccount(
-      MemoryUse memory,
-      Keyspaces keyspaces,
+      Counters memory,
+      Reclaimer reclaimer,
       FreeCells freeCells,
       LargestValue largestValue,
       SnapshotCopies snapshot,
       long allowanceBytes) {
     this.memory = memory;
-    this.keyspaces = keyspaces;
-    this.databases = keyspaces.databases();
+    this.reclaimer = reclaimer;
+    this.databases = reclaimer.databases();
     this.freeCells = freeCells;
     this.largestValue = largestValue;
     this.snapshot = snapshot;
@@ -86,7 +82,7 @@ final class MemoryAccount {
     report(dataBytes());
   }
 
-  /// Returns this server's share to the ceiling.
+  /// Returns this server's part to the ceiling.
   void close() {
     ceiling.addServers(isOpen ? -1 : 0);
     isOpen = false;
@@ -108,8 +104,9 @@ final class MemoryAccount {
     clientBytesWithRequest = memory.clientBytes();
   }
 
-  /// Reports the usage with a demand added, and returns by how much the total exceeds the limit.
-  long excess(MemoryDemand demand, Limit limit) {
+  /// Claims the usage plus a demand from the ceiling, in place of the previous claim, and drops the
+  /// pooled arrays if they do not fit beside it. Returns by how much the total exceeds the limit.
+  long claim(MemoryDemand demand, Limit limit) {
     if (!snapshot.isRunning()) {
       ceilingBeforeSnapshot = ceiling.bytes();
     }
@@ -142,7 +139,7 @@ final class MemoryAccount {
 
   /// Raises a lowered ceiling if the heap has room again.
   void recheckHeap() {
-    excess(MemoryDemand.NONE, Limit.CEILING);
+    claim(MemoryDemand.NONE, Limit.CEILING);
     ceiling.recheckHeap(borrowedBytes);
   }
 
@@ -187,11 +184,11 @@ final class MemoryAccount {
 
   /// A snapshot holds copies and flushed keys. What no counter sees shows as a lower ceiling.
   boolean isHeldBySnapshot() {
-    return copiedBytes() + keyspaces.guardedBytes() > 0 || ceiling.bytes() < ceilingBeforeSnapshot;
+    return copiedBytes() + reclaimer.guardedBytes() > 0 || ceiling.bytes() < ceilingBeforeSnapshot;
   }
 
   private long copiedBytes() {
-    return Math.max(0, snapshot.bytes() - ceiling.reserveBytes() / 8);
+    return Math.max(0, snapshot.bytes() - ceiling.share(Share.SNAPSHOT));
   }
 
   /// Runs an eviction and returns its result. What it adds to the buffers is noted as its DELs.
@@ -214,7 +211,7 @@ final class MemoryAccount {
 
   /// Returns the memory of the data and the clients.
   private long dataBytes() {
-    long used = memory.limitedBytes() + keyspaces.lazyFreeBytes();
+    long used = memory.limitedBytes() + reclaimer.lazyFreeBytes();
     return used + freeCells.countedBytes();
   }
 
@@ -248,7 +245,7 @@ final class MemoryAccount {
 
   /// Saving holds a compressed copy of a value. Loading holds that and the decompressed one.
   private long savingBytes(long valueBytes) {
-    return Math.max(0, 2 * valueBytes - ceiling.reserveBytes() / 4);
+    return Math.max(0, 2 * valueBytes - ceiling.share(Share.SAVING));
   }
 
   /// Returns the size of the buffers beyond their usual size, which the reserve always covers.
@@ -256,7 +253,7 @@ final class MemoryAccount {
     long bytes = bufferBytes.getAsLong();
     evictionLogBytes = Math.min(evictionLogBytes, bytes);
     long covered = Math.min(evictionLogBytes, ceiling.evictionLogBytesMax());
-    return Math.max(0, bytes - covered - ceiling.reserveBytes() / 8);
+    return Math.max(0, bytes - covered - ceiling.share(Share.LOG_BUFFERS));
   }
 
   /// Returns the total of all servers.

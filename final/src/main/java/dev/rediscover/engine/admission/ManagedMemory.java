@@ -1,0 +1,61 @@
+package dev.rediscover.engine.admission;
+
+import dev.rediscover.command.Databases;
+import dev.rediscover.eviction.MemoryLimit;
+import dev.rediscover.store.ByteArena;
+import org.jspecify.annotations.NullMarked;
+
+/// Everything that admission needs from an engine.
+///
+/// Thread: engine.
+@NullMarked
+public interface ManagedMemory {
+  /// Measures the memory in use.
+  interface Counters {
+    ByteArena arena();
+
+    /// Returns what counts for `maxmemory`.
+    long limitedBytes();
+
+    long clientBytes();
+
+    long freeCellBytes();
+
+    /// Returns the size of the pooled arrays, which [#releaseSpare()] drops.
+    long spareBytes();
+
+    void releaseSpare();
+  }
+
+  /// Frees memory without removing a key. Each step returns whether another one would free more.
+  interface Reclaimer {
+    Databases databases();
+
+    /// Returns the size of flushed keys, deleted values and free records that are not freed yet.
+    long lazyFreeBytes();
+
+    /// Returns the part of [#lazyFreeBytes()] that the running snapshot still reads.
+    long guardedBytes();
+
+    /// Frees flushed keys and deleted values. With 0 steps, it only tells whether there are any.
+    boolean release(long steps);
+
+    /// As [#release(long)], for a few milliseconds.
+    boolean releaseSlice();
+
+    boolean compactSome();
+
+    boolean defragment(long steps, long toleratedBytes);
+  }
+
+  /// Removes keys according to `maxmemory-policy`.
+  interface Evictor {
+    MemoryLimit memoryLimit();
+
+    /// Returns how much eviction is sure to free, but at most `wanted`.
+    long evictableBytes(long wanted);
+
+    /// Evicts one batch of at most about this size, and returns whether it removed a key.
+    boolean evict(long bytes);
+  }
+}
