@@ -24,6 +24,8 @@ public final class WriteLogs implements WriteLog {
   private final List<WriteLog> logs = new ArrayList<>();
   private WriteLog file = WriteLog.NONE;
   private WriteLog mandatory = WriteLog.NONE;
+  private LongSupplier mandatoryBytes = () -> 0;
+  private LongSupplier replicaBytes = () -> 0;
   private boolean tellsFile = true;
   private boolean tellsOthers = true;
 
@@ -70,6 +72,16 @@ public final class WriteLogs implements WriteLog {
     return sum;
   }
 
+  /// Sets by how much the slowest replica's lag exceeds the backlog, which may be negative.
+  public void setReplicaBytes(LongSupplier bytes) {
+    replicaBytes = bytes;
+  }
+
+  /// Returns what waits for other nodes, less the room that the backlog has for it.
+  public long unsentBytes() {
+    return mandatoryBytes.getAsLong() + replicaBytes.getAsLong();
+  }
+
   /// Adds a log that receives every change, whatever a script selects with `redis.set_repl`.
   public void addMandatory(WriteLog log) {
     addMandatory(log, () -> 0);
@@ -83,6 +95,7 @@ public final class WriteLogs implements WriteLog {
   /// As [#addMandatory(WriteLog)], with the costs of [#add(WriteLog, int, LongSupplier)].
   public void addMandatory(WriteLog log, int copies, LongSupplier bufferedBytes) {
     mandatory = log;
+    mandatoryBytes = bufferedBytes;
     add(log, copies, bufferedBytes);
   }
 

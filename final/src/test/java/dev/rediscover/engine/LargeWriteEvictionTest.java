@@ -183,11 +183,27 @@ final class LargeWriteEvictionTest {
     fill(40_000, 200);
     engine.admission().setLogCopies(() -> 12);
     engine.budget().setBuffers(() -> 2000 * engine.evictedKeys(), () -> {});
+    engine.budget().setUnsent(() -> 2000 * engine.evictedKeys());
 
     assertThat(server.ask("SET", "large", "v".repeat(2 * MB))).startsWith("-OOM ");
 
-    assertThat(2000 * engine.evictedKeys()).isLessThan(RESERVE / 8);
+    assertThat(engine.evictedKeys()).isLessThanOrEqualTo(500);
     set("small", 16);
+  }
+
+  /// A key frees less than its DEL takes, and the backlog hides the first megabyte of DELs.
+  @Test
+  void evictionThatWouldLoseGround_endsAfterOneBatch() {
+    fill(400_000, 8);
+    engine.admission().setLogCopies(() -> 22);
+    LongSupplier unsent = () -> 60 * engine.evictedKeys() - MB;
+    engine.budget().setBuffers(() -> Math.max(0, unsent.getAsLong()), () -> {});
+    engine.budget().setUnsent(unsent);
+
+    assertThat(server.ask("SET", "large", "v".repeat(MB))).startsWith("-OOM ");
+
+    assertThat(engine.evictedKeys()).isLessThanOrEqualTo(500);
+    set("half as large", MB / 2);
   }
 
   @Test

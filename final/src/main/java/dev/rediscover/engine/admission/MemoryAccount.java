@@ -46,6 +46,11 @@ final class MemoryAccount {
   private long borrowedBytes;
   private long ceilingBeforeSnapshot;
 
+  /// What the reserve could lend to temporary copies at the last claim, and what they needed.
+  private long lentBytes;
+
+  private long temporaryBytes;
+
   /// The part of the buffers that holds the DELs of evicted keys. Evicting for those would log
   /// more of them, so the reserve covers them up to [MemoryCeiling#evictionLogBytesMax()].
   private long evictionLogBytes;
@@ -127,14 +132,35 @@ final class MemoryAccount {
     // A write's temporary copies are gone before a snapshot needs memory for the next value.
     long afterwards = demand.keptBytes() + Math.max(saving, savingBytes(demand.valueBytes()));
     long peak = temporary + Math.max(demand.peakBytes(), afterwards);
+    lentBytes = lent;
+    temporaryBytes = peak - afterwards;
     // Reported before the comparison, so that two servers cannot be granted the same memory.
     long total = report(lasting + Math.max(peak - lent, afterwards));
     if (memory.spareBytes() > SPARE_BYTES_KEPT
-        && total + debtBytes + Math.min(lent, peak - afterwards) + memory.spareBytes()
+        && total + debtBytes + Math.min(lent, temporaryBytes) + memory.spareBytes()
             > ceiling.bytes()) {
       memory.releaseSpare();
     }
     return Math.max(total - ceiling.bytes() - overdraft, demand.peakBytes() - arenaRoom(limit));
+  }
+
+  /// Returns whether eviction can lower the last claim by this much. Its DELs must fit into their
+  /// share, and they displace temporary copies from the reserve, which takes more eviction.
+  boolean canFree(long bytes, Limit limit, EvictionForecast forecast) {
+    long debt =
+        limit == Limit.CEILING ? Math.clamp(ceiling.debtBytesMax() - debtBytes, 0, bytes) : 0;
+    long logRoom = ceiling.evictionLogBytesMax() - evictionLogBytes();
+    for (long freed = bytes - debt; ; ) {
+      long logged = forecast.loggedBytes(freed);
+      long displaced =
+          Math.min(lentBytes, temporaryBytes)
+              - Math.min(Math.max(0, lentBytes - debt - logged), temporaryBytes);
+      long missing = bytes + displaced - debt - freed;
+      if (missing <= 0 || logged > logRoom) {
+        return logged <= Math.max(0, logRoom);
+      }
+      freed += Math.max(missing, bytes / 16);
+    }
   }
 
   /// Raises a lowered ceiling if the heap has room again.

@@ -45,6 +45,7 @@ public final class MemoryBudget {
   private final LargestValue largestValue;
   private final SnapshotCopies snapshot = new SnapshotCopies();
   private final MemoryAccount account;
+  private LongSupplier unsentBytes = () -> 0;
   private Runnable shedBuffers = () -> {};
   private LongConsumer aofLimit = _ -> {};
   private long allowance;
@@ -84,6 +85,11 @@ public final class MemoryBudget {
   public void setBuffers(LongSupplier bytes, Runnable shed) {
     account.setBuffers(bytes);
     shedBuffers = shed;
+  }
+
+  /// Sets the measure of the logs that cannot be emptied during a command: see [EvictionForecast].
+  public void setUnsent(LongSupplier bytes) {
+    unsentBytes = bytes;
   }
 
   /// Sets what carries out [#limitAof(long)].
@@ -281,7 +287,11 @@ public final class MemoryBudget {
       }
       long portion = (bytes / 4) << round;
       long goal = databases.usedBytes() - portion;
-      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes) || !evict(portion)) {
+      var forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
+      if (round >= HEAP_ROUNDS
+          || !fitsHeapAfterEviction(bytes)
+          || !evict(portion)
+          || forecast.loggedBytes(portion) >= portion) {
         return false;
       }
       while (databases.usedBytes() > goal && evict(databases.usedBytes() - goal)) {}
@@ -312,8 +322,7 @@ public final class MemoryBudget {
       shedBuffers.run();
     }
     boolean isEvicting = false;
-    long usedBefore = databases.usedBytes();
-    long loggedBefore = account.evictionLogBytes();
+    var forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
     int batches = BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
     while (account.claim(demand, limit) > 0) {
       if (reclaimer.release(RELEASE_STEPS) || relieveSnapshot()) {
@@ -331,8 +340,7 @@ public final class MemoryBudget {
         continue;
       }
       long bytes = missing > 0 ? missing : excess;
-      long logged = account.evictionLogBytes() - loggedBefore;
-      if (willLogOverflow(usedBefore - databases.usedBytes(), logged, bytes)) {
+      if (bytes > SMALL_BYTES && !account.canFree(bytes, limit, forecast)) {
         return false;
       }
       isEvicting = isEvicting || isWorthEvicting(bytes, demand);
@@ -387,14 +395,6 @@ public final class MemoryBudget {
       limitAof(account.evictionLogBytes());
     }
     return evicted;
-  }
-
-  /// Extrapolates from the keys that a write has evicted so far, so that one whose DELs will not
-  /// fit is refused early.
-  private boolean willLogOverflow(long freedBytes, long loggedBytes, long missingBytes) {
-    double expected = (double) missingBytes * loggedBytes / Math.max(1, freedBytes);
-    return loggedBytes > logMarginBytes()
-        && account.evictionLogBytes() + expected > ceiling().evictionLogBytesMax();
   }
 
   /// DELs up to this size need no attention.

@@ -49,6 +49,9 @@ final class MemoryWiring {
     engine.admission().onRefusal(wiring::warnOfRefusal);
     engine.budget().setCeiling(ceiling);
     engine.budget().setBuffers(wiring::bufferBytes, wiring::dropLaggingReplicas);
+    engine
+        .budget()
+        .setUnsent(() -> context.writeLogs().unsentBytes() + engine.memory().migrationBytes());
     loop.whenStopped(engine.budget()::close);
     context.config().memory.maxmemory.whenSet(_ -> wiring.checkMaxmemory());
     checkHeapSize();

@@ -4,6 +4,7 @@ import dev.rediscover.config.Config;
 import dev.rediscover.connection.Client;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.replication.CommandBytes;
+import dev.rediscover.replication.Replica;
 import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.replication.WriteStream;
 import dev.rediscover.resp.Words;
@@ -92,6 +93,7 @@ public final class Replication implements FailoverNode, FollowingNode {
     context
         .writeLogs()
         .add(new OwnStream(stream, () -> following == null), 1, this::uncountedBacklogBytes);
+    context.writeLogs().setReplicaBytes(this::lagBeyondBacklog);
     io.commits().setReplicationOffset(stream::offset);
     followSettings();
   }
@@ -409,6 +411,14 @@ public final class Replication implements FailoverNode, FollowingNode {
   private long uncountedBacklogBytes() {
     long kept = stream.isOn() ? stream.backlog().size() : 0;
     return Math.max(0, kept - context.engine().memory().backlogBytes());
+  }
+
+  private long lagBeyondBacklog() {
+    long sent = Long.MAX_VALUE;
+    for (Replica replica : replicas.primary().replicas()) {
+      sent = replica.reads() ? Math.min(sent, replica.sent()) : sent;
+    }
+    return sent == Long.MAX_VALUE ? 0 : stream.offset() - sent - stream.backlog().capacity();
   }
 
   private final class OwnRole implements ReportedRole {
