@@ -14,7 +14,6 @@ import dev.rediscover.expiry.DeadlineListener;
 import dev.rediscover.expiry.Deadlines;
 import dev.rediscover.expiry.ExpiryCycle;
 import dev.rediscover.expiry.ExpiryTuning;
-import dev.rediscover.expiry.TimingWheel;
 import dev.rediscover.store.Eviction;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
@@ -81,12 +80,13 @@ public final class Housekeeping implements ManagedMemory.Evictor {
     memory.add(keyspace, withDeadline);
     evictions.add(new PausableEviction(keyspace, accesses));
     evictions.getLast().install();
-    TimingWheel wheel = new TimingWheel(keyspace, deadlines, expiryTime);
+    RewindingWheel wheel = new RewindingWheel(keyspace, deadlines, expiryTime);
     DeadlineListener schedule = wheel;
     if (keyspace.index() instanceof SlotIndex index) {
       HiddenDeadlines hidden = new HiddenDeadlines(index, deadlines, wheel);
       expiryCycle.add(hidden);
       importEviction.add(keyspace, withDeadline);
+      wheel.setFilter(hidden);
       schedule = hidden;
     }
     OwnDeadlines own = new OwnDeadlines(keyspace, deadlines, schedule);
