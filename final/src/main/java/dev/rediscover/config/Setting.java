@@ -143,7 +143,7 @@ public final class Setting<T> {
 
   /// Refuses the current value and every later one unless it meets a condition. Unlike a listener,
   /// this acts before another setting of the same CONFIG SET can use the value.
-  void require(Predicate<T> condition, String refusal) {
+  public void require(Predicate<T> condition, String refusal) {
     if (!condition.test(value)) {
       throw new IllegalArgumentException(name + " " + text() + ": " + refusal);
     }

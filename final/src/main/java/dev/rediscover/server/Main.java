@@ -9,6 +9,7 @@ import dev.rediscover.ops.StructuredLog;
 import dev.rediscover.server.persistence.SharedDataDirectory;
 import dev.rediscover.server.process.CommandLineFlags;
 import dev.rediscover.server.process.Daemon;
+import dev.rediscover.server.process.DescriptorLimit;
 import dev.rediscover.server.process.PidFile;
 import dev.rediscover.server.process.Preloader;
 import dev.rediscover.server.process.ProcessExit;
@@ -68,6 +69,7 @@ public final class Main {
       if (Boolean.getBoolean(SharedDataDirectory.PROPERTY)) {
         SharedDataDirectory.assignNames(config);
       }
+      DescriptorLimit.apply(config);
       Server server = Server.start(config);
       ProcessExit.started(handlesSignals, () -> end(server, config));
       PidFile.write(config);

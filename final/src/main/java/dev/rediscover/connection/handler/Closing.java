@@ -45,7 +45,7 @@ public final class Closing {
 
   /// `maxclients` does not count the sockets that linger, so they have a limit of their own: if there is one
   /// more, the oldest is closed.
-  static final int LINGERING_MAX = 128;
+  private final int lingeringMax;
 
   private final LongSupplier clock;
 
@@ -53,7 +53,8 @@ public final class Closing {
   private final Map<DuplexChannel, Long> lingering = new LinkedHashMap<>();
 
   /// @param clock the time in milliseconds since 1970
-  public Closing(LongSupplier clock) {
+  public Closing(LongSupplier clock, int lingeringMax) {
+    this.lingeringMax = lingeringMax;
     this.clock = clock;
   }
 
@@ -101,7 +102,7 @@ public final class Closing {
   }
 
   private void dropWhatComes(DuplexChannel channel) {
-    if (lingering.size() == LINGERING_MAX) {
+    if (lingering.size() == lingeringMax) {
       close(lingering.keySet().iterator().next());
     }
     lingering.put(channel, clock.getAsLong() + LINGER_MILLIS_MAX);

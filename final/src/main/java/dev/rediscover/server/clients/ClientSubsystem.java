@@ -15,6 +15,7 @@ import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.Subscribers;
 import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
+import dev.rediscover.server.process.DescriptorLimit;
 import dev.rediscover.server.transport.SocketFile;
 import dev.rediscover.storage.Loading;
 import io.netty.channel.socket.DuplexChannel;
@@ -48,7 +49,7 @@ public final class ClientSubsystem implements Subsystem {
     this.pause = core.gates().pause();
     this.users = core.access().users();
     this.loading = core.persistence().loading();
-    closing = new Closing(context.clock());
+    closing = new Closing(context.clock(), DescriptorLimit.lingeringMax());
     acceptor = new ConnectionAcceptor(context, io, blocked, core.access(), closing);
     ports = new ClientPorts(core.loop(), context.config(), core.encryption(), acceptor);
     Clients clients = io.clients();
