@@ -136,7 +136,7 @@ public final class LogOutput implements Durability, WriteLog {
   }
 
   /// Limits the buffer for a writer that can be neither refused nor paused: if an entry of this
-  /// size would make it too large, the earlier entries are written first, unless the disk has failed.
+  /// size would make it too large, the earlier entries are written first if the disk works.
   public void makeRoom(long entryBytes) {
     long unwritten = unwritten();
     if (unwritten > SMALL_BUFFER_BYTES

@@ -98,7 +98,7 @@ public final class MemoryBudget {
   }
 
   /// Writes the AOF's buffer to its file if this much more would make it too large. It is for
-  /// writers that cannot be paused like a client: a script, a transaction, an eviction or a primary.
+  /// writers that cannot be paused: a script, a transaction, an eviction or a primary.
   public void limitAof(long moreBytes) {
     aofLimit.accept(moreBytes);
   }
@@ -288,10 +288,11 @@ public final class MemoryBudget {
       long portion = (bytes / 4) << round;
       long goal = databases.usedBytes() - portion;
       var forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
-      if (round >= HEAP_ROUNDS
-          || !fitsHeapAfterEviction(bytes)
-          || !evict(portion)
-          || forecast.loggedBytes(portion) >= portion) {
+      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes) || !evict(portion)) {
+        return false;
+      }
+      long left = databases.usedBytes() - goal;
+      if (left > 0 && forecast.loggedBytes(left) >= left) {
         return false;
       }
       while (databases.usedBytes() > goal && evict(databases.usedBytes() - goal)) {}
