@@ -198,7 +198,12 @@ public final class Config {
 
   /// Whether the process runs several engines, which share its heap.
   public boolean hasSeveralEngines() {
-    return raft.raftShards.get() > 1;
+    return engineCount() > 1;
+  }
+
+  /// The number of engines in this process, each with its own clients.
+  public long engineCount() {
+    return raft.raftShards.get();
   }
 
   /// Whether the data is loaded from an RDB file or an AOF, and not from the Raft log.

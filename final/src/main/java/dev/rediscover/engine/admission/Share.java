@@ -34,7 +34,7 @@ public enum Share {
   /// The part of an arriving transaction that a replica or Raft follower keeps in memory.
   SPOOL(32),
   /// A segment of the Raft log, and the unit of the other buffers between Ratis and the engine.
-  RAFT_BUFFER(16);
+  LOG_SEGMENT(16);
 
   /// Covers the objects of an empty server and the buffers of the AOF and of a snapshot.
   static final long FIXED_RESERVE_BYTES = 20L << 20;
@@ -54,7 +54,7 @@ public enum Share {
     return switch (this) {
       case TEMPORARY -> Math.max(0, Math.min(bytes, reserveBytes - FIXED_RESERVE_BYTES));
       case HEADROOM -> Math.min(bytes, 32 << 20);
-      case RAFT_BUFFER -> Math.clamp(bytes, 2 << 20, 16 << 20);
+      case LOG_SEGMENT -> Math.clamp(bytes, 2 << 20, 16 << 20);
       default -> bytes;
     };
   }

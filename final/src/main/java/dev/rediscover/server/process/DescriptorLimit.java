@@ -44,7 +44,7 @@ public final class DescriptorLimit {
     }
     Setting<Long> maxclients = config.clients.maxclients;
     long limit = SYSTEM.getMaxFileDescriptorCount();
-    long perShard = (limit - SYSTEM.getOpenFileDescriptorCount()) / config.raft.raftShards.get();
+    long perShard = (limit - SYSTEM.getOpenFileDescriptorCount()) / config.engineCount();
     long highest = Math.max(1, perShard - RESERVED - lingeringMax());
     if (maxclients.get() > highest) {
       LOG.warn(

@@ -92,7 +92,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
     this.files = files;
     this.stats = stats;
     this.owner = owner;
-    this.bufferBytes = context.engine().budget().ceiling().share(Share.RAFT_BUFFER);
+    this.bufferBytes = context.engine().budget().ceiling().share(Share.LOG_SEGMENT);
     var spool = new Spool(context.config().general.dir::get, context.engine().budget());
     this.session = new RaftSession(self, this, System::nanoTime, spool);
     this.compaction = new RaftCompaction(context.config().raft);

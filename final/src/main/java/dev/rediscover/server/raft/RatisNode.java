@@ -55,7 +55,7 @@ final class RatisNode {
   /// [RaftCompaction] decides when to take a snapshot and purges the log as soon as it is complete.
   /// By default Ratis would purge only 1,024 entries or more, and cache 200 MB of log on the heap.
   static AgreedLogs.Customizer settings(MemoryCeiling ceiling) {
-    long bufferBytes = ceiling.share(Share.RAFT_BUFFER);
+    long bufferBytes = ceiling.share(Share.LOG_SEGMENT);
     return new AgreedLogs.Customizer() {
       @Override
       public void configure(RaftProperties properties, Parameters parameters) {

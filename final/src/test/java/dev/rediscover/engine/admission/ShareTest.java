@@ -5,8 +5,8 @@ import static dev.rediscover.engine.admission.Share.EVICTION_LOG;
 import static dev.rediscover.engine.admission.Share.FREE_CELLS;
 import static dev.rediscover.engine.admission.Share.HEADROOM;
 import static dev.rediscover.engine.admission.Share.LOG_BUFFERS;
+import static dev.rediscover.engine.admission.Share.LOG_SEGMENT;
 import static dev.rediscover.engine.admission.Share.OVERDRAFT;
-import static dev.rediscover.engine.admission.Share.RAFT_BUFFER;
 import static dev.rediscover.engine.admission.Share.REPLICA_LAG;
 import static dev.rediscover.engine.admission.Share.SAVING;
 import static dev.rediscover.engine.admission.Share.SNAPSHOT;
@@ -35,7 +35,7 @@ final class ShareTest {
           "a replica that saves, with a lagging replica of its own",
           List.of(REPLICA_LAG, SPOOL, FREE_CELLS, FREE_CELLS, SNAPSHOT, SAVING, DISK_QUEUE),
           "a large write through Raft, with two cached segments and two in flight",
-          List.of(TEMPORARY, HEADROOM, SPOOL, RAFT_BUFFER, RAFT_BUFFER, RAFT_BUFFER, RAFT_BUFFER));
+          List.of(TEMPORARY, HEADROOM, SPOOL, LOG_SEGMENT, LOG_SEGMENT, LOG_SEGMENT, LOG_SEGMENT));
 
   /// From 64 MiB to 64 GiB, less the young generation.
   static LongStream capacities() {
