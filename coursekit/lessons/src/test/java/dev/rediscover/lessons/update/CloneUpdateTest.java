@@ -38,6 +38,12 @@ class CloneUpdateTest {
           + "|ReadWriteStore\\.(append|delete|getSet|incrBy|set)) (has a new sig|is called other)"
           + "|Keyspace\\.write was changed by both).*";
 
+  /// The reference's lines of `Keyspace.write` and `SnapshotFrame.of` that an earlier solution
+  /// lacks. Both methods are given, but a learner's own version stays.
+  private static final String REPLACED_BY_OWN_CODE =
+      "return writeStringRecord\\(handle, key, value\\);|return new SnapshotFrame\\(\n.*"
+          + "|import .*StandardCharsets;(?=(?s:.*)class SnapshotFrame)";
+
   @TempDir private Path folder;
 
   /// @param hasCommand whether that version has `-Dupdate`, and so runs its own code for it
@@ -97,8 +103,7 @@ class CloneUpdateTest {
       String starter = git(clone, "show", "origin/HEAD:" + current);
       assertThat(SourceMembers.isWhole(mine)).as(path).isTrue();
       if (!named.contains(path.replaceAll(".*/|java$", ""))) {
-        // The learner's own Keyspace.write stays, although that method is now given.
-        String expected = starter.replace("return writeStringRecord(handle, key, value);", "");
+        String expected = starter.replaceAll(REPLACED_BY_OWN_CODE, "");
         assertThat(givenLines(expected)).as(path).isSubsetOf(lines(mine));
       }
       String before = git(clone, "show", learner + ":" + path);
