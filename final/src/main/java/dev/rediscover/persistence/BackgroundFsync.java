@@ -84,7 +84,6 @@ public final class BackgroundFsync implements AutoCloseable {
       return null;
     }
     state.committer.start(nowMillis, false);
-    state.partialEnd = state.buffer.taken;
     state.work.plan(log.file(), false, false, false);
     return state.work;
   }

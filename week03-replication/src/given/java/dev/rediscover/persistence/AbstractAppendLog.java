@@ -18,10 +18,6 @@ abstract class AbstractAppendLog {
   /// When the oldest entry that is not durable was appended, or [#NEVER].
   long unsafeSinceMillis = NEVER;
 
-  /// The end of the latest batch that may have stopped inside a transaction, or -1. No checksum
-  /// line may follow it, because recovery would take the unfinished transaction for corruption.
-  long partialEnd = -1;
-
   AbstractAppendLog(FsyncPolicy policy) {
     committer = new GroupCommitter(buffer, policy);
   }

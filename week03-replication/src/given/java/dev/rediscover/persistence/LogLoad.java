@@ -91,7 +91,11 @@ public final class LogLoad implements AutoCloseable {
   /// @throws IOException if the node must not start with this log; the message says why
   public void scan(long from) throws IOException {
     KeyTally tally = new KeyTally();
-    end = LogScan.run(name, file, from, hasSums, tally);
+    try {
+      end = LogScan.run(name, file, from, hasSums, tally);
+    } catch (DamagedLogException defect) {
+      end = UnfinishedTransaction.drop(file, defect);
+    }
     keys = tally.count();
     hasSums |= end.summedTo() > from;
     if (end.isTorn()) {

@@ -144,7 +144,7 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
     if (buffer.inFlight || mustStop()) {
       return null;
     }
-    boolean sum = unsummed > 0 && buffer.durable == buffer.written && buffer.written != partialEnd;
+    boolean sum = unsummed > 0 && buffer.durable == buffer.written;
     if (!sum && buffer.durable == buffer.appended && !isSwitching()) {
       return null;
     }
@@ -157,8 +157,7 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
     if (unsummed == 0 || buffer.durable != buffer.written || needsRewrite()) {
       return false;
     }
-    return buffer.written != partialEnd
-        && (unsummed >= SUM_BYTES || nowMillis - unsummedSinceMillis >= SUM_MILLIS);
+    return unsummed >= SUM_BYTES || nowMillis - unsummedSinceMillis >= SUM_MILLIS;
   }
 
   private void notice(long nowMillis) {
