@@ -38,6 +38,8 @@ public final class DescriptorLimit {
   }
 
   /// Lowers the setting if necessary, and makes it refuse higher values.
+  ///
+  /// @throws IllegalArgumentException if no client fits
   public static void apply(Config config) {
     if (SYSTEM == null) {
       return;
@@ -45,7 +47,11 @@ public final class DescriptorLimit {
     Setting<Long> maxclients = config.clients.maxclients;
     long limit = SYSTEM.getMaxFileDescriptorCount();
     long perShard = (limit - SYSTEM.getOpenFileDescriptorCount()) / config.engineCount();
-    long highest = Math.max(1, perShard - RESERVED - lingeringMax());
+    long highest = perShard - RESERVED - lingeringMax();
+    if (highest < 1) {
+      throw new IllegalArgumentException(
+          "The process may open only " + limit + " files. Raise the limit with ulimit -n");
+    }
     if (maxclients.get() > highest) {
       LOG.warn(
           "Lowered maxclients from {} to {}, because the process may open only {} files."

@@ -20,6 +20,16 @@ final class DescriptorLimitTest {
       List.of("sh", "-c", "ulimit -n 256 && exec \"$@\"", "sh");
 
   @Test
+  void limitWithoutRoomForAClient_preventsTheStart(@TempDir Path folder) {
+    try (var server =
+        ServerProcess.startBy(
+            LIMITED, "--raft-shards", "4", "--port", "0", "--dir", folder.toString())) {
+      assertThat(server.exitCode()).isOne();
+      assertThat(server.output()).contains("only 256 files", "ulimit -n");
+    }
+  }
+
+  @Test
   void moreClientsThanDescriptors_leaveEnoughForSaving(@TempDir Path folder) {
     var crowd = new ArrayList<Wire>();
     try (var server =
