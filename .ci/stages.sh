@@ -74,10 +74,13 @@ install_page_tests() {
   install_node_modules final/src/test/page
 }
 
-# The tests that depend most on the network path also run with I/O threads.
-test_io_threads() {
-  maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 \
-    -Dtest=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
+# The tests that depend most on the network path also run with I/O threads, and on NIO, which is
+# the transport of macOS and Windows.
+test_network_paths() {
+  local tests=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
+  maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 "-Dtest=$tests" &&
+    maven verify -pl final -Dio.netty.transport.noNative=true -Dfinal.forks=3 \
+      "-Dtest=$tests,SocketFileTest,ListenersTest,IoThreadsTest,GoneClientTest,LargeReplyTest,WriteBeforeReplyTest"
 }
 
 # docs/releasing.md lists what stands in for each service in the dry runs. This one runs in a clone,

@@ -49,7 +49,7 @@ step java lint
 step server server
   paths "${server[@]}" final embedded plugin-api benchmark examples
   paths serve serve.cmd course compare distribution/src/archive/bin '*/gradescope/grader.sh'
-  runs install_page_tests test_io_threads
+  runs install_page_tests test_network_paths
   tests {final,embedded,plugin-api,benchmark}/src
 
 step learner-tools course

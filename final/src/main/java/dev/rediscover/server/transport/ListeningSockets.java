@@ -2,7 +2,6 @@ package dev.rediscover.server.transport;
 
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.kqueue.KQueueServerSocketChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -22,14 +21,9 @@ final class ListeningSockets {
   private ListeningSockets() {}
 
   /// Whether a socket for this address also gets connections of the other family. NIO cannot set
-  /// `IPV6_V6ONLY`, and Netty's kqueue transport cannot create an IPv4 listener.
+  /// `IPV6_V6ONLY`.
   static boolean isDualStack(BindAddress address) {
-    return address.isWildcard()
-        && switch (Transport.best()) {
-          case EPOLL -> false;
-          case KQUEUE -> Native.hasIpv6();
-          case NIO -> address.isIpv6();
-        };
+    return address.isWildcard() && address.isIpv6() && Transport.best() == Transport.NIO;
   }
 
   /// An unbound socket.
@@ -48,16 +42,9 @@ final class ListeningSockets {
     private static final IntegerUnixChannelOption LINUX_IPV6_V6ONLY =
         new IntegerUnixChannelOption("IPV6_V6ONLY", 41, 26);
 
-    static boolean hasIpv6() {
-      return Socket.isIPv6Preferred();
-    }
-
     static ServerSocketChannel open(boolean isIpv6) {
-      if (isIpv6 && !hasIpv6()) {
+      if (isIpv6 && !Socket.isIPv6Preferred()) {
         throw new UnsupportedOperationException("IPv6 is not available");
-      }
-      if (Transport.best() == Transport.KQUEUE) {
-        return new KQueueServerSocketChannel();
       }
       var socket =
           new EpollServerSocketChannel(

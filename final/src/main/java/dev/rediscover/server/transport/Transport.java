@@ -12,10 +12,6 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.kqueue.KQueue;
-import io.netty.channel.kqueue.KQueueIoHandler;
-import io.netty.channel.kqueue.KQueueServerDomainSocketChannel;
-import io.netty.channel.kqueue.KQueueSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
@@ -26,10 +22,9 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 
-/// How sockets are waited for: epoll on Linux, kqueue on macOS, Java's selector elsewhere.
+/// How sockets are waited for: epoll on Linux, Java's selector elsewhere.
 public enum Transport {
   EPOLL,
-  KQUEUE,
   NIO;
 
   /// The option that Netty 4.1 calls `RCVBUF_ALLOCATOR` and Netty 4.2 `RECVBUF_ALLOCATOR`.
@@ -37,7 +32,7 @@ public enum Transport {
   public static final ChannelOption<RecvByteBufAllocator> READ_BUFFERS =
       ChannelOption.RCVBUF_ALLOCATOR;
 
-  /// The native transports are optional: an application that embeds the server may lack them.
+  /// The native transport is optional: an application that embeds the server may lack it.
   private static final Transport BEST = choose();
 
   /// The quickest that this system has.
@@ -49,14 +44,9 @@ public enum Transport {
     if (Netty41Loop.isRequired()) {
       return NIO;
     }
-    if (isPresent("epoll/EpollIoHandler") && Epoll.isAvailable()) {
-      return EPOLL;
-    }
-    return isPresent("kqueue/KQueueIoHandler") && KQueue.isAvailable() ? KQUEUE : NIO;
-  }
-
-  private static boolean isPresent(String nettyClass) {
-    return Transport.class.getResource("/io/netty/channel/" + nettyClass + ".class") != null;
+    boolean hasEpoll =
+        Transport.class.getResource("/io/netty/channel/epoll/EpollIoHandler.class") != null;
+    return hasEpoll && Epoll.isAvailable() ? EPOLL : NIO;
   }
 
   /// An event loop of one thread for this transport's sockets.
@@ -72,7 +62,6 @@ public enum Transport {
   public Class<? extends ServerChannel> fileListener() {
     return switch (this) {
       case EPOLL -> EpollServerDomainSocketChannel.class;
-      case KQUEUE -> KQueueServerDomainSocketChannel.class;
       case NIO -> NioServerDomainSocketChannel.class;
     };
   }
@@ -80,7 +69,6 @@ public enum Transport {
   private Class<? extends SocketChannel> socket() {
     return switch (this) {
       case EPOLL -> EpollSocketChannel.class;
-      case KQUEUE -> KQueueSocketChannel.class;
       case NIO -> NioSocketChannel.class;
     };
   }
@@ -107,7 +95,6 @@ public enum Transport {
   public IoHandlerFactory newHandler() {
     return switch (this) {
       case EPOLL -> EpollIoHandler.newFactory();
-      case KQUEUE -> KQueueIoHandler.newFactory();
       case NIO -> NioIoHandler.newFactory();
     };
   }

@@ -25,6 +25,7 @@ public record ServerBuild(String classPath, List<String> jvmOptions) {
           "-XX:+UseCompactObjectHeaders",
           "-XX:-UsePerfData",
           "-Xmx384m",
+          "-Dio.netty.transport.noNative=" + Boolean.getBoolean("io.netty.transport.noNative"),
           // An AOT cache must work on another CPU. See final/jvm-flags.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-AOTAdapterCaching",
