@@ -120,7 +120,7 @@ public final class Keyspaces implements ManagedMemory.Reclaimer {
     beforeEmptying.run();
     Keyspace emptied = retired.empty(keyspace);
     if (!retired.isLazy()) {
-      while (release(Integer.MAX_VALUE)) {}
+      releaseAll();
     }
     return emptied;
   }
@@ -338,11 +338,20 @@ public final class Keyspaces implements ManagedMemory.Reclaimer {
 
   /// Frees deleted values and flushed keys for a few milliseconds.
   @Override
-  public boolean releaseSlice() {
+  public void releaseSlice() {
     long end = System.nanoTime() + RELEASE_NANOS_MAX;
     failStop.guard(() -> {
       while (release(RELEASE_STEPS) && System.nanoTime() < end) {}
     });
+  }
+
+  @Override
+  public void releaseAll() {
+    while (release(Integer.MAX_VALUE)) {}
+  }
+
+  @Override
+  public boolean canRelease() {
     return release(0);
   }
 }

@@ -86,7 +86,7 @@ final class Cron {
     }
     collector.tick(traffic.commands(), nowMillis);
     if (!context.isEmbedded()) {
-      GarbageLimit.ofThisJvm().check();
+      GarbageLimit.ofThisJvm().check(context.engine().budget().ceiling().usedBytes());
     }
   }
 }

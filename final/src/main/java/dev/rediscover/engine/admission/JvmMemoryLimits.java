@@ -30,6 +30,12 @@ public record JvmMemoryLimits(long heapBytes, long directBytes, long systemBytes
     return vm != null && Boolean.parseBoolean(vm.getVMOption("UseSerialGC").getValue());
   }
 
+  /// Returns the value of a HotSpot option, or 0 on another JVM.
+  public static long sizeOption(String name) {
+    var vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return vm == null ? 0 : Long.parseLong(vm.getVMOption(name).getValue());
+  }
+
   /// Returns how much memory the process can fill with data and buffers.
   public long capacityBytes() {
     long besideNative = Math.max(systemBytes / 2, systemBytes - systemBytes / 16 - NATIVE_BYTES);
@@ -59,8 +65,7 @@ public record JvmMemoryLimits(long heapBytes, long directBytes, long systemBytes
     }
 
     private static long direct() {
-      var vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-      long set = vm == null ? 0 : Long.parseLong(vm.getVMOption("MaxDirectMemorySize").getValue());
+      long set = sizeOption("MaxDirectMemorySize");
       return set > 0 ? set : Runtime.getRuntime().maxMemory();
     }
 

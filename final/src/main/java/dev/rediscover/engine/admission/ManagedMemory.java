@@ -37,11 +37,17 @@ public interface ManagedMemory {
     /// Returns the part of [#lazyFreeBytes()] that the running snapshot still reads.
     long guardedBytes();
 
-    /// Frees flushed keys and deleted values. With 0 steps, it only tells whether there are any.
+    /// Frees flushed keys and deleted values.
     boolean release(long steps);
 
+    /// Returns whether [#release(long)] has anything to free now.
+    boolean canRelease();
+
     /// As [#release(long)], for a few milliseconds.
-    boolean releaseSlice();
+    void releaseSlice();
+
+    /// As [#release(long)], until nothing is left.
+    void releaseAll();
 
     boolean compactSome();
 

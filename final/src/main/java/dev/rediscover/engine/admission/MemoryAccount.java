@@ -147,8 +147,7 @@ final class MemoryAccount {
   /// Returns whether eviction can lower the last claim by this much. Its DELs must fit into their
   /// share, and they displace temporary copies from the reserve, which takes more eviction.
   boolean canFree(long bytes, Limit limit, EvictionForecast forecast) {
-    long debt =
-        limit == Limit.CEILING ? Math.clamp(ceiling.debtBytesMax() - debtBytes, 0, bytes) : 0;
+    long debt = limit == Limit.CEILING ? borrowable(bytes) : 0;
     long logRoom = ceiling.evictionLogBytesMax() - evictionLogBytes();
     for (long freed = bytes - debt; ; ) {
       long logged = forecast.loggedBytes(freed);
@@ -181,9 +180,13 @@ final class MemoryAccount {
 
   /// Adds as much of this to the debt as its bound allows, and returns whether that was anything.
   boolean borrow(long bytes) {
-    long granted = Math.max(0, Math.min(bytes, ceiling.debtBytesMax() - debtBytes));
+    long granted = borrowable(bytes);
     debtBytes += granted;
     return granted > 0;
+  }
+
+  private long borrowable(long bytes) {
+    return Math.max(0, Math.min(bytes, ceiling.debtBytesMax() - debtBytes));
   }
 
   /// Counts the debt against the ceiling again, and returns whether there was one.

@@ -120,22 +120,22 @@ public final class MemoryBudget {
     if (bytes > ceiling.bytes() - ceiling.usedBytes()) {
       memory.releaseSpare();
     }
-    return ceiling.heapHasRoom(bytes) || (releaseAll() && canAllocate(bytes));
-  }
-
-  private boolean releaseAll() {
-    boolean wasAny = reclaimer.release(0);
-    while (reclaimer.release(Integer.MAX_VALUE)) {}
-    return wasAny;
+    boolean fits = ceiling.heapHasRoom(bytes);
+    if (fits || !reclaimer.canRelease()) {
+      return fits;
+    }
+    reclaimer.releaseAll();
+    return canAllocate(bytes);
   }
 
   /// Frees deleted values and flushed keys for a few milliseconds, and returns their memory to the
   /// ceiling. Returns whether more are left.
   public boolean releaseSlice() {
-    if (!reclaimer.release(0)) {
+    if (!reclaimer.canRelease()) {
       return false;
     }
-    boolean hasMore = reclaimer.releaseSlice();
+    reclaimer.releaseSlice();
+    boolean hasMore = reclaimer.canRelease();
     cron();
     return hasMore;
   }
@@ -323,7 +323,7 @@ public final class MemoryBudget {
       shedBuffers.run();
     }
     boolean isEvicting = false;
-    var forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
+    EvictionForecast forecast = null;
     int batches = BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
     while (account.claim(demand, limit) > 0) {
       if (reclaimer.release(RELEASE_STEPS) || relieveSnapshot()) {
@@ -341,8 +341,13 @@ public final class MemoryBudget {
         continue;
       }
       long bytes = missing > 0 ? missing : excess;
-      if (bytes > SMALL_BYTES && !account.canFree(bytes, limit, forecast)) {
-        return false;
+      if (bytes > SMALL_BYTES) {
+        if (forecast == null) {
+          forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
+        }
+        if (!account.canFree(bytes, limit, forecast)) {
+          return false;
+        }
       }
       isEvicting = isEvicting || isWorthEvicting(bytes, demand);
       if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {

@@ -87,7 +87,7 @@ public final class KeyspaceSubsystem implements Subsystem {
   }
 
   private void scheduleRelease() {
-    isReleasing = engine.keyspaces().release(0);
+    isReleasing = engine.keyspaces().canRelease();
     if (isReleasing) {
       loop.nextTurn(this::releaseSlice);
     }

@@ -3,12 +3,12 @@ package dev.rediscover.server.management;
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.ClientMemory;
 import dev.rediscover.engine.Engine;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import dev.rediscover.scripting.Functions;
 import dev.rediscover.scripting.Scripts;
 import dev.rediscover.server.info.InfoLines;
 import dev.rediscover.server.info.InfoSection;
 import dev.rediscover.server.info.MemoryFigures;
-import java.lang.management.ManagementFactory;
 
 /// INFO memory: what the data take, what the pages, the heap and the process take for them.
 ///
@@ -25,7 +25,7 @@ record MemorySection(
         .line("allocator_active", figures.held())
         .line("allocator_resident", figures.heap())
         .line("allocator_muzzy", 0)
-        .bytes("total_system_memory", Machine.BYTES);
+        .bytes("total_system_memory", JvmMemoryLimits.ofThisJvm().systemBytes());
     scripts(lines);
     lines
         .line("maxmemory", config.memory.maxmemory.text())
@@ -85,12 +85,5 @@ record MemorySection(
 
   private static String percent(double percent) {
     return InfoLines.fixed(percent, 2) + "%";
-  }
-
-  /// Asked once, when somebody wants to know: the JVM reads files of the system for it.
-  private static final class Machine {
-    static final long BYTES =
-        ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-            .getTotalMemorySize();
   }
 }

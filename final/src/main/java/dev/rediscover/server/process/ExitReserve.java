@@ -1,10 +1,9 @@
 package dev.rediscover.server.process;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,7 @@ final class ExitReserve {
 
   /// G1 allocates new objects only in empty regions, so the reserve must fill whole regions there.
   static void allocate() {
-    var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    long region = jvm == null ? 0 : Long.parseLong(jvm.getVMOption("G1HeapRegionSize").getValue());
+    long region = JvmMemoryLimits.sizeOption("G1HeapRegionSize");
     block = new byte[(int) Math.max(BYTES_MIN, 2 * region - ARRAY_HEADER_BYTES_MAX)];
   }
 

@@ -1,9 +1,6 @@
 package dev.rediscover.server.process;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.rediscover.engine.admission.JvmMemoryLimits;
-import dev.rediscover.engine.admission.MemoryCeiling;
-import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,7 +17,6 @@ public final class GarbageLimit {
   private static final long GARBAGE_BYTES_MIN = 48L << 20;
 
   private final LongSupplier heapBytes;
-  private final LongSupplier countedBytes;
   private final LongSupplier floorBytes;
   private final Runnable collector;
 
@@ -32,15 +28,9 @@ public final class GarbageLimit {
   private long peakBytes;
 
   /// @param heapBytes what the heap holds, garbage included
-  /// @param countedBytes what the servers of this JVM have in use
   /// @param floorBytes a heap that holds no more than this is never collected
-  GarbageLimit(
-      LongSupplier heapBytes,
-      LongSupplier countedBytes,
-      LongSupplier floorBytes,
-      Runnable collector) {
+  GarbageLimit(LongSupplier heapBytes, LongSupplier floorBytes, Runnable collector) {
     this.heapBytes = heapBytes;
-    this.countedBytes = countedBytes;
     this.floorBytes = floorBytes;
     this.collector = collector;
   }
@@ -51,9 +41,10 @@ public final class GarbageLimit {
   }
 
   /// Collects if there is too much garbage. Call this several times a second.
-  public synchronized void check() {
+  ///
+  /// @param counted the bytes that the servers of this JVM have in use
+  public synchronized void check(long counted) {
     long heap = heapBytes.getAsLong();
-    long counted = countedBytes.getAsLong();
 
     // Both estimates are too high after a collection that another class or the JVM has started.
     uncountedBytes = Math.min(uncountedBytes, heap);
@@ -72,21 +63,16 @@ public final class GarbageLimit {
     static final GarbageLimit LIMIT =
         new GarbageLimit(
             () -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(),
-            () -> MemoryCeiling.ofThisJvm().usedBytes(),
             () -> Floor.BYTES,
             System::gc);
   }
 
   /// A class of its own, so that start-up does not read the JVM's options.
   private static final class Floor {
-    static final long BYTES = read();
-
     /// The heap never shrinks below `-Xms`. Other collectors schedule their own work.
-    private static long read() {
-      var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-      return jvm != null && JvmMemoryLimits.isSerialGc()
-          ? Long.parseLong(jvm.getVMOption("InitialHeapSize").getValue())
-          : Long.MAX_VALUE;
-    }
+    static final long BYTES =
+        JvmMemoryLimits.isSerialGc()
+            ? JvmMemoryLimits.sizeOption("InitialHeapSize")
+            : Long.MAX_VALUE;
   }
 }

@@ -15,7 +15,6 @@ final class GarbageLimitTest {
   private final GarbageLimit limit =
       new GarbageLimit(
           () -> (counted + uncounted + garbage) << 20,
-          () -> counted << 20,
           () -> floor << 20,
           () -> {
             garbage = 0;
@@ -25,11 +24,11 @@ final class GarbageLimitTest {
   @Test
   void check_whileDataIsLoadedAndDeleted_neverCollects() {
     for (counted = 0; counted < 10_000; counted += 10) {
-      limit.check();
+      limit.check(counted << 20);
     }
     garbage = counted - 10;
     counted = 0;
-    limit.check();
+    limit.check(counted << 20);
     assertThat(collections).isZero();
   }
 
@@ -37,29 +36,29 @@ final class GarbageLimitTest {
   void check_collectsAtTwoAndAHalfTimesTheData() {
     counted = 1_000;
     garbage = 1_490;
-    limit.check();
+    limit.check(counted << 20);
     assertThat(collections).isZero();
     garbage++;
-    limit.check();
+    limit.check(counted << 20);
     assertThat(collections).isOne();
   }
 
   @Test
   void check_memoryThatIsLiveButNotCounted_isCollectedOnce() {
     uncounted = 500;
-    limit.check();
-    limit.check();
+    limit.check(counted << 20);
+    limit.check(counted << 20);
     assertThat(collections).isOne();
   }
 
   @Test
   void check_afterAnotherCollection_forgetsTheFormerSize() {
     counted = 1_000;
-    limit.check();
+    limit.check(counted << 20);
     counted = 0;
-    limit.check();
+    limit.check(counted << 20);
     garbage = 100;
-    limit.check();
+    limit.check(counted << 20);
     assertThat(collections).isOne();
   }
 
@@ -67,7 +66,7 @@ final class GarbageLimitTest {
   void check_belowTheInitialHeapSize_neverCollects() {
     floor = 4_096;
     garbage = 4_000;
-    limit.check();
+    limit.check(counted << 20);
     assertThat(collections).isZero();
   }
 }
