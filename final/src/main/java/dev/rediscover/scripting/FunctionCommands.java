@@ -1,6 +1,5 @@
 package dev.rediscover.scripting;
 
-import static dev.rediscover.command.AclCategory.SCRIPTING;
 import static dev.rediscover.command.CommandFlag.ALLOW_BUSY;
 import static dev.rediscover.command.CommandFlag.DENYOOM;
 import static dev.rediscover.command.CommandFlag.LOADING;
@@ -189,7 +188,7 @@ public record FunctionCommands(Functions functions, ScriptRunner runner, ScriptR
 
   private void restore(Call call, RespWriter reply) {
     if (call.count() > 4) {
-      throw wrongWords("restore");
+      throw RespError.wrongSubcommand("FUNCTION", Slice.of("restore"));
     }
     boolean flushes = call.count() == 4 && call.is(3, "FLUSH");
     boolean replaces = call.count() == 4 && call.is(3, "REPLACE");
@@ -207,7 +206,7 @@ public record FunctionCommands(Functions functions, ScriptRunner runner, ScriptR
 
   private void flush(Call call, RespWriter reply) {
     if (call.count() > 3) {
-      throw wrongWords("flush");
+      throw RespError.wrongSubcommand("FUNCTION", Slice.of("flush"));
     }
     if (call.count() == 3 && !call.is(2, "SYNC") && !call.is(2, "ASYNC")) {
       throw new RespError("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
@@ -215,13 +214,6 @@ public record FunctionCommands(Functions functions, ScriptRunner runner, ScriptR
     functions.flush();
     call.changed(1);
     reply.ok();
-  }
-
-  private static RespError wrongWords(String name) {
-    return new RespError(
-        "ERR unknown subcommand or wrong number of arguments for '"
-            + name
-            + "'. Try FUNCTION HELP.");
   }
 
   private void load(Call call, RespWriter reply) {

@@ -12,10 +12,7 @@ public record KeyCount(int first, int behind) {
   /// @throws RespError if there are none, or fewer than it says
   public static KeyCount of(Call call, int at) {
     String error = "ERR numkeys should be greater than 0";
-    long count = call.integer(at, error);
-    if (count < 1) {
-      throw new RespError(error);
-    }
+    long count = Arguments.atLeast(call, at, 1, error);
     if (count > call.count() - at - 1) {
       throw new RespError("ERR Number of keys can't be greater than number of args");
     }

@@ -21,16 +21,13 @@ public record MultiPop(int firstKey, int keysEnd, boolean fromStart, long count)
   }
 
   private static MultiPop of(Call call, int at, String start, String end) {
-    long keys = above0(call, at, "ERR numkeys should be greater than 0");
+    long keys = Arguments.atLeast(call, at, 1, "ERR numkeys should be greater than 0");
     if (keys >= call.count() - at - 1) {
       throw RespError.syntax();
     }
     int firstKey = at + 1;
     int keysEnd = firstKey + (int) keys;
-    boolean fromStart = call.is(keysEnd, start);
-    if (!fromStart && !call.is(keysEnd, end)) {
-      throw RespError.syntax();
-    }
+    boolean fromStart = Arguments.either(call, keysEnd, start, end);
     int more = call.count() - keysEnd - 1;
     if (more == 0) {
       return new MultiPop(firstKey, keysEnd, fromStart, 1);
@@ -38,18 +35,10 @@ public record MultiPop(int firstKey, int keysEnd, boolean fromStart, long count)
     if (more < 2 || !call.is(keysEnd + 1, "COUNT")) {
       throw RespError.syntax();
     }
-    long count = above0(call, keysEnd + 2, "ERR count should be greater than 0");
+    long count = Arguments.atLeast(call, keysEnd + 2, 1, "ERR count should be greater than 0");
     if (more > 2) {
       throw RespError.syntax();
     }
     return new MultiPop(firstKey, keysEnd, fromStart, count);
-  }
-
-  private static long above0(Call call, int at, String error) {
-    long number = call.integer(at, error);
-    if (number <= 0) {
-      throw new RespError(error);
-    }
-    return number;
   }
 }

@@ -29,11 +29,8 @@ final class BitLibrary {
 
   /// The low 32 bits of a number, which is rounded to a whole one first.
   private static int bits(LuaStack lua, int argument) {
-    if (!lua.isNumber(argument)) {
-      throw lua.wrongType(argument, "number");
-    }
     // Added to 2^52 + 2^51, a number has its units in the lowest bit.
-    return (int) Double.doubleToRawLongBits(lua.number(argument) + 0x1.8p52);
+    return (int) Double.doubleToRawLongBits(lua.real(argument) + 0x1.8p52);
   }
 
   private static int folded(LuaStack lua, IntBinaryOperator how) {

@@ -25,8 +25,8 @@ final class StructLibrary {
       packed.add(0, format.gap(packed.size()), true);
       switch (format.option()) {
         case 'x' -> packed.add(0);
-        case 'f' -> add(Float.floatToRawIntBits((float) real(lua, argument++)), format, packed);
-        case 'd' -> add(Double.doubleToRawLongBits(real(lua, argument++)), format, packed);
+        case 'f' -> add(Float.floatToRawIntBits((float) lua.real(argument++)), format, packed);
+        case 'd' -> add(Double.doubleToRawLongBits(lua.real(argument++)), format, packed);
         case 'c', 's' -> {
           byte[] text = lua.string(argument++);
           int wanted = format.size() == 0 ? text.length : format.size();
@@ -38,7 +38,7 @@ final class StructLibrary {
             packed.add(0);
           }
         }
-        default -> add(whole(real(lua, argument++)), format, packed);
+        default -> add(whole(lua.real(argument++)), format, packed);
       }
     }
     packed.push();
@@ -47,13 +47,6 @@ final class StructLibrary {
 
   private static void add(long bits, StructFormat format, ByteSink packed) {
     packed.add(bits, format.size(), format.isLittleEndian());
-  }
-
-  private static double real(LuaStack lua, int argument) {
-    if (!lua.isNumber(argument)) {
-      throw lua.wrongType(argument, "number");
-    }
-    return lua.number(argument);
   }
 
   /// From 2^63 on, the bits of a number without a sign.

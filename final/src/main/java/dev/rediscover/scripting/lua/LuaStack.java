@@ -170,10 +170,15 @@ public final class LuaStack {
 
   /// The whole number that a function wants as its argument.
   public long wholeNumber(int argument) {
+    return (long) real(argument);
+  }
+
+  /// Returns an argument that must be a number.
+  public double real(int argument) {
     if (!isNumber(argument)) {
       throw wrongType(argument, "number");
     }
-    return (long) number(argument);
+    return number(argument);
   }
 
   /// The bytes that a function wants as its argument.

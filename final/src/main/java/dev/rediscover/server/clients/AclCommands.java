@@ -21,9 +21,9 @@ import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import dev.rediscover.server.core.AccessControl;
+import dev.rediscover.types.Arguments;
 import dev.rediscover.types.DoubleReply;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -110,9 +110,7 @@ record AclCommands(CommandTable table, AccessControl access) {
     if (user == null) {
       throw new RespError("ERR User '" + call.word(2) + "' not found");
     }
-    Slice[] rest = new Slice[call.count() - 3];
-    Arrays.setAll(rest, i -> call.word(i + 3));
-    Words words = Words.of(rest);
+    Words words = Words.of(Arguments.from(call, 3).toArray(Slice[]::new));
     Command command = command(words);
     if (!command.accepts(words.count())) {
       throw RespError.wrongArity(command.name());

@@ -23,6 +23,7 @@ import dev.rediscover.connection.ReplyMode;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.tracking.Tracking;
+import dev.rediscover.types.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -123,22 +124,15 @@ record ClientCommands(
     Slice text = call.word(3);
     Client client = Client.of(call.session());
     if (call.is(2, "LIB-NAME")) {
-      checkInfo(text, "lib-name");
+      ClientNames.check(text, "lib-name");
       client.options().setLibraryName(text.toString());
     } else if (call.is(2, "LIB-VER")) {
-      checkInfo(text, "lib-ver");
+      ClientNames.check(text, "lib-ver");
       client.options().setLibraryVersion(text.toString());
     } else {
       throw new RespError("ERR Unrecognized option '" + call.word(2) + "'");
     }
     reply.ok();
-  }
-
-  private static void checkInfo(Slice text, String option) {
-    if (!ClientNames.isPlain(text)) {
-      throw new RespError(
-          "ERR " + option + " cannot contain spaces, newlines or special characters.");
-    }
   }
 
   private void id(Call call, RespWriter reply) {
@@ -204,12 +198,12 @@ record ClientCommands(
   }
 
   private void noEvict(Call call, RespWriter reply) {
-    Client.of(call.session()).options().setNoEvict(onOff(call, 2));
+    Client.of(call.session()).options().setNoEvict(Arguments.either(call, 2, "ON", "OFF"));
     reply.ok();
   }
 
   private static void noTouch(Call call, RespWriter reply) {
-    Client.of(call.session()).setNoTouch(onOff(call, 2));
+    Client.of(call.session()).setNoTouch(Arguments.either(call, 2, "ON", "OFF"));
     reply.ok();
   }
 
@@ -229,16 +223,6 @@ record ClientCommands(
   private void changeReplyMode(Runnable change) {
     change.run();
     outbox.replyModeChanged();
-  }
-
-  private static boolean onOff(Call call, int i) {
-    if (call.is(i, "ON")) {
-      return true;
-    }
-    if (call.is(i, "OFF")) {
-      return false;
-    }
-    throw RespError.syntax();
   }
 
   private static void help(Call call, RespWriter reply) {

@@ -9,82 +9,73 @@ import dev.rediscover.connection.Addresses;
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.ClientLine;
 import dev.rediscover.resp.RespError;
+import dev.rediscover.types.Arguments;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /// Which clients CLIENT KILL means: `CLIENT KILL ip:port`, or options that must all be true.
-///
-/// @param isOldForm whether only an address was given, and the reply is OK instead of a number
-/// @param id 0: any
-/// @param address of the peer, or null
-/// @param localAddress of this end, or null
-/// @param type or null
-/// @param user or null
-/// @param skipsMe whether the one who asks stays
-/// @param connectedBy the latest matching connection time, in milliseconds since 1970
-record ClientFilter(
-    boolean isOldForm,
-    long id,
-    String address,
-    String localAddress,
-    String type,
-    User user,
-    boolean skipsMe,
-    long connectedBy) {
+final class ClientFilter {
+  /// Whether only an address was given, and the reply is OK instead of a number.
+  private boolean isOldForm;
+
+  /// The client ID, or 0 for any.
+  private long id;
+
+  /// The address of the peer, or null for any, as in the next three fields.
+  private String address;
+
+  private String localAddress;
+  private String type;
+  private User user;
+
+  /// Whether the calling client is spared.
+  private boolean skipsMe;
+
+  /// The latest matching connection time, in milliseconds since 1970.
+  private long connectedBy = Long.MAX_VALUE;
+
+  private ClientFilter() {}
 
   static ClientFilter of(Call call, Users users, long nowMillis) {
+    var filter = new ClientFilter();
     if (call.count() == 3) {
-      return new ClientFilter(
-          true, 0, call.word(2).toString(), null, null, null, false, Long.MAX_VALUE);
+      filter.isOldForm = true;
+      filter.address = call.word(2).toString();
+      return filter;
     }
     if (call.count() % 2 != 0) {
       throw RespError.syntax();
     }
-    ClientFilter filter = new ClientFilter(false, 0, null, null, null, null, true, Long.MAX_VALUE);
+    filter.skipsMe = true;
     for (int i = 2; i < call.count(); i += 2) {
-      filter = filter.with(call, i, users, nowMillis);
+      filter.read(call, i, users, nowMillis);
     }
     return filter;
   }
 
-  private ClientFilter with(Call call, int i, Users users, long nowMillis) {
-    String text = call.word(i + 1).toString();
-    return switch (call.word(i).toString().toUpperCase(Locale.ROOT)) {
-      case "ID" -> {
-        long wanted = call.integer(i + 1, "ERR client-id should be greater than 0");
-        if (wanted <= 0) {
-          throw new RespError("ERR client-id should be greater than 0");
-        }
-        yield new ClientFilter(
-            false, wanted, address, localAddress, type, user, skipsMe, connectedBy);
-      }
-      case "ADDR" ->
-          new ClientFilter(false, id, text, localAddress, type, user, skipsMe, connectedBy);
-      case "LADDR" -> new ClientFilter(false, id, address, text, type, user, skipsMe, connectedBy);
-      case "TYPE" ->
-          new ClientFilter(
-              false, id, address, localAddress, type(call.word(i + 1)), user, skipsMe, connectedBy);
+  private void read(Call call, int i, Users users, long nowMillis) {
+    Slice value = call.word(i + 1);
+    switch (call.word(i).toString().toUpperCase(Locale.ROOT)) {
+      case "ID" -> id = Arguments.atLeast(call, i + 1, 1, "ERR client-id should be greater than 0");
+      case "ADDR" -> address = value.toString();
+      case "LADDR" -> localAddress = value.toString();
+      case "TYPE" -> type = type(value);
       case "USER" -> {
-        User wanted = users.find(call.word(i + 1));
-        if (wanted == null) {
-          throw new RespError("ERR No such user '" + text + "'");
+        user = users.find(value);
+        if (user == null) {
+          throw new RespError("ERR No such user '" + value + "'");
         }
-        yield new ClientFilter(
-            false, id, address, localAddress, type, wanted, skipsMe, connectedBy);
       }
-      case "SKIPME" ->
-          new ClientFilter(
-              false, id, address, localAddress, type, user, yesNo(call.word(i + 1)), connectedBy);
+      case "SKIPME" -> skipsMe = Arguments.either(call, i + 1, "YES", "NO");
       case "MAXAGE" -> {
         long seconds = call.integer(i + 1, "ERR maxage is not an integer or out of range");
         if (seconds <= 0) {
           throw new RespError("ERR maxage should be greater than 0");
         }
-        long latest = nowMillis - TimeUnit.SECONDS.toMillis(seconds);
-        yield new ClientFilter(false, id, address, localAddress, type, user, skipsMe, latest);
+        connectedBy = nowMillis - TimeUnit.SECONDS.toMillis(seconds);
       }
       default -> throw RespError.syntax();
-    };
+    }
   }
 
   /// A type of clients by its name.
@@ -98,14 +89,8 @@ record ClientFilter(
     };
   }
 
-  private static boolean yesNo(Slice word) {
-    if (word.equalsIgnoreCase("YES")) {
-      return true;
-    }
-    if (word.equalsIgnoreCase("NO")) {
-      return false;
-    }
-    throw RespError.syntax();
+  boolean isOldForm() {
+    return isOldForm;
   }
 
   boolean matches(Client client, Session asker) {

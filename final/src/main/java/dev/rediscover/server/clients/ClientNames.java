@@ -9,19 +9,16 @@ final class ClientNames {
 
   /// @throws RespError if the name has blanks, newlines or unprintable bytes
   static void check(Slice name) {
-    if (!isPlain(name)) {
-      throw new RespError(
-          "ERR Client names cannot contain spaces, newlines or special characters.");
-    }
+    check(name, "Client names");
   }
 
-  /// Whether every byte is printable ASCII but no blank.
-  static boolean isPlain(Slice text) {
+  /// As [#check(Slice)], for another attribute that CLIENT LIST shows.
+  static void check(Slice text, String attribute) {
     for (int i = 0; i < text.length(); i++) {
       if (text.at(i) < '!' || text.at(i) > '~') {
-        return false;
+        throw new RespError(
+            "ERR " + attribute + " cannot contain spaces, newlines or special characters.");
       }
     }
-    return true;
   }
 }

@@ -15,6 +15,7 @@ import dev.rediscover.resp.RespWriter;
 import dev.rediscover.tracking.Tracker;
 import dev.rediscover.tracking.Tracking;
 import dev.rediscover.tracking.TrackingOptions;
+import dev.rediscover.types.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,12 +44,10 @@ record TrackingCommands(Tracking tracking, Clients clients) {
 
   private void tracking(Call call, RespWriter reply) {
     TrackingOptions wanted = TrackingOptions.of(call, clients::find);
-    if (call.is(2, "ON")) {
+    if (Arguments.either(call, 2, "ON", "OFF")) {
       tracking.begin(Client.of(call.session()), wanted);
-    } else if (call.is(2, "OFF")) {
-      tracking.end(call.session());
     } else {
-      throw RespError.syntax();
+      tracking.end(call.session());
     }
     reply.ok();
   }
@@ -60,10 +59,7 @@ record TrackingCommands(Tracking tracking, Clients clients) {
           "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
               + " OPTOUT mode enabled");
     }
-    boolean yes = call.is(2, "YES");
-    if (!yes && !call.is(2, "NO")) {
-      throw RespError.syntax();
-    }
+    boolean yes = Arguments.either(call, 2, "YES", "NO");
     if (yes ? !tracker.options().optIn() : !tracker.options().optOut()) {
       throw new RespError(
           yes

@@ -16,6 +16,7 @@ import dev.rediscover.connection.Logins;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.core.AclFile;
+import dev.rediscover.types.Arguments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,10 +57,7 @@ record UserCommands(Users users, Logins logins, AclFile file) {
   }
 
   private void setUser(Call call, RespWriter reply) {
-    List<String> rules = new ArrayList<>();
-    for (int i = 3; i < call.count(); i++) {
-      rules.add(call.word(i).toString());
-    }
+    List<String> rules = Arguments.from(call, 3).map(Slice::toString).toList();
     Slice name = call.word(2);
     User draft = users.draft(name, rules);
     User known = users.find(name);
@@ -71,10 +69,8 @@ record UserCommands(Users users, Logins logins, AclFile file) {
   }
 
   private void delUser(Call call, RespWriter reply) {
-    for (int i = 2; i < call.count(); i++) {
-      if (call.word(i).equals(Slice.of(User.DEFAULT))) {
-        throw new RespError("ERR The 'default' user cannot be removed");
-      }
+    if (Arguments.from(call, 2).anyMatch(Slice.of(User.DEFAULT)::equals)) {
+      throw new RespError("ERR The 'default' user cannot be removed");
     }
     List<User> gone = new ArrayList<>();
     for (int i = 2; i < call.count(); i++) {

@@ -22,13 +22,13 @@ import dev.rediscover.config.Config;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.sharding.Slots;
+import dev.rediscover.types.Arguments;
 import java.util.function.Consumer;
 
 /// CLUSTER: who is in the cluster, who owns which slot, and how an operator changes that.
 ///
 /// Thread: engine.
 public final class ClusterCommands {
-  private static final String SYNTAX = "ERR syntax error";
   private static final String NONDETERMINISTIC = "nondeterministic_output";
   private static final int BUS_PORT_DISTANCE = 10_000;
   private static final int PORT_MAX = 65_535;
@@ -209,7 +209,7 @@ public final class ClusterCommands {
 
   private void meet(Call call, RespWriter reply) {
     if (call.count() > 5) {
-      throw ClusterHelp.unknown(call);
+      throw RespError.wrongSubcommand("CLUSTER", call.word(1));
     }
     long port = call.integer(3, "ERR Invalid TCP base port specified: " + call.word(3));
     long busPort =
@@ -249,7 +249,7 @@ public final class ClusterCommands {
     } else if (call.count() == 3 && call.is(2, "TAKEOVER")) {
       how = Takeover.ALONE;
     } else if (call.count() > 2) {
-      throw new RespError(SYNTAX);
+      throw RespError.syntax();
     }
     Takeover chosen = how;
     operate(call, reply, it -> it.failOver(chosen));
@@ -257,12 +257,9 @@ public final class ClusterCommands {
 
   private void reset(Call call, RespWriter reply) {
     if (call.count() > 3) {
-      throw ClusterHelp.unknown(call);
+      throw RespError.wrongSubcommand("CLUSTER", call.word(1));
     }
-    boolean isHard = call.count() == 3 && call.is(2, "HARD");
-    if (call.count() == 3 && !isHard && !call.is(2, "SOFT")) {
-      throw new RespError(SYNTAX);
-    }
+    boolean isHard = call.count() == 3 && Arguments.either(call, 2, "HARD", "SOFT");
     if (membership().map().myself().isPrimary() && !isEmpty(call)) {
       throw new RespError("ERR CLUSTER RESET can't be called with master nodes containing keys");
     }

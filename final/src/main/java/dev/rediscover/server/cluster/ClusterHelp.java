@@ -2,20 +2,11 @@ package dev.rediscover.server.cluster;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Help;
-import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 
 /// CLUSTER HELP.
 final class ClusterHelp {
   private ClusterHelp() {}
-
-  /// What a subcommand answers to words that it can't have.
-  static RespError unknown(Call call) {
-    return new RespError(
-        "ERR unknown subcommand or wrong number of arguments for '"
-            + call.word(1)
-            + "'. Try CLUSTER HELP.");
-  }
 
   static void write(Call call, RespWriter reply) {
     Help.write(

@@ -4,6 +4,7 @@ import dev.rediscover.command.Call;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.Slots;
+import dev.rediscover.types.Arguments;
 import java.util.function.IntConsumer;
 
 /// Reads the slots that the words of a CLUSTER command name.
@@ -12,11 +13,7 @@ public final class SlotWords {
 
   static int slot(Call call, int word) {
     String error = "ERR Invalid or out of range slot";
-    long slot = call.integer(word, error);
-    if (slot < 0 || slot >= Slots.COUNT) {
-      throw new RespError(error);
-    }
-    return (int) slot;
+    return (int) Arguments.inRange(call, word, 0, Slots.COUNT - 1, error);
   }
 
   /// The slots that stand there one by one, up to the last word.

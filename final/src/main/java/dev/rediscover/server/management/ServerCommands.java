@@ -31,8 +31,8 @@ import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.info.Info;
 import dev.rediscover.server.info.Version;
 import dev.rediscover.server.transport.Transport;
+import dev.rediscover.types.Arguments;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
@@ -83,10 +83,8 @@ public record ServerCommands(NodeContext context, Info info, Monitors monitors, 
   }
 
   private void info(Call call, RespWriter reply) {
-    List<String> sections = new ArrayList<>();
-    for (int i = 1; i < call.count(); i++) {
-      sections.add(call.word(i).toString().toLowerCase(Locale.ROOT));
-    }
+    List<String> sections =
+        Arguments.from(call, 1).map(name -> name.toString().toLowerCase(Locale.ROOT)).toList();
     reply.verbatim("txt", Slice.of(info.text(sections)));
   }
 

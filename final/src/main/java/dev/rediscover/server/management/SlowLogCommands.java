@@ -14,6 +14,7 @@ import dev.rediscover.command.traits.Trait;
 import dev.rediscover.ops.SlowLog;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 import java.util.List;
 
 /// SLOWLOG: the commands that took long.
@@ -49,10 +50,7 @@ record SlowLogCommands(SlowLog slowLog) {
       throw RespError.wrongSubcommand("SLOWLOG", call.word(1));
     }
     if (call.count() == 3) {
-      count = call.integer(2, BAD_COUNT);
-      if (count < -1) {
-        throw new RespError(BAD_COUNT);
-      }
+      count = Arguments.atLeast(call, 2, -1, BAD_COUNT);
     }
     List<SlowLog.Entry> entries =
         slowLog.newest(count == -1 ? slowLog.size() : (int) Math.min(count, slowLog.size()));

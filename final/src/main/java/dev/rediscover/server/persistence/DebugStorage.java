@@ -37,8 +37,6 @@ public final class DebugStorage {
         throw new RespError(
             "ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
       }
-    }
-    for (int i = 2; i < call.count(); i++) {
       save &= !call.is(i, "NOSAVE");
       flush &= !call.is(i, "NOFLUSH");
     }

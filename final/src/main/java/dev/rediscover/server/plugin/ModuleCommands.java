@@ -17,6 +17,7 @@ import dev.rediscover.config.ModuleDirective;
 import dev.rediscover.connection.Client;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,9 +87,7 @@ record ModuleCommands(PluginRegistry modules, Supplier<AccessLevel> access) {
 
   private void load(Call call, int firstArgument) {
     List<String> words = new ArrayList<>(List.of(call.word(2).toString()));
-    for (int i = firstArgument; i < call.count(); i++) {
-      words.add(call.word(i).toString());
-    }
+    Arguments.from(call, firstArgument).map(Object::toString).forEach(words::add);
     try {
       modules.load(ModuleDirective.parse(words));
     } catch (IOException | IllegalArgumentException failure) {

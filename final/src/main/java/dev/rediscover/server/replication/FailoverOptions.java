@@ -11,37 +11,29 @@ import java.util.Locale;
 /// @param isForced whether it takes over when time is up, even if it does not have all
 /// @param timeoutMillis 0: it takes as long as it takes
 public record FailoverOptions(String host, int port, boolean isForced, long timeoutMillis) {
-  private static final FailoverOptions ANY = new FailoverOptions(null, 0, false, 0);
-
   static FailoverOptions of(Call call) {
-    FailoverOptions options = ANY;
+    String host = null;
+    int port = 0;
+    boolean isForced = false;
+    long timeoutMillis = 0;
     for (int i = 1; i < call.count(); i++) {
       String word = call.word(i).toString().toUpperCase(Locale.ROOT);
       int left = call.count() - i - 1;
-      if (word.equals("TIMEOUT") && left >= 1 && options.timeoutMillis == 0) {
-        options = options.within(call.integer(i + 1));
-        i++;
-      } else if (word.equals("TO") && left >= 2 && options.host == null) {
-        options = options.to(call.word(i + 1).toString(), call.int32(i + 2));
-        i += 2;
-      } else if (word.equals("FORCE") && !options.isForced) {
-        options = new FailoverOptions(options.host, options.port, true, options.timeoutMillis);
+      if (word.equals("TIMEOUT") && left >= 1 && timeoutMillis == 0) {
+        timeoutMillis = call.integer(++i);
+        if (timeoutMillis <= 0) {
+          throw new RespError("ERR FAILOVER timeout must be greater than 0");
+        }
+      } else if (word.equals("TO") && left >= 2 && host == null) {
+        host = call.word(++i).toString();
+        port = call.int32(++i);
+      } else if (word.equals("FORCE") && !isForced) {
+        isForced = true;
       } else {
         throw RespError.syntax();
       }
     }
-    return options;
-  }
-
-  private FailoverOptions within(long millis) {
-    if (millis <= 0) {
-      throw new RespError("ERR FAILOVER timeout must be greater than 0");
-    }
-    return new FailoverOptions(host, port, isForced, millis);
-  }
-
-  private FailoverOptions to(String newHost, int newPort) {
-    return new FailoverOptions(newHost, newPort, isForced, timeoutMillis);
+    return new FailoverOptions(host, port, isForced, timeoutMillis);
   }
 
   /// Whether one replica is named.

@@ -23,6 +23,7 @@ import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 import java.util.function.UnaryOperator;
 
 /// The commands that take a string for a row of bits (Redis' `bitops.c`). BITFIELD is in
@@ -64,10 +65,7 @@ public final class BitmapCommands {
   private static void setBit(Call call, RespWriter reply) {
     long offset = BitRange.offset(call.word(2), 0);
     String error = "ERR bit is not an integer or out of range";
-    long bit = call.integer(3, error);
-    if (bit != 0 && bit != 1) {
-      throw new RespError(error);
-    }
+    long bit = Arguments.inRange(call, 3, 0, 1, error);
     Slice value = call.scratch();
     boolean exists = call.keyspace().get(call.word(1), value);
     int before = exists ? BitString.bit(value, offset) : 0;

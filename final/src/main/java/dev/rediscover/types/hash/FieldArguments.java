@@ -8,6 +8,7 @@ import dev.rediscover.command.Call;
 import dev.rediscover.expiry.ExpireOptions;
 import dev.rediscover.expiry.ExpireTime;
 import dev.rediscover.resp.RespError;
+import dev.rediscover.types.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -108,7 +109,7 @@ final class FieldArguments {
   private void readOptions(String ttlFlag) {
     int at = 2;
     while (at < call.count()) {
-      ExpireTime unit = unitAt(at);
+      ExpireTime unit = Arguments.expireUnit(call, at);
       if (call.is(at, "FIELDS")) {
         requireFirstBlock();
         if (at + 1 == call.count()) {
@@ -128,17 +129,6 @@ final class FieldArguments {
       }
     }
     requireBlock();
-  }
-
-  private @Nullable ExpireTime unitAt(int at) {
-    if (call.is(at, "EX")) {
-      return ExpireTime.IN_SECONDS;
-    } else if (call.is(at, "PX")) {
-      return ExpireTime.IN_MILLIS;
-    } else if (call.is(at, "EXAT")) {
-      return ExpireTime.AT_SECOND;
-    }
-    return call.is(at, "PXAT") ? ExpireTime.AT_MILLI : null;
   }
 
   /// Returns the position of the next argument.

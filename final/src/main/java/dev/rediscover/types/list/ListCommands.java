@@ -23,6 +23,7 @@ import dev.rediscover.command.KeySpec;
 import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 import dev.rediscover.types.Holder;
 
 /// The commands on one list (Redis' `t_list.c`).
@@ -194,10 +195,7 @@ public final class ListCommands {
   }
 
   private void lInsert(Call call, RespWriter reply) {
-    boolean behind = call.is(2, "AFTER");
-    if (!behind && !call.is(2, "BEFORE")) {
-      throw RespError.syntax();
-    }
+    boolean behind = Arguments.either(call, 2, "AFTER", "BEFORE");
     Holder<ListValue> list = toWrite(call);
     if (!list.exists()) {
       reply.integer(0);

@@ -7,6 +7,7 @@ import dev.rediscover.collection.ListValue;
 import dev.rediscover.command.Call;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 
 /// What LPOS is to look for.
 ///
@@ -27,9 +28,9 @@ record PositionOptions(long rank, long count, long looks) {
       if (hasValue && call.is(i, "RANK")) {
         rank = rank(call, i + 1);
       } else if (hasValue && call.is(i, "COUNT")) {
-        count = notNegative(call, i + 1, "ERR COUNT can't be negative");
+        count = Arguments.atLeast(call, i + 1, 0, "ERR COUNT can't be negative");
       } else if (hasValue && call.is(i, "MAXLEN")) {
-        looks = notNegative(call, i + 1, "ERR MAXLEN can't be negative");
+        looks = Arguments.atLeast(call, i + 1, 0, "ERR MAXLEN can't be negative");
       } else {
         throw RespError.syntax();
       }
@@ -45,14 +46,6 @@ record PositionOptions(long rank, long count, long looks) {
               + " negative to start from the end of the list");
     }
     return rank;
-  }
-
-  private static long notNegative(Call call, int at, String error) {
-    long number = call.integer(at, error);
-    if (number < 0) {
-      throw new RespError(error);
-    }
-    return number;
   }
 
   /// Looks, and answers.

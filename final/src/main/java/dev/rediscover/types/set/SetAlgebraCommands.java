@@ -24,6 +24,7 @@ import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 import dev.rediscover.types.Gathered;
 import dev.rediscover.types.Holder;
 import dev.rediscover.types.KeyCount;
@@ -132,10 +133,7 @@ final class SetAlgebraCommands {
       if (!call.is(i, "LIMIT") || i + 1 == call.count()) {
         throw RespError.syntax();
       }
-      limit = call.integer(i + 1, "ERR LIMIT can't be negative");
-      if (limit < 0) {
-        throw new RespError("ERR LIMIT can't be negative");
-      }
+      limit = Arguments.atLeast(call, i + 1, 0, "ERR LIMIT can't be negative");
     }
     long most = limit == 0 ? Long.MAX_VALUE : limit;
     long[] count = {0};

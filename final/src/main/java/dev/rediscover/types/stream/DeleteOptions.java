@@ -2,6 +2,7 @@ package dev.rediscover.types.stream;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.resp.RespError;
+import dev.rediscover.types.Arguments;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +58,7 @@ record DeleteOptions(Policy policy, int firstId, int idCount) {
   }
 
   private static int idCount(Call call, int index) {
-    long count = call.integer(index, INVALID_COUNT);
-    if (count < 1) {
-      throw new RespError(INVALID_COUNT);
-    }
+    long count = Arguments.atLeast(call, index, 1, INVALID_COUNT);
     if (count > call.count() - index - 1) {
       throw new RespError("ERR The `numids` parameter must match the number of arguments");
     }

@@ -16,6 +16,7 @@ import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.command.traits.EventRule;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,7 @@ final class StreamClaimCommands {
     boolean justIds = false;
     for (int i = 6; i < call.count(); i++) {
       if (call.is(i, "COUNT") && i + 1 < call.count()) {
-        count = count(call, ++i);
+        count = Arguments.inRange(call, ++i, 1, COUNT_MAX, "ERR COUNT must be > 0");
       } else if (call.is(i, "JUSTID")) {
         justIds = true;
       } else {
@@ -158,14 +159,5 @@ final class StreamClaimCommands {
     answer(group, claimed, justIds, reply);
     reply.array(deleted.size());
     deleted.forEach(id -> reply.bulk(id.text()));
-  }
-
-  private static long count(Call call, int word) {
-    String error = "ERR COUNT must be > 0";
-    long count = call.integer(word, error);
-    if (count < 1 || count > COUNT_MAX) {
-      throw new RespError(error);
-    }
-    return count;
   }
 }

@@ -14,6 +14,7 @@ import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.StoreException;
+import dev.rediscover.types.Arguments;
 import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -83,10 +84,7 @@ public final class MultiSetExCommand {
   }
 
   private static int endOfPairs(Call call) {
-    long count = call.integer(1, INVALID_COUNT);
-    if (count <= 0 || count > Integer.MAX_VALUE) {
-      throw new RespError(INVALID_COUNT);
-    }
+    long count = Arguments.inRange(call, 1, 1, Integer.MAX_VALUE, INVALID_COUNT);
     if (FIRST_KEY + 2 * count > call.count()) {
       throw new RespError("ERR wrong number of key-value pairs");
     }

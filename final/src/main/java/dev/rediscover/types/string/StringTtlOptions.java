@@ -5,6 +5,7 @@ import dev.rediscover.command.Call;
 import dev.rediscover.expiry.ExpireTime;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.types.Arguments;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -35,24 +36,13 @@ final class StringTtlOptions {
       keepsTtl = true;
       return index + 1;
     }
-    ExpireTime named = unitAt(index);
+    ExpireTime named = Arguments.expireUnit(call, index);
     if (named == null || keepsTtl || (unit != null && unit != named) || index + 1 == call.count()) {
       throw RespError.syntax();
     }
     unit = named;
     timeIndex = index + 1;
     return index + 2;
-  }
-
-  private @Nullable ExpireTime unitAt(int index) {
-    if (call.is(index, "EX")) {
-      return ExpireTime.IN_SECONDS;
-    } else if (call.is(index, "PX")) {
-      return ExpireTime.IN_MILLIS;
-    } else if (call.is(index, "EXAT")) {
-      return ExpireTime.AT_SECOND;
-    }
-    return call.is(index, "PXAT") ? ExpireTime.AT_MILLI : null;
   }
 
   /// Validates the expire time. Redis does so after it has checked the syntax of all options.

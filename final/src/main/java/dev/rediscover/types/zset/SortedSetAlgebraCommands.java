@@ -24,6 +24,7 @@ import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.types.Arguments;
 import dev.rediscover.types.Holder;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,10 +148,7 @@ final class SortedSetAlgebraCommands {
           withScores = true;
           at++;
         } else if (mayLimit && left > 1 && call.is(at, "LIMIT")) {
-          limit = call.integer(at + 1, "ERR LIMIT can't be negative");
-          if (limit < 0) {
-            throw new RespError("ERR LIMIT can't be negative");
-          }
+          limit = Arguments.atLeast(call, at + 1, 0, "ERR LIMIT can't be negative");
           at += 2;
         } else {
           throw RespError.syntax();

@@ -4,7 +4,7 @@ import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
 import dev.rediscover.resp.RespError;
-import java.util.ArrayList;
+import dev.rediscover.types.Arguments;
 import java.util.List;
 
 /// What a MIGRATE asks for.
@@ -77,11 +77,7 @@ public record MigrateOptions(
       throw new RespError(
           "ERR When using MIGRATE KEYS option, the key argument must be set to the empty string");
     }
-    List<Slice> keys = new ArrayList<>();
-    for (int i = first; i < call.count(); i++) {
-      keys.add(call.word(i).copy());
-    }
-    return keys.stream().distinct().toList();
+    return Arguments.from(call, first).map(Slice::copy).distinct().toList();
   }
 
   private static int port(Slice word) {
