@@ -11,6 +11,7 @@ import static dev.rediscover.command.CommandFlag.SKIP_MONITOR;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.CommandFlag.WRITE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
@@ -122,17 +123,14 @@ public record FunctionCommands(Functions functions, ScriptRunner runner, ScriptR
 
   private static void show(FunctionLibrary library, boolean withCode, RespWriter reply) {
     reply.map(withCode ? 4 : 3);
-    reply.bulk("library_name");
-    reply.bulk(library.name());
-    reply.bulk("engine");
-    reply.bulk(ENGINE);
+    field(reply, "library_name", library.name());
+    field(reply, "engine", ENGINE);
     reply.bulk("functions");
     Collection<FunctionLibrary.Function> all = library.functions().values();
     reply.array(all.size());
     for (FunctionLibrary.Function function : all) {
       reply.map(3);
-      reply.bulk("name");
-      reply.bulk(function.name());
+      field(reply, "name", function.name());
       reply.bulk("description");
       if (function.description() == null) {
         reply.nil();
@@ -145,8 +143,7 @@ public record FunctionCommands(Functions functions, ScriptRunner runner, ScriptR
       flags.forEach(flag -> reply.simple(flag.text()));
     }
     if (withCode) {
-      reply.bulk("library_code");
-      reply.bulk(library.code());
+      field(reply, "library_code", library.code());
     }
   }
 
@@ -161,25 +158,21 @@ public record FunctionCommands(Functions functions, ScriptRunner runner, ScriptR
       reply.nil();
     } else {
       reply.map(3);
-      reply.bulk("name");
-      reply.bulk(run.name());
+      field(reply, "name", run.name());
       reply.bulk("command");
       Words command = run.command();
       reply.array(command.count());
       for (int i = 0; i < command.count(); i++) {
         reply.bulk(command.word(i));
       }
-      reply.bulk("duration_ms");
-      reply.integer(run.millis());
+      field(reply, "duration_ms", run.millis());
     }
     reply.bulk("engines");
     reply.map(1);
     reply.bulk(ENGINE);
     reply.map(2);
-    reply.bulk("libraries_count");
-    reply.integer(functions.count());
-    reply.bulk("functions_count");
-    reply.integer(functions.countFunctions());
+    field(reply, "libraries_count", functions.count());
+    field(reply, "functions_count", functions.countFunctions());
   }
 
   private void dump(Call call, RespWriter reply) {

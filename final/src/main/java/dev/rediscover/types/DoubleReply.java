@@ -13,7 +13,11 @@ public final class DoubleReply {
 
   /// Writes a RESP3 double, or a bulk string in RESP2.
   public static void write(double number, RespWriter reply) {
-    String text = ShortestDouble.of(number);
+    write(ShortestDouble.of(number), reply);
+  }
+
+  /// Writes a number that is already formatted.
+  public static void write(String text, RespWriter reply) {
     if (reply.protocol() == 2) {
       reply.bulk(text);
     } else {

@@ -5,6 +5,7 @@ import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.acl.Denial;
 import dev.rediscover.acl.DenialLog;
@@ -153,26 +154,17 @@ record AclCommands(CommandTable table, AccessControl access) {
     reply.array(entries.size());
     for (DenialLog.Entry entry : entries) {
       reply.map(10);
-      reply.bulk("count");
-      reply.integer(entry.count());
-      reply.bulk("reason");
-      reply.bulk(entry.reason().redisName());
-      reply.bulk("context");
-      reply.bulk(entry.context().redisName());
-      reply.bulk("object");
-      reply.bulk(entry.object());
-      reply.bulk("username");
-      reply.bulk(entry.username());
+      field(reply, "count", entry.count());
+      field(reply, "reason", entry.reason().redisName());
+      field(reply, "context", entry.context().redisName());
+      field(reply, "object", entry.object());
+      field(reply, "username", entry.username());
       reply.bulk("age-seconds");
       DoubleReply.write((call.nowMillis() - entry.millis()) / 1000.0, reply);
-      reply.bulk("client-info");
-      reply.bulk(entry.client());
-      reply.bulk("entry-id");
-      reply.integer(entry.id());
-      reply.bulk("timestamp-created");
-      reply.integer(entry.createdMillis());
-      reply.bulk("timestamp-last-updated");
-      reply.integer(entry.millis());
+      field(reply, "client-info", entry.client());
+      field(reply, "entry-id", entry.id());
+      field(reply, "timestamp-created", entry.createdMillis());
+      field(reply, "timestamp-last-updated", entry.millis());
     }
   }
 

@@ -7,6 +7,7 @@ import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.NO_AUTH;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.acl.User;
 import dev.rediscover.acl.Users;
@@ -153,18 +154,12 @@ record LoginCommands(
 
   private void greet(Call call, Client client, RespWriter reply) {
     reply.map(7);
-    reply.bulk("server");
-    reply.bulk("redis");
-    reply.bulk("version");
-    reply.bulk(Version.REDIS);
-    reply.bulk("proto");
-    reply.integer(client.protocol());
-    reply.bulk("id");
-    reply.integer(client.id());
-    reply.bulk("mode");
-    reply.bulk(isInCluster ? "cluster" : "standalone");
-    reply.bulk("role");
-    reply.bulk(follows.getAsBoolean() ? "replica" : "master");
+    field(reply, "server", "redis");
+    field(reply, "version", Version.REDIS);
+    field(reply, "proto", client.protocol());
+    field(reply, "id", client.id());
+    field(reply, "mode", isInCluster ? "cluster" : "standalone");
+    field(reply, "role", follows.getAsBoolean() ? "replica" : "master");
     reply.bulk("modules");
     CommandTable.Row modules = table.find("module|list");
     if (modules == null) {

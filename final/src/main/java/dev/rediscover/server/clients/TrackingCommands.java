@@ -4,6 +4,7 @@ import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.command.traits.CommandRows;
@@ -86,8 +87,7 @@ record TrackingCommands(Tracking tracking, Clients clients) {
     reply.bulk("flags");
     reply.set(flags.size());
     flags.forEach(text -> reply.bulk(text));
-    reply.bulk("redirect");
-    reply.integer(redirect(tracker));
+    field(reply, "redirect", redirect(tracker));
     reply.bulk("prefixes");
     reply.array(tracker == null ? 0 : tracker.options().prefixes().size());
     if (tracker != null) {

@@ -5,6 +5,7 @@ import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.acl.Selector;
 import dev.rediscover.acl.User;
@@ -107,12 +108,9 @@ record UserCommands(Users users, Logins logins, AclFile file) {
   }
 
   private static void show(Selector selector, RespWriter reply) {
-    reply.bulk("commands");
-    reply.bulk(selector.commandRules());
-    reply.bulk("keys");
-    reply.bulk(selector.keyRules());
-    reply.bulk("channels");
-    reply.bulk(selector.channelRules());
+    field(reply, "commands", selector.commandRules());
+    field(reply, "keys", selector.keyRules());
+    field(reply, "channels", selector.channelRules());
   }
 
   private void list(Call call, RespWriter reply) {

@@ -182,7 +182,7 @@ public final class ClusterCommands {
     reply.bulk(membership().map().myself().id());
   }
 
-  private static void keySlot(Call call, RespWriter reply) {
+  public static void keySlot(Call call, RespWriter reply) {
     reply.integer(Slots.of(call.word(2)));
   }
 

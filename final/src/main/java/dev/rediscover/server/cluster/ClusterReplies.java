@@ -1,5 +1,7 @@
 package dev.rediscover.server.cluster;
 
+import static dev.rediscover.types.MapReply.field;
+
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.cluster.ClusterMap;
 import dev.rediscover.cluster.ClusterNode;
@@ -94,12 +96,10 @@ final class ClusterReplies {
     reply.bulk(of.id());
     reply.map((tellsIp ? 1 : 0) + (tellsName ? 1 : 0));
     if (tellsIp) {
-      reply.bulk("ip");
-      reply.bulk(of.ip());
+      field(reply, "ip", of.ip());
     }
     if (tellsName) {
-      reply.bulk("hostname");
-      reply.bulk(of.hostname());
+      field(reply, "hostname", of.hostname());
     }
   }
 
@@ -130,31 +130,22 @@ final class ClusterReplies {
     boolean isEncrypted = config.tls.tlsCluster.get();
     int port = isEncrypted ? node.plainPorts().known(each.id()) : each.port();
     reply.map(6 + (port > 0 ? 1 : 0) + (isEncrypted ? 1 : 0) + (hasName ? 1 : 0));
-    reply.bulk("id");
-    reply.bulk(each.id());
+    field(reply, "id", each.id());
     if (port > 0) {
-      reply.bulk("port");
-      reply.integer(port);
+      field(reply, "port", port);
     }
     if (isEncrypted) {
-      reply.bulk("tls-port");
-      reply.integer(each.port());
+      field(reply, "tls-port", each.port());
     }
-    reply.bulk("ip");
-    reply.bulk(each.ip());
-    reply.bulk("endpoint");
-    reply.bulk(endpoint(each));
+    field(reply, "ip", each.ip());
+    field(reply, "endpoint", endpoint(each));
     if (hasName) {
-      reply.bulk("hostname");
-      reply.bulk(each.hostname());
+      field(reply, "hostname", each.hostname());
     }
-    reply.bulk("role");
-    reply.bulk(each.isReplica() ? "replica" : "master");
-    reply.bulk("replication-offset");
-    reply.integer(offset(each));
-    reply.bulk("health");
+    field(reply, "role", each.isReplica() ? "replica" : "master");
+    field(reply, "replication-offset", offset(each));
     boolean isLoading = each.isReplica() && offset(each) == 0;
-    reply.bulk(each.is(Flags.FAILED) ? "fail" : isLoading ? "loading" : "online");
+    field(reply, "health", each.is(Flags.FAILED) ? "fail" : isLoading ? "loading" : "online");
   }
 
   void links(Call call, RespWriter reply) {
@@ -171,18 +162,12 @@ final class ClusterReplies {
     for (Link link : links) {
       long unsent = node.unsentBytes(link);
       reply.map(6);
-      reply.bulk("direction");
-      reply.bulk(link.isInbound() ? "from" : "to");
-      reply.bulk("node");
-      reply.bulk(link.node());
-      reply.bulk("create-time");
-      reply.integer(link.createdAt());
-      reply.bulk("events");
-      reply.bulk(unsent > 0 ? "rw" : "r");
-      reply.bulk("send-buffer-allocated");
-      reply.integer(unsent);
-      reply.bulk("send-buffer-used");
-      reply.integer(unsent);
+      field(reply, "direction", link.isInbound() ? "from" : "to");
+      field(reply, "node", link.node());
+      field(reply, "create-time", link.createdAt());
+      field(reply, "events", unsent > 0 ? "rw" : "r");
+      field(reply, "send-buffer-allocated", unsent);
+      field(reply, "send-buffer-used", unsent);
     }
   }
 }

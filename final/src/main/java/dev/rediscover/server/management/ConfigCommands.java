@@ -5,6 +5,7 @@ import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
@@ -102,10 +103,7 @@ public record ConfigCommands(
       }
     }
     reply.map(found.size());
-    found.forEach((name, text) -> {
-      reply.bulk(name);
-      reply.bulk(text);
-    });
+    found.forEach((name, text) -> field(reply, name, text));
   }
 
   private static boolean isPattern(String word) {

@@ -5,6 +5,7 @@ import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
@@ -143,8 +144,7 @@ record LatencyCommands(
   private static void show(Latencies latencies, RespWriter reply) {
     List<Latencies.Step> steps = latencies.steps();
     reply.map(2);
-    reply.bulk("calls");
-    reply.integer(latencies.total());
+    field(reply, "calls", latencies.total());
     reply.bulk("histogram_usec");
     reply.map(steps.size());
     for (Latencies.Step step : steps) {

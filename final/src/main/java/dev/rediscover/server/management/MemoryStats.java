@@ -1,5 +1,7 @@
 package dev.rediscover.server.management;
 
+import static dev.rediscover.types.MapReply.field;
+
 import dev.rediscover.command.Databases;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.info.MemoryFigures;
@@ -74,10 +76,8 @@ final class MemoryStats {
   private void write(Keyspace keyspace) {
     long deadlines = keyspace.expiry().bytes();
     reply.map(2);
-    reply.bulk("overhead.hashtable.main");
-    reply.integer(keyspace.overheadBytes() - deadlines);
-    reply.bulk("overhead.hashtable.expires");
-    reply.integer(deadlines);
+    field(reply, "overhead.hashtable.main", keyspace.overheadBytes() - deadlines);
+    field(reply, "overhead.hashtable.expires", deadlines);
   }
 
   private void excess(String name, Excess excess) {

@@ -4,6 +4,7 @@ import static dev.rediscover.command.CommandFlag.ADMIN;
 import static dev.rediscover.command.CommandFlag.NO_ASYNC_LOADING;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Handler;
@@ -59,9 +60,9 @@ record RebalanceCommand(ClusterBus node, Rebalancing orders) {
     reply.array(transfers.size());
     for (Transfer transfer : transfers) {
       reply.map(3);
-      SlotMigration.field(reply, "source_node", transfer.from());
-      SlotMigration.field(reply, "target_node", transfer.to());
-      SlotMigration.field(reply, "slot_ranges", SlotMigration.ranges(transfer.slots()));
+      field(reply, "source_node", transfer.from());
+      field(reply, "target_node", transfer.to());
+      field(reply, "slot_ranges", SlotMigration.ranges(transfer.slots()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.rediscover.server.migration;
 
+import static dev.rediscover.types.MapReply.field;
+
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.sharding.SlotSet;
 import java.util.ArrayList;
@@ -168,15 +170,5 @@ final class SlotMigration {
     List<String> ranges = new ArrayList<>();
     slots.forEachRange((first, last) -> ranges.add(first + "-" + last));
     return String.join(" ", ranges);
-  }
-
-  static void field(RespWriter reply, String name, String value) {
-    reply.bulk(name);
-    reply.bulk(value);
-  }
-
-  private static void field(RespWriter reply, String name, long value) {
-    reply.bulk(name);
-    reply.integer(value);
   }
 }

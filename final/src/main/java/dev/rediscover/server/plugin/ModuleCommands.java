@@ -6,6 +6,7 @@ import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.NO_ASYNC_LOADING;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.command.CommandGroup;
@@ -58,12 +59,9 @@ record ModuleCommands(PluginRegistry modules, Supplier<AccessLevel> access) {
     reply.array(all.size());
     for (LoadedPlugin.Listing plugin : all) {
       reply.map(4);
-      reply.bulk("name");
-      reply.bulk(plugin.name());
-      reply.bulk("ver");
-      reply.integer(plugin.version());
-      reply.bulk("path");
-      reply.bulk(plugin.source().path());
+      field(reply, "name", plugin.name());
+      field(reply, "ver", plugin.version());
+      field(reply, "path", plugin.source().path());
       reply.bulk("args");
       reply.array(plugin.source().arguments().size());
       plugin.source().arguments().forEach(text -> reply.bulk(text));

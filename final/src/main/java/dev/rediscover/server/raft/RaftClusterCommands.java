@@ -3,6 +3,7 @@ package dev.rediscover.server.raft;
 import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
@@ -14,6 +15,7 @@ import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.command.traits.RowBuilder;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.server.cluster.ClusterCommands;
 import dev.rediscover.server.raft.shards.RaftShard;
 import dev.rediscover.sharding.Slots;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ record RaftClusterCommands(RaftMode group) {
         .deprecated("7.0.0", "`CLUSTER SHARDS`");
     add(rows, "SHARDS", 2, "Lists the Raft groups and their members.", this::shards);
     add(rows, "MYID", 2, "Returns this member's ID.", this::myId);
-    add(rows, "KEYSLOT", 3, "Returns a key's hash slot.", RaftClusterCommands::keySlot)
+    add(rows, "KEYSLOT", 3, "Returns a key's hash slot.", ClusterCommands::keySlot)
         .syntax("key=string");
     add(rows, "HELP", 2, "Describes the subcommands.", RaftClusterCommands::help);
   }
@@ -59,10 +61,6 @@ record RaftClusterCommands(RaftMode group) {
 
   private void myId(Call call, RespWriter reply) {
     reply.bulk(RaftShard.id(group.self()));
-  }
-
-  private static void keySlot(Call call, RespWriter reply) {
-    reply.integer(Slots.of(call.word(2)));
   }
 
   /// Slots that nobody leads at the moment are left out: the client asks again.
@@ -110,20 +108,13 @@ record RaftClusterCommands(RaftMode group) {
     boolean leads = shard.isLeader(member);
     boolean isWell = !shard.silent().contains(member) && (shard.isServed() || !leads);
     reply.map(7);
-    reply.bulk("id");
-    reply.bulk(RaftShard.id(member));
-    reply.bulk("port");
-    reply.integer(member.port());
-    reply.bulk("ip");
-    reply.bulk(member.host());
-    reply.bulk("endpoint");
-    reply.bulk(member.host());
-    reply.bulk("role");
-    reply.bulk(leads ? "master" : "replica");
-    reply.bulk("replication-offset");
-    reply.integer(shard.committed());
-    reply.bulk("health");
-    reply.bulk(isWell ? "online" : "fail");
+    field(reply, "id", RaftShard.id(member));
+    field(reply, "port", member.port());
+    field(reply, "ip", member.host());
+    field(reply, "endpoint", member.host());
+    field(reply, "role", leads ? "master" : "replica");
+    field(reply, "replication-offset", shard.committed());
+    field(reply, "health", isWell ? "online" : "fail");
   }
 
   private static void help(Call call, RespWriter reply) {

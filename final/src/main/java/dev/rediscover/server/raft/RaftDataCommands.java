@@ -5,6 +5,7 @@ import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeySpec.NONE;
+import static dev.rediscover.types.MapReply.field;
 import static java.util.Objects.requireNonNull;
 
 import dev.rediscover.command.Call;
@@ -57,10 +58,8 @@ record RaftDataCommands(RaftMode group, PendingReplies pending) {
   private static void write(CheckResult result, RespWriter reply) {
     boolean differ = Set.copyOf(result.digests().values()).size() > 1;
     reply.map(4);
-    reply.bulk("status");
-    reply.bulk(differ ? "mismatch" : result.errors().isEmpty() ? "ok" : "incomplete");
-    reply.bulk("index");
-    reply.integer(result.index());
+    field(reply, "status", differ ? "mismatch" : result.errors().isEmpty() ? "ok" : "incomplete");
+    field(reply, "index", result.index());
     reply.bulk("digests");
     write(result.digests(), reply);
     reply.bulk("errors");
@@ -69,10 +68,7 @@ record RaftDataCommands(RaftMode group, PendingReplies pending) {
 
   private static void write(Map<Member, String> texts, RespWriter reply) {
     reply.map(texts.size());
-    texts.forEach((member, text) -> {
-      reply.bulk(member.address());
-      reply.bulk(text);
-    });
+    texts.forEach((member, text) -> field(reply, member.address(), text));
   }
 
   /// Replies with an array that is empty until this member has applied the check's marker.

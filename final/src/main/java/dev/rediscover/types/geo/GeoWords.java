@@ -8,9 +8,9 @@ import dev.rediscover.geo.Cell;
 import dev.rediscover.geo.Position;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.types.DoubleReply;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /// How clients write places, lengths and units, and how they are told them.
@@ -99,11 +99,6 @@ final class GeoWords {
   private static void coordinate(RespWriter reply, double degrees) {
     BigDecimal shown = new BigDecimal(degrees).setScale(COORDINATE_DIGITS, RoundingMode.HALF_EVEN);
     String text = shown.signum() == 0 ? "0" : shown.stripTrailingZeros().toPlainString();
-    if (reply.protocol() == 2) {
-      reply.bulk(text);
-    } else {
-      byte[] line = ("," + text + "\r\n").getBytes(StandardCharsets.US_ASCII);
-      reply.raw(line, 0, line.length);
-    }
+    DoubleReply.write(text, reply);
   }
 }

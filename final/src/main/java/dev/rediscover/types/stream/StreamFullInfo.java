@@ -1,5 +1,7 @@
 package dev.rediscover.types.stream;
 
+import static dev.rediscover.types.MapReply.field;
+
 import dev.rediscover.collection.StreamConsumer;
 import dev.rediscover.collection.StreamConsumer.Delivery;
 import dev.rediscover.collection.StreamGroup;
@@ -41,10 +43,9 @@ final class StreamFullInfo {
         .groups()
         .forEach((name, group) -> {
           reply.map(7);
-          reply.bulk("name");
-          reply.bulk(name);
+          field(reply, "name", name);
           StreamInfoFields.progress(stream, group, reply);
-          StreamInfoFields.number("pel-count", group.pending().size(), reply);
+          field(reply, "pel-count", group.pending().size());
           pending(group.pending(), true, most, reply);
           consumers(group, most, reply);
         });
@@ -55,11 +56,10 @@ final class StreamFullInfo {
     reply.array(group.consumers().size());
     for (StreamConsumer consumer : group.consumers()) {
       reply.map(5);
-      reply.bulk("name");
-      reply.bulk(consumer.name());
-      StreamInfoFields.number("seen-time", consumer.seenMillis(), reply);
-      StreamInfoFields.number("active-time", consumer.activeMillis(), reply);
-      StreamInfoFields.number("pel-count", consumer.pending().size(), reply);
+      field(reply, "name", consumer.name());
+      field(reply, "seen-time", consumer.seenMillis());
+      field(reply, "active-time", consumer.activeMillis());
+      field(reply, "pel-count", consumer.pending().size());
       pending(consumer.pending(), false, most, reply);
     }
   }

@@ -5,6 +5,7 @@ import static dev.rediscover.command.CommandFlag.READONLY;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeyFlag.ACCESS;
 import static dev.rediscover.command.KeyFlag.RO;
+import static dev.rediscover.types.MapReply.field;
 
 import dev.rediscover.collection.StreamConsumer;
 import dev.rediscover.collection.StreamGroup;
@@ -76,13 +77,12 @@ final class StreamInfoCommands {
     reply.array(group.consumers().size());
     for (StreamConsumer consumer : group.consumers()) {
       reply.map(4);
-      reply.bulk("name");
-      reply.bulk(consumer.name());
-      StreamInfoFields.number("pending", consumer.pending().size(), reply);
-      StreamInfoFields.number("idle", Math.max(0, call.nowMillis() - consumer.seenMillis()), reply);
+      field(reply, "name", consumer.name());
+      field(reply, "pending", consumer.pending().size());
+      field(reply, "idle", Math.max(0, call.nowMillis() - consumer.seenMillis()));
       long active = consumer.activeMillis();
       long inactive = active == StreamConsumer.NEVER ? -1 : Math.max(0, call.nowMillis() - active);
-      StreamInfoFields.number("inactive", inactive, reply);
+      field(reply, "inactive", inactive);
     }
   }
 
@@ -93,10 +93,9 @@ final class StreamInfoCommands {
         .groups()
         .forEach((name, group) -> {
           reply.map(6);
-          reply.bulk("name");
-          reply.bulk(name);
-          StreamInfoFields.number("consumers", group.consumers().size(), reply);
-          StreamInfoFields.number("pending", group.pending().size(), reply);
+          field(reply, "name", name);
+          field(reply, "consumers", group.consumers().size());
+          field(reply, "pending", group.pending().size());
           StreamInfoFields.progress(stream, group, reply);
         });
   }
@@ -106,20 +105,20 @@ final class StreamInfoCommands {
     boolean isFull = call.count() > 3;
     long most = isFull ? StreamFullInfo.count(call) : 0;
     reply.map(isFull ? 9 : 10);
-    StreamInfoFields.number("length", stream.length(), reply);
+    field(reply, "length", stream.length());
     // There is no tree here: a block is what a key of Redis' tree has, and the row of them one node
     // more.
-    StreamInfoFields.number("radix-tree-keys", stream.blocks(), reply);
-    StreamInfoFields.number("radix-tree-nodes", stream.blocks() + 1L, reply);
-    StreamInfoFields.id("last-generated-id", stream.last(), reply);
-    StreamInfoFields.id("max-deleted-entry-id", stream.lastDeleted(), reply);
-    StreamInfoFields.number("entries-added", stream.added(), reply);
-    StreamInfoFields.id("recorded-first-entry-id", stream.first(), reply);
+    field(reply, "radix-tree-keys", stream.blocks());
+    field(reply, "radix-tree-nodes", stream.blocks() + 1L);
+    field(reply, "last-generated-id", stream.last().text());
+    field(reply, "max-deleted-entry-id", stream.lastDeleted().text());
+    field(reply, "entries-added", stream.added());
+    field(reply, "recorded-first-entry-id", stream.first().text());
     if (isFull) {
       StreamFullInfo.write(stream, most, reply);
       return;
     }
-    StreamInfoFields.number("groups", stream.groups().size(), reply);
+    field(reply, "groups", stream.groups().size());
     entry("first-entry", stream.walk(StreamId.MIN, StreamId.MAX), reply);
     entry("last-entry", stream.walkBackwards(StreamId.MIN, StreamId.MAX), reply);
   }

@@ -1,7 +1,8 @@
 package dev.rediscover.types.stream;
 
+import static dev.rediscover.types.MapReply.field;
+
 import dev.rediscover.collection.StreamGroup;
-import dev.rediscover.collection.StreamId;
 import dev.rediscover.collection.StreamProgress;
 import dev.rediscover.collection.StreamValue;
 import dev.rediscover.resp.RespWriter;
@@ -13,19 +14,9 @@ import java.util.OptionalLong;
 final class StreamInfoFields {
   private StreamInfoFields() {}
 
-  static void number(String name, long number, RespWriter reply) {
-    reply.bulk(name);
-    reply.integer(number);
-  }
-
-  static void id(String name, StreamId id, RespWriter reply) {
-    reply.bulk(name);
-    reply.bulk(id.text());
-  }
-
   /// Three fields: how far a group has come.
   static void progress(StreamValue stream, StreamGroup group, RespWriter reply) {
-    id("last-delivered-id", group.last(), reply);
+    field(reply, "last-delivered-id", group.last().text());
     boolean isKnown = group.read() != StreamGroup.UNKNOWN;
     ifKnown("entries-read", isKnown ? OptionalLong.of(group.read()) : OptionalLong.empty(), reply);
     ifKnown("lag", StreamProgress.lag(stream, group), reply);
