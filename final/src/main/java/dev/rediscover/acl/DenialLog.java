@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 
 /// What users were denied, newest first: ACL LOG. The same thing again within a minute is counted, not added.
 ///
@@ -18,19 +19,13 @@ public final class DenialLog {
 
   /// Where a command came from.
   public enum Context {
-    TOPLEVEL("toplevel"),
-    MULTI("multi"),
-    LUA("lua");
-
-    private final String redisName;
-
-    Context(String redisName) {
-      this.redisName = redisName;
-    }
+    TOPLEVEL,
+    MULTI,
+    LUA;
 
     /// What ACL LOG calls it.
     public String redisName() {
-      return redisName;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 

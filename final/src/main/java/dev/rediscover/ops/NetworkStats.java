@@ -1,5 +1,7 @@
 package dev.rediscover.ops;
 
+import java.util.Arrays;
+
 /// Commands that ran, bytes that came and went, and how much lately: INFO stats.
 ///
 /// Thread: engine.
@@ -172,11 +174,7 @@ public final class NetworkStats {
     }
 
     long perSecond() {
-      long sum = 0;
-      for (long each : perSecond) {
-        sum += each;
-      }
-      return sum / SAMPLES;
+      return Arrays.stream(perSecond).sum() / SAMPLES;
     }
   }
 }

@@ -3,11 +3,10 @@ package dev.rediscover.web;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.ReplyReader;
 import dev.rediscover.resp.RespValue;
-import java.io.ByteArrayOutputStream;
+import dev.rediscover.resp.RespWriter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -123,17 +122,12 @@ public final class NodeClient implements AutoCloseable {
   }
 
   private List<RespValue> exchange(List<List<String>> commands) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    RespWriter request = new RespWriter();
     for (List<String> command : commands) {
-      bytes.writeBytes(("*" + command.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
-      for (String word : command) {
-        byte[] argument = Slice.of(word).toBytes();
-        bytes.writeBytes(("$" + argument.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
-        bytes.writeBytes(argument);
-        bytes.writeBytes("\r\n".getBytes(StandardCharsets.US_ASCII));
-      }
+      request.array(command.size());
+      command.forEach(word -> request.bulk(word));
     }
-    socket.getOutputStream().write(bytes.toByteArray());
+    request.drainTo(socket.getOutputStream());
     RespValue[] answers = new RespValue[commands.size()];
     for (int i = 0; i < answers.length; i++) {
       answers[i] = replies.read(socket.getInputStream());

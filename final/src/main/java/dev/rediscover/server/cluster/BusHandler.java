@@ -9,7 +9,7 @@ import dev.rediscover.cluster.Link;
 import dev.rediscover.resp.RespLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// anything that makes it known gets no more than a client that has yet to authenticate.
 ///
 /// Thread: engine.
-final class BusHandler extends ChannelInboundHandlerAdapter {
+final class BusHandler extends ByteToMessageDecoder {
   /// Hears of a link.
   interface Listener {
     void received(Link link, BusMessage message);
@@ -39,9 +39,6 @@ final class BusHandler extends ChannelInboundHandlerAdapter {
   private final PlainPorts plainPorts;
   private final Listener listener;
 
-  /// The beginning of a message that has not come to its end, or null.
-  private ByteBuf begun;
-
   BusHandler(Link link, PlainPorts plainPorts, Listener listener) {
     this.link = link;
     this.plainPorts = plainPorts;
@@ -49,29 +46,18 @@ final class BusHandler extends ChannelInboundHandlerAdapter {
   }
 
   @Override
-  public void channelRead(ChannelHandlerContext context, Object read) {
-    ByteBuf bytes = (ByteBuf) read;
+  protected void decode(ChannelHandlerContext context, ByteBuf begun, List<Object> unused) {
     try {
-      if (begun == null) {
-        begun = context.alloc().buffer(bytes.readableBytes());
-      }
-      begun.writeBytes(bytes);
-      while (context.channel().isOpen() && takeOne()) {}
-      begun.discardSomeReadBytes();
+      while (context.channel().isOpen() && takeOne(begun)) {}
     } catch (BusFormatException malformed) {
       LOG.warn("Closing a cluster bus link: {}", malformed.getMessage());
       context.close();
-    } finally {
-      bytes.release();
-      if (begun != null && !begun.isReadable()) {
-        drop();
-      }
     }
   }
 
   /// @return whether there was a whole message
-  private boolean takeOne() throws BusFormatException {
-    if (begun == null || begun.readableBytes() < BusReader.HEAD) {
+  private boolean takeOne(ByteBuf begun) throws BusFormatException {
+    if (begun.readableBytes() < BusReader.HEAD) {
       return false;
     }
     int at = begun.readerIndex();
@@ -101,16 +87,9 @@ final class BusHandler extends ChannelInboundHandlerAdapter {
     return link.node() == null ? RespLimits.STRANGER_QUERY_BUFFER_MAX_BYTES : RespLimits.ANY_MAX;
   }
 
-  private void drop() {
-    if (begun != null) {
-      begun.release();
-      begun = null;
-    }
-  }
-
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    drop();
+  public void channelInactive(ChannelHandlerContext context) throws Exception {
+    super.channelInactive(context);
     listener.closed(link);
   }
 

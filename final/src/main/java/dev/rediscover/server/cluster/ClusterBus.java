@@ -2,7 +2,6 @@ package dev.rediscover.server.cluster;
 
 import dev.rediscover.bus.PingExtension;
 import dev.rediscover.bus.PlainPorts;
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.cluster.BusCounts;
 import dev.rediscover.cluster.BusMessage;
 import dev.rediscover.cluster.Link;
@@ -204,12 +203,8 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
       boolean isSharded =
           CommandTraits.has(
               context.engine().table().resolve(command).command(), Trait.SHARD_CHANNELS);
-      membership.publish(now(), isSharded, copy(command.word(1)), copy(command.word(2)));
+      membership.publish(now(), isSharded, command.word(1).copy(), command.word(2).copy());
     }
-  }
-
-  private static Slice copy(Slice bytes) {
-    return Slice.of(bytes.toBytes());
   }
 
   /// Whether the server is a node of a cluster at all.

@@ -111,11 +111,7 @@ public final class SlotLink extends ChannelInboundHandlerAdapter {
 
   /// Sends a command.
   public void send(String... words) {
-    Slice[] slices = new Slice[words.length];
-    for (int i = 0; i < words.length; i++) {
-      slices[i] = Slice.of(words[i]);
-    }
-    write(bytes.of(Words.of(slices)));
+    write(bytes.of(Words.of(words)));
   }
 
   /// Sends the bytes of commands, at the end of this turn.

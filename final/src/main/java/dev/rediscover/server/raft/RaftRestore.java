@@ -107,9 +107,7 @@ final class RaftRestore {
         }
         context.loop().nextTurn(this::step);
       }
-      for (int i = 0; i < staged.count(); i++) {
-        staged.clear(i);
-      }
+      staged.flush();
     } catch (IOException | RuntimeException failure) {
       fail(failure);
     }

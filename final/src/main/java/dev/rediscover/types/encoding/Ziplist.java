@@ -3,8 +3,7 @@ package dev.rediscover.types.encoding;
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.Listpack;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /// How Redis kept small collections before version 7, where a [Listpack] took the place of it.
@@ -28,16 +27,8 @@ final class Ziplist {
   private static final int END = 0xff;
   private static final int LONG_BEFORE = 254;
 
-  private static final VarHandle SHORT =
-      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle INT =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LONG =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LENGTH =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-
   private final byte[] bytes;
+  private final ByteBuffer littleEndian;
 
   /// Where the end mark is.
   private final int end;
@@ -48,6 +39,7 @@ final class Ziplist {
 
   private Ziplist(byte[] bytes) {
     this.bytes = bytes;
+    this.littleEndian = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     this.end = bytes.length - 1;
   }
 
@@ -61,7 +53,7 @@ final class Ziplist {
   }
 
   private boolean hasHeader() {
-    return (int) INT.get(bytes, 0) == bytes.length && (bytes[end] & 0xff) == END;
+    return littleEndian.getInt(0) == bytes.length && (bytes[end] & 0xff) == END;
   }
 
   private boolean readEntries() {
@@ -78,9 +70,9 @@ final class Ziplist {
       last = begin;
       before = at - begin;
     }
-    int told = Short.toUnsignedInt((short) SHORT.get(bytes, COUNT_AT));
+    int told = Short.toUnsignedInt(littleEndian.getShort(COUNT_AT));
     return at == end
-        && (int) INT.get(bytes, LAST_AT) == last
+        && littleEndian.getInt(LAST_AT) == last
         && (told == count || told == COUNT_UNKNOWN);
   }
 
@@ -96,7 +88,7 @@ final class Ziplist {
     if (first == END || end - at < 1 + Integer.BYTES) {
       return -1;
     }
-    return (int) INT.get(bytes, at + 1) == before ? at + 1 + Integer.BYTES : -1;
+    return littleEndian.getInt(at + 1) == before ? at + 1 + Integer.BYTES : -1;
   }
 
   /// Takes an entry over.
@@ -114,7 +106,7 @@ final class Ziplist {
       case 2 ->
           type != 0x80 || end - at < 1 + Integer.BYTES
               ? -1
-              : text(at + 1 + Integer.BYTES, (int) LENGTH.get(bytes, at + 1));
+              : text(at + 1 + Integer.BYTES, Integer.reverseBytes(littleEndian.getInt(at + 1)));
       default -> number(at, type);
     };
   }
@@ -147,10 +139,10 @@ final class Ziplist {
     long value =
         switch (size) {
           case Byte.BYTES -> bytes[from];
-          case Short.BYTES -> (short) SHORT.get(bytes, from);
+          case Short.BYTES -> littleEndian.getShort(from);
           case 3 -> bytes[from] & 0xff | (bytes[from + 1] & 0xff) << 8 | bytes[from + 2] << 16;
-          case Integer.BYTES -> (int) INT.get(bytes, from);
-          default -> (long) LONG.get(bytes, from);
+          case Integer.BYTES -> littleEndian.getInt(from);
+          default -> littleEndian.getLong(from);
         };
     return number(from, size, value);
   }

@@ -1,12 +1,12 @@
 package dev.rediscover.server.migration.keys;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespValue;
-import dev.rediscover.resp.RespWriter;
+import dev.rediscover.resp.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
@@ -86,13 +86,8 @@ public final class KeyTransfer {
   }
 
   private void greet(Slice... words) {
-    RespWriter writer = new RespWriter();
-    writer.array(words.length);
-    for (Slice word : words) {
-      writer.bulk(word);
-    }
     greetings++;
-    link.send(Slice.of(Arrays.copyOf(writer.array(), writer.size())));
+    link.send(new CommandBytes().of(Words.of(words)));
   }
 
   /// No key leaves before the other server has said yes to the greeting: it might land elsewhere.

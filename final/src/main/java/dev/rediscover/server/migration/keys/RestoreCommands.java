@@ -8,7 +8,6 @@ import dev.rediscover.rdb.PayloadSlices;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -136,7 +135,7 @@ public final class RestoreCommands implements AutoCloseable {
   /// Sends what has gathered.
   void flush() {
     if (writer.size() > 0) {
-      to.accept(Slice.of(Arrays.copyOf(writer.array(), writer.size())));
+      to.accept(Slice.of(writer.bytes()));
       writer.clear();
     }
   }
