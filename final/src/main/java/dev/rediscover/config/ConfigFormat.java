@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The two forms that a file of settings can have. Its name or its content says which.
 enum ConfigFormat {
@@ -25,18 +26,7 @@ enum ConfigFormat {
     }
 
     private static String quoted(String text) {
-      StringBuilder quoted = new StringBuilder("\"");
-      for (int i = 0; i < text.length(); i++) {
-        char letter = text.charAt(i);
-        if (letter == '"' || letter == '\\') {
-          quoted.append('\\').append(letter);
-        } else if (letter >= ' ' && letter <= '~') {
-          quoted.append(letter);
-        } else {
-          quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) letter));
-        }
-      }
-      return quoted.append('"').toString();
+      return escaped(text.chars(), "\\u%04x");
     }
 
     @Override
@@ -85,16 +75,20 @@ enum ConfigFormat {
 
   /// As `redis.conf` has it.
   private static String inQuotes(String text) {
-    StringBuilder quoted = new StringBuilder("\"");
     Slice bytes = Slice.of(text);
-    for (int i = 0; i < bytes.length(); i++) {
-      int next = bytes.at(i) & 0xff;
+    return escaped(IntStream.range(0, bytes.length()).map(i -> bytes.at(i) & 0xff), "\\x%02x");
+  }
+
+  /// Puts characters in double quotes, and writes the unprintable ones in this format.
+  private static String escaped(IntStream characters, String format) {
+    StringBuilder quoted = new StringBuilder("\"");
+    for (int next : characters.toArray()) {
       if (next == '"' || next == '\\') {
         quoted.append('\\').append((char) next);
       } else if (next >= ' ' && next <= '~') {
         quoted.append((char) next);
       } else {
-        quoted.append(String.format(Locale.ROOT, "\\x%02x", next));
+        quoted.append(String.format(Locale.ROOT, format, next));
       }
     }
     return quoted.append('"').toString();

@@ -14,7 +14,8 @@ public final class Addresses {
   /// That of the peer: `127.0.0.1:6379`, `[::1]:6379`; `?:0` for one that is no longer known. Who has come by
   /// a file has none but that: `/run/redis.sock:0`.
   static String ofPeer(Channel channel) {
-    return text(channel.remoteAddress() instanceof InetSocketAddress inet ? inet : own(channel));
+    return text(
+        channel.remoteAddress() instanceof InetSocketAddress inet ? inet : channel.localAddress());
   }
 
   /// The channel's socket, which is its parent if an I/O thread serves the connection.
@@ -24,11 +25,7 @@ public final class Addresses {
 
   /// That of this end.
   public static String ofThisEnd(Channel channel) {
-    return text(own(channel));
-  }
-
-  private static SocketAddress own(Channel channel) {
-    return channel.localAddress();
+    return text(channel.localAddress());
   }
 
   private static String text(SocketAddress address) {

@@ -28,12 +28,7 @@ final class ClusterPlayground extends Playground {
 
   /// Whether the last start was cut short before the nodes had met.
   private boolean knowNobody() throws IOException {
-    for (int port : ports()) {
-      if (!operator.ask(port, "CLUSTER", "INFO").contains("cluster_known_nodes:1\r\n")) {
-        return false;
-      }
-    }
-    return ports().size() > 1;
+    return operator.allReport(ports(), "cluster_known_nodes:1\r\n") && ports().size() > 1;
   }
 
   private boolean isServing(List<Integer> ports) throws IOException {

@@ -73,4 +73,14 @@ final class Operator {
         () -> ask(port, "CLUSTER", "NODES").contains(primary));
     ask(port, "CLUSTER", "REPLICATE", primary);
   }
+
+  /// Returns whether the CLUSTER INFO of every node contains this text.
+  boolean allReport(List<Integer> ports, String text) throws IOException {
+    for (int port : ports) {
+      if (!ask(port, "CLUSTER", "INFO").contains(text)) {
+        return false;
+      }
+    }
+    return true;
+  }
 }

@@ -26,17 +26,9 @@ final class RaftPlayground extends Playground {
     List<Integer> ports = choosePorts();
     ports.forEach(port -> enter(port, List.of("--raft-members", addresses(ports))));
     startAll();
-    operator.await("the Raft group to elect a leader", () -> isServing(ports));
+    operator.await(
+        "the Raft group to elect a leader", () -> operator.allReport(ports, "cluster_state:ok"));
     return isNew;
-  }
-
-  private boolean isServing(List<Integer> ports) throws IOException {
-    for (int port : ports) {
-      if (!operator.ask(port, "CLUSTER", "INFO").contains("cluster_state:ok")) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /// Each shard takes it in.

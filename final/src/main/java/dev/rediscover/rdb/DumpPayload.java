@@ -122,15 +122,18 @@ public final class DumpPayload {
         });
   }
 
-  private static byte[] ofContent(int type, Consumer<RdbWriter> content) {
+  static byte[] ofContent(int type, Consumer<RdbWriter> content) {
+    return collect(content.andThen(out -> finish(type, out)));
+  }
+
+  /// Returns the bytes that `content` writes. It must finish the writer.
+  public static byte[] collect(Consumer<RdbWriter> content) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbWriter out =
+    content.accept(
         new RdbWriter((chunk, length) -> {
           bytes.write(chunk, 0, length);
           return chunk;
-        });
-    content.accept(out);
-    finish(type, out);
+        }));
     return bytes.toByteArray();
   }
 

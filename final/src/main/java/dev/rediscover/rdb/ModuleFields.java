@@ -9,7 +9,6 @@ import dev.rediscover.plugin.ValueOutput;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.types.encoding.UnsignedLength;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -119,16 +118,8 @@ public final class ModuleFields implements ValueOutput {
 
   /// Returns the payload that DUMP would produce.
   Slice payload() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter((chunk, length) -> {
-          bytes.write(chunk, 0, length);
-          return chunk;
-        });
-    out.octet(ModuleValue.RDB_TYPE);
-    write(out);
-    DumpPayload.finish(ModuleValue.RDB_TYPE, out);
-    return Slice.of(bytes.toByteArray());
+    Consumer<RdbWriter> type = out -> out.octet(ModuleValue.RDB_TYPE);
+    return Slice.of(DumpPayload.ofContent(ModuleValue.RDB_TYPE, type.andThen(this::write)));
   }
 
   /// Passes each field as a string, for a digest.

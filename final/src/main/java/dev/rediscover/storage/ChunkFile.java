@@ -43,6 +43,19 @@ final class ChunkFile implements ChunkSink {
   /// Something that the disk does.
   interface Step {
     void run() throws IOException;
+
+    /// Runs the step, and returns its failure or null.
+    default IOException attempt() {
+      try {
+        run();
+        return null;
+      } catch (IOException failed) {
+        return failed;
+      } catch (RuntimeException | OutOfMemoryError bug) {
+        // The engine waits for the outcome, so a bug must be reported too.
+        return new IOException(bug.toString(), bug);
+      }
+    }
   }
 
   /// Opens the file.
@@ -74,16 +87,9 @@ final class ChunkFile implements ChunkSink {
 
   /// After a failure nothing more is tried.
   private void attempt(Step step) {
-    if (failure != null) {
-      return;
-    }
-    try {
-      step.run();
-    } catch (IOException failed) {
+    IOException failed = failure == null ? step.attempt() : null;
+    if (failed != null) {
       failure = failed;
-    } catch (RuntimeException | OutOfMemoryError bug) {
-      // Whoever waits for the end has to hear of it.
-      failure = new IOException(bug.toString(), bug);
     }
   }
 

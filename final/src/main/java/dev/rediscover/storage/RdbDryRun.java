@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Thread: engine.
 @NullMarked
-final class RdbDryRun {
+public final class RdbDryRun {
   private static final int STEP_KEYS = 100;
 
   private RdbDryRun() {}
@@ -22,19 +22,19 @@ final class RdbDryRun {
   /// @throws IOException if the file cannot be loaded
   static void check(String name, DataFile file, ValueFormat format, int databaseCount)
       throws IOException {
-    Databases scratch =
-        new Databases(
-            databaseCount,
-            _ -> {
-              Keyspace keyspace = Keyspace.standalone();
-              keyspace.plugIn(new Deadlines(() -> 0));
-              return keyspace;
-            });
+    Databases scratch = new Databases(databaseCount, _ -> newKeyspace());
     try (SnapshotLoad load = new SnapshotLoad(name, file, scratch, format, RdbLoad.KEEP_ALL)) {
       load.withoutChecksum();
       while (load.step(STEP_KEYS)) {
         scratch.flush();
       }
     }
+  }
+
+  /// Returns a keyspace outside the engine whose keys keep their deadlines but never expire.
+  public static Keyspace newKeyspace() {
+    Keyspace keyspace = Keyspace.standalone();
+    keyspace.plugIn(new Deadlines(() -> 0));
+    return keyspace;
   }
 }

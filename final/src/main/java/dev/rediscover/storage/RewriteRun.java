@@ -71,11 +71,6 @@ final class RewriteRun {
     default void abandon() {}
   }
 
-  /// Something that the disk does.
-  private interface Step {
-    void run() throws IOException;
-  }
-
   /// @param format of values that are not byte strings
   /// @param version what the base says about who wrote it
   /// @param form of the base
@@ -115,18 +110,8 @@ final class RewriteRun {
   }
 
   /// Lets the disk do something; then the engine goes on.
-  private void onDisk(Step step, Runnable next) {
-    diskThread.execute(() -> {
-      IOException failure = null;
-      try {
-        step.run();
-      } catch (IOException failed) {
-        failure = failed;
-      } catch (RuntimeException | OutOfMemoryError bug) {
-        failure = new IOException(bug.toString(), bug);
-      }
-      tell(failure, next);
-    });
+  private void onDisk(ChunkFile.Step step, Runnable next) {
+    diskThread.execute(() -> tell(step.attempt(), next));
   }
 
   private void tell(IOException failure, Runnable next) {

@@ -104,7 +104,7 @@ public final class KeyspaceDigest {
     }
   }
 
-  private static MessageDigest sha1() {
+  public static MessageDigest sha1() {
     try {
       return MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException impossible) {

@@ -180,7 +180,7 @@ final class RaftAddresses {
     }
   }
 
-  private static String addresses(List<Member> members) {
+  static String addresses(List<Member> members) {
     return members.stream().map(Member::address).collect(joining(" "));
   }
 }

@@ -141,7 +141,7 @@ record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context,
   }
 
   private void transfer(Call call, RespWriter reply) {
-    mustLead();
+    group.requireLeader();
     Member to = member(call);
     if (!members().contains(to)) {
       throw new RespError("ERR " + to.address() + " is not a member");
@@ -163,7 +163,7 @@ record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context,
   }
 
   private void addMember(Call call, RespWriter reply) {
-    mustLead();
+    group.requireLeader();
     var wanted = new ArrayList<>(members());
     Member more = member(call);
     if (wanted.contains(more)) {
@@ -174,7 +174,7 @@ record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context,
   }
 
   private void removeMember(Call call, RespWriter reply) {
-    mustLead();
+    group.requireLeader();
     var wanted = new ArrayList<>(members());
     Member less = member(call);
     if (!wanted.remove(less)) {
@@ -187,7 +187,8 @@ record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context,
   private void approach(List<Member> wanted, RespWriter reply) {
     switch (MemberPlan.next(members(), alive(), wanted, group.self())) {
       case MemberPlan.Step.Change(List<Member> next) -> {
-        begin("Changing the Raft membership to " + addresses(next), log().change(next));
+        begin(
+            "Changing the Raft membership to " + RaftAddresses.addresses(next), log().change(next));
         reply.ok();
       }
       case MemberPlan.Step.HandOver(Member to) -> {
@@ -201,21 +202,11 @@ record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context,
     }
   }
 
-  private static String addresses(List<Member> members) {
-    return String.join(" ", members.stream().map(Member::address).toList());
-  }
-
   /// Every member has a log of its own to shorten.
   private void snapshot(Call call, RespWriter reply) {
     log();
     group.requestSnapshot();
     reply.ok();
-  }
-
-  private void mustLead() {
-    if (!group.leads()) {
-      throw new RespError("ERR Only the leader can do that, see RAFT LEADER");
-    }
   }
 
   /// The group needs some time for that. RAFT NODES and the log tell what came of it.

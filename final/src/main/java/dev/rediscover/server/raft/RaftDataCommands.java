@@ -39,9 +39,7 @@ record RaftDataCommands(RaftMode group, PendingReplies pending) {
     if (call.isNested()) {
       throw new RespError("ERR Command not allowed inside a transaction");
     }
-    if (!group.leads()) {
-      throw new RespError("ERR Only the leader can do that, see RAFT LEADER");
-    }
+    group.requireLeader();
   }
 
   private void check(Call call, RespWriter reply) {

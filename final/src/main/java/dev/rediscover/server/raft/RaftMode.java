@@ -7,6 +7,7 @@ import dev.rediscover.connection.gate.Pause;
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.resp.RespError;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.Persistence;
@@ -401,6 +402,12 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
 
   boolean leads() {
     return driver != null && session().leads();
+  }
+
+  void requireLeader() {
+    if (!leads()) {
+      throw new RespError("ERR Only the leader can do that, see RAFT LEADER");
+    }
   }
 
   /// Null while the log is closed.

@@ -3,7 +3,6 @@ package dev.rediscover.server.raft;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Databases;
 import dev.rediscover.command.Outcome;
-import dev.rediscover.expiry.Deadlines;
 import dev.rediscover.persistence.RdbLoad;
 import dev.rediscover.persistence.ReplaySession;
 import dev.rediscover.rdb.CollectionFormats;
@@ -12,6 +11,7 @@ import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.storage.Disk;
+import dev.rediscover.storage.RdbDryRun;
 import dev.rediscover.storage.SnapshotLoad;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
@@ -73,14 +73,7 @@ final class RaftRestore {
     this.fileName = fileName;
     this.ownsKey = ownsKey;
     this.payloads = new DumpPayload(formats);
-    this.staged = new Databases(context.engine().databases().count(), _ -> newKeyspace());
-  }
-
-  private static Keyspace newKeyspace() {
-    Keyspace keyspace = Keyspace.standalone();
-    // At time 0 nothing has expired. RESTORE drops the keys that have.
-    keyspace.plugIn(new Deadlines(() -> 0));
-    return keyspace;
+    this.staged = new Databases(context.engine().databases().count(), _ -> RdbDryRun.newKeyspace());
   }
 
   /// @return completes with the number of keys once all of them are committed

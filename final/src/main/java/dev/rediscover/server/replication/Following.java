@@ -384,7 +384,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
         host,
         port,
         resumed ? "partial" : "full");
-    node.isFollowing();
+    node.updateGate();
   }
 
   // What the socket tells.

@@ -10,9 +10,6 @@ interface FollowingNode {
   /// The other node is the primary: it goes on where this one is, or sends its data.
   void isAccepted();
 
-  /// The link is up.
-  void isFollowing();
-
   /// A full resync has replaced the dataset, and no later command has been applied yet.
   void fullResyncCompleted();
 

@@ -85,9 +85,7 @@ public final class Replication implements FailoverNode, FollowingNode {
     failover = new Failover(this, replicas, gates.pause());
     gate = new RoleGate(config);
     gates.role().install(gate);
-    keeper =
-        new StreamKeeper(
-            config, stream, context.engine(), () -> !replicas.primary().replicas().isEmpty());
+    keeper = new StreamKeeper(config, stream, context.engine(), this::hasReplicas);
     io.clients().whenEnding(keeper::ended);
     persistence.startup().plugIn(place);
     context
@@ -310,12 +308,6 @@ public final class Replication implements FailoverNode, FollowingNode {
   @Override
   public void isAccepted() {
     failover.done();
-  }
-
-  /// The link to the primary is up.
-  @Override
-  public void isFollowing() {
-    updateGate();
   }
 
   @Override

@@ -1,10 +1,9 @@
 package dev.rediscover.server.raft.shards;
 
 import dev.rediscover.consensus.Member;
+import dev.rediscover.server.keyspace.KeyspaceDigest;
 import dev.rediscover.sharding.SlotSet;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,12 +29,8 @@ public record RaftShard(
   /// The name of a server, as nodes of a cluster have one: 40 hexadecimal digits. Everybody can make it of the
   /// address.
   public static String id(Member member) {
-    try {
-      byte[] address = member.address().getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(address));
-    } catch (NoSuchAlgorithmException missing) {
-      throw new AssertionError("a required JDK algorithm is unavailable", missing);
-    }
+    byte[] address = member.address().getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().formatHex(KeyspaceDigest.sha1().digest(address));
   }
 
   public boolean isLeader(Member member) {

@@ -3,10 +3,8 @@ package dev.rediscover.server.replication.fullsync;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.persistence.RdbSave;
-import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.persistence.ValueFormat;
 import dev.rediscover.rdb.DumpPayload;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /// A snapshot without keys, for tools that want the functions alone: `redis-cli --functions-rdb`. It's small, so
@@ -18,16 +16,12 @@ public final class FunctionsSnapshot {
 
   /// @param codes of the libraries
   public static Slice of(List<Slice> codes, RdbInfo info, ValueFormat format) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter((chunk, length) -> {
-          bytes.write(chunk, 0, length);
-          return chunk;
-        });
-    RdbSave save = new RdbSave(out, format, RdbSave.Uses.NONE);
-    save.begin(info);
-    DumpPayload.writeLibraries(codes, out);
-    save.end();
-    return Slice.of(bytes.toByteArray());
+    return Slice.of(
+        DumpPayload.collect(out -> {
+          RdbSave save = new RdbSave(out, format, RdbSave.Uses.NONE);
+          save.begin(info);
+          DumpPayload.writeLibraries(codes, out);
+          save.end();
+        }));
   }
 }
