@@ -1,5 +1,7 @@
 package dev.rediscover.server.scripting;
 
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Poll;
@@ -9,6 +11,7 @@ import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -190,6 +193,25 @@ final class BusyScriptTest {
       Poll.soon("the server ends", () -> server.death() != null);
       assertThat(server.death()).isEqualTo("exit");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"always", "everysec"})
+  void shutdownWithoutSaving_restartsWithoutTheScriptsWrites(String fsync, @TempDir Path dir) {
+    try (var process =
+            ServerProcess.start(
+                "--port=0", "--dir=" + dir, "--appendonly=yes", "--appendfsync=" + fsync);
+        Wire its = process.connect(process.port());
+        Wire other = process.connect(process.port())) {
+      its.ask("CONFIG", "SET", "busy-reply-threshold", "1");
+      its.ask("SET", "a", "old");
+      its.sendCommand(
+          "EVAL", "redis.call('set','a',1) redis.call('set','b',2) while true do end", "0");
+      awaitBusy(other);
+      other.sendCommand("SHUTDOWN", "NOSAVE");
+      assertThat(process.exitCode()).isZero();
+    }
+    assertRecovers(serverOn(dir, "appendonly", "yes", "appendfsync", fsync), Map.of("a", "old"));
   }
 
   @Test

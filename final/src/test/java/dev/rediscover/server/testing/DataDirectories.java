@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Helpers for tests of a server's files.
@@ -32,6 +33,28 @@ public final class DataDirectories {
     try (Wire wire = server.connect()) {
       return wire.ask(command);
     }
+  }
+
+  /// Starts a stopped server, and expects exactly these strings. It then writes and restarts once
+  /// more, because a faulty recovery can leave files that lose later writes.
+  public static void assertRecovers(RunningServer stopped, Map<String, String> strings) {
+    try (RunningServer server = stopped.begun()) {
+      assertHolds(server, strings);
+      assertThat(ask(server, "SET", "after recovery", "1")).isEqualTo(OK);
+      if (server.info("aof_enabled").equals("0")) {
+        assertThat(ask(server, "SAVE")).isEqualTo(OK);
+      }
+    }
+    try (RunningServer server = stopped.begun()) {
+      assertThat(ask(server, "DEL", "after recovery")).as("the later write").isEqualTo(":1\r\n");
+      assertHolds(server, strings);
+    }
+  }
+
+  private static void assertHolds(RunningServer server, Map<String, String> strings) {
+    strings.forEach((key, value) ->
+        assertThat(ask(server, "GET", key)).as(key).endsWith("\n" + value + "\r\n"));
+    assertThat(ask(server, "DBSIZE")).isEqualTo(":" + strings.size() + "\r\n");
   }
 
   /// Runs BGREWRITEAOF to its end.
