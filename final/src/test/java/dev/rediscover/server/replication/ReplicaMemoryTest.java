@@ -1,7 +1,10 @@
 package dev.rediscover.server.replication;
 
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
@@ -13,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,12 +65,15 @@ final class ReplicaMemoryTest {
         Wire toReplica = replica.connect(replica.port())) {
       follow(toReplica, primary);
       overwrite(wire, 1100, toReplica);
+      Poll.eventually(
+          "the AOF is written", () -> toReplica.ask("INFO").contains("aof_buffer_length:0"));
       assertThat(primary.info("sync_full")).isEqualTo("1");
       assertThat(toReplica.ask("INFO")).contains("aof_last_write_status:ok");
     }
+    assertRecovers(
+        serverOn(replicaDir, "appendonly", "yes"), Map.of("k", "v".repeat(50_000) + 1100));
   }
 
-  /// Recovery takes a checksum line inside an unfinished transaction for corruption.
   @Test
   void transactionWrittenInParts_hasNoChecksumInside_andIsReplayed() throws IOException {
     String[] settings = {
@@ -110,6 +117,29 @@ final class ReplicaMemoryTest {
         assertThat(replica.info("connected_slaves")).isEqualTo("0");
         assertThat(Long.parseLong(replica.info("repl_backlog_histlen"))).isLessThan(ceiling);
       }
+    }
+  }
+
+  /// Making room would take so many DELs that the replication backlog could not hold them.
+  @Test
+  void largeWriteThatAFullPrimaryRefuses_evictsAlmostNothing() {
+    int keys = 300_000;
+    try (RunningServer primary =
+            RunningServer.started(
+                "maxmemory-policy", "allkeys-lru", "repl-diskless-sync-delay", "0");
+        Wire wire = primary.connect();
+        FakeReplica _ = new FakeReplica(primary.port())) {
+      wire.ask("DEBUG", "PAUSE-CRON", "1");
+      wire.ask("DEBUG", "POPULATE", "" + keys, "key", "8");
+      primary.runOnEngine(() -> {
+        Engine engine = primary.node().engine;
+        engine.budget().setCeiling(MemoryCeiling.fixed(engine.memory().liveBytes(), 8 << 20));
+      });
+
+      assertThat(wire.ask("SET", "large", "v".repeat(1 << 20))).startsWith("-OOM ");
+
+      assertThat(Integer.parseInt(primary.info("evicted_keys"))).isLessThan(keys / 100);
+      assertThat(wire.ask("SET", "small", "v")).isEqualTo("+OK\r\n");
     }
   }
 
