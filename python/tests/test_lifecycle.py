@@ -90,11 +90,13 @@ def test_a_damaged_snapshot_is_reported_and_kept(tmp_path):
 
 
 def test_a_failed_save_is_reported(tmp_path):
-    cache = rediscache.RedisCache(dir=tmp_path)
+    cache = rediscache.RedisCache(dir=tmp_path, appendonly=True)
     cache.set("k", "v")
     (tmp_path / "dump.rdb" / "obstacle").mkdir(parents=True)
     with pytest.raises(rediscache.PersistenceError):
         cache.close()
+    with rediscache.RedisCache(dir=tmp_path, appendonly=True, save="") as cache:
+        assert cache.get("k") == "v"
 
 
 @pytest.mark.parametrize(

@@ -248,7 +248,7 @@ def test_spawned_children_and_early_forks_have_their_own_jvm(run_program):
     assert output == "1\n" * 4
 
 
-def test_a_full_heap_and_a_full_disk_raise_python_exceptions(run_program):
+def test_a_full_heap_and_a_full_disk_raise_python_exceptions(run_program, tmp_path):
     output = run_program(
         """
         import resource, rediscache
@@ -275,6 +275,7 @@ def test_a_full_heap_and_a_full_disk_raise_python_exceptions(run_program):
         "ConnectionLostError None",
         "PersistenceError None",
     ]
+    assert saved(tmp_path / "data", "k", appendonly=True) == "v"
 
 
 def test_the_jvm_of_the_application_is_used(run_program, tmp_path):

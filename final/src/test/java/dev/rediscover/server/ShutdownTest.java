@@ -1,5 +1,8 @@
 package dev.rediscover.server;
 
+import static dev.rediscover.server.testing.DataDirectories.ask;
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.ShutdownMode;
@@ -11,6 +14,7 @@ import dev.rediscover.server.testing.ShakyDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,16 +50,19 @@ final class ShutdownTest {
     }
     try (RunningServer server = start();
         Wire wire = server.connect()) {
+      assertThat(wire.ask("DBSIZE")).isEqualTo(":0\r\n");
       wire.ask("SET", "a", "1");
       wire.sendCommand("SHUTDOWN", "save", "now");
       awaitExit(server);
       assertThat(folder.resolve("dump.rdb")).exists();
     }
+    assertRecovers(serverOn(folder), Map.of("a", "1"));
   }
 
   @Test
   void sigterm_endsTheServer_althoughAPeriodicTaskKeepsFailing() {
-    try (RunningServer server = start()) {
+    try (RunningServer server = start("appendonly", "yes")) {
+      ask(server, "SET", "a", "1");
       // The engine's periodic task reads this figure.
       LongSupplier failing =
           () -> {
@@ -65,11 +72,13 @@ final class ShutdownTest {
       server.terminate();
       awaitExit(server);
     }
+    assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }
 
   @Test
   void periodicTaskThatRunsOutOfMemory_stopsTheServer() {
-    try (RunningServer server = start()) {
+    try (RunningServer server = start("appendonly", "yes")) {
+      ask(server, "SET", "a", "1");
       LongSupplier failing =
           () -> {
             throw new OutOfMemoryError("injected");
@@ -78,6 +87,7 @@ final class ShutdownTest {
       server.await("the server stops", () -> server.death() != null);
       assertThat(server.death()).startsWith("Out of memory");
     }
+    assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }
 
   /// The snapshot that FLUSHALL replaces is gone first, as with Redis.
@@ -118,7 +128,7 @@ final class ShutdownTest {
   @Test
   void whoCantSave_goesOn_unlessForced() throws IOException {
     Files.createDirectories(folder.resolve("dump.rdb/in-the-way"));
-    try (RunningServer server = start("dbfilename", "none", "save", "3600 1");
+    try (RunningServer server = start("dbfilename", "none", "save", "3600 1", "appendonly", "yes");
         Wire wire = server.connect()) {
       server.runOnEngine(() -> server.node().config.snapshots.dbfilename.set("dump.rdb"));
       wire.ask("SET", "a", "1");
@@ -128,6 +138,7 @@ final class ShutdownTest {
       wire.sendCommand("SHUTDOWN", "FORCE");
       awaitExit(server);
     }
+    assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }
 
   @Test
@@ -239,5 +250,6 @@ final class ShutdownTest {
       wire.sendCommand("SHUTDOWN");
       awaitExit(server);
     }
+    assertRecovers(serverOn(folder, "appendonly", "yes").on(disk), Map.of("a", "1"));
   }
 }

@@ -30,7 +30,8 @@ import redis.clients.jedis.params.ShutdownParams;
 
 /// What [HostApplication] does with its guest. Each method is a scenario that is chosen by name.
 final class Scenarios {
-  private static final String ENDLESS_SCRIPT = "redis.call('set', 'half', 1) while true do end";
+  private static final String ENDLESS_SCRIPT =
+      "redis.call('set', 'half', 1) redis.call('incr', 'half') while true do end";
 
   private Scenarios() {}
 
@@ -70,6 +71,7 @@ final class Scenarios {
       for (boolean byCommand : List.of(true, false)) {
         try (var jedis = connect(redis);
             var script = new Connection(redis.host(), redis.port())) {
+          jedis.set("half", "before " + byCommand);
           script.sendCommand(Command.EVAL, ENDLESS_SCRIPT, "0");
           script.getMany(0);
           Poll.until("BUSY", () -> isBusy(jedis));
@@ -79,7 +81,7 @@ final class Scenarios {
             redis.nodes().getFirst().stop();
           }
         }
-        assertThat(restarted(redis, "half")).isNull();
+        assertThat(restarted(redis, "half")).isEqualTo("before " + byCommand);
       }
     }
   }
@@ -107,11 +109,19 @@ final class Scenarios {
   static void nodesConfWriteFails() throws IOException {
     try (var redis = Rediscover.builder().setting("cluster-enabled", "yes").start();
         var jedis = connect(redis)) {
-      jedis.ping();
+      String id = jedis.clusterMyId();
       var file = redis.primary().directory().resolve("nodes.conf");
+      byte[] saved = Files.readAllBytes(file);
       Files.delete(file);
       Files.createDirectories(file.resolve("in the way"));
       assertFails(redis, () -> jedis.clusterAddSlots(1), "nodes.conf");
+      Files.delete(file.resolve("in the way"));
+      Files.delete(file);
+      Files.write(file, saved);
+      redis.nodes().getFirst().restart();
+      try (var again = connect(redis)) {
+        assertThat(again.clusterMyId()).isEqualTo(id);
+      }
     }
   }
 

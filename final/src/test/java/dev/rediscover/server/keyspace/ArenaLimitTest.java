@@ -2,6 +2,7 @@ package dev.rediscover.server.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
@@ -236,6 +237,14 @@ final class ArenaLimitTest {
       toReplica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       replica.await("the replica stops", () -> replica.death() != null);
       assertThat(replica.death()).startsWith("Internal error in the middle of a write");
+      replica.close();
+      try (RunningServer larger = start(UNLIMITED, UNLIMITED, "dbfilename", "replica.rdb");
+          Wire toLarger = larger.connect()) {
+        toLarger.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
+        String digest = wire.ask("DEBUG", "DIGEST");
+        Poll.until(
+            "the replica has all keys", () -> toLarger.ask("DEBUG", "DIGEST").equals(digest));
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.rediscover.server.keyspace;
 
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -17,6 +19,7 @@ import dev.rediscover.store.RecordGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -133,6 +136,20 @@ final class FailStopTest {
       awaitFailStop(server);
     }
     assertThat(server.onEngine(() -> List.copyOf(logged))).isEmpty();
+  }
+
+  @Test
+  void halfAppliedScript_isGoneAfterARestart(@TempDir Path folder) {
+    RunningServer stopped = serverOn(folder, "appendonly", "yes");
+    try (RunningServer node = stopped.begun();
+        Wire wire = node.connect()) {
+      wire.ask("SET", "a", "old");
+      failSecondInsert(node, fault::raise);
+      wire.sendCommand(
+          "EVAL", "for i = 1, 3 do redis.call('SET', KEYS[i], i) end", "3", "a", "b", "c");
+      awaitFailStop(node);
+    }
+    assertRecovers(stopped, Map.of("a", "old"));
   }
 
   @Test

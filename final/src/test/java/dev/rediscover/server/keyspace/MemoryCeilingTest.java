@@ -237,10 +237,14 @@ final class MemoryCeilingTest {
   @Test
   void administration_worksAtTheCeiling() {
     createKeysOfEachType();
+    String digest = ask("DEBUG DIGEST");
     exhaustMemory();
     run("GET s; INFO; CONFIG SET maxmemory-samples 6; SAVE; BGSAVE; BGREWRITEAOF; SLOWLOG RESET");
     wire.sendCommand("SHUTDOWN", "SAVE");
     server.await("the shutdown", () -> "exit".equals(server.death()));
+    stop();
+    start();
+    assertThat(ask("DEBUG DIGEST")).isEqualTo(digest);
   }
 
   @Test

@@ -81,16 +81,19 @@ final class SmallHeapTest {
   @Test
   void repeatedLargeWrites_areAccepted_andLeaveOlderKeys() {
     List<String> heap = List.of("env", "_JAVA_OPTIONS=-Xmx128m -Xmn4m");
+    String[] flags = {"--port", "0", "--dir", folder.toString(), "--appendonly", "yes"};
     int keys = 1800;
-    try (ServerProcess server =
-            ServerProcess.startBy(
-                heap, "--port", "0", "--dir", folder.toString(), "--appendonly", "yes");
+    try (ServerProcess server = ServerProcess.startBy(heap, flags);
         Wire wire = server.connect(server.port())) {
       wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru", "appendfsync", "always");
       for (int i = 0; i < 6; i++) {
         assertThat(mset(wire, i * keys, keys)).isEqualTo("+OK\r\n");
         assertThat(wire.ask("EXISTS", "k" + Math.max(0, i - 1) * keys)).isEqualTo(":1\r\n");
       }
+    }
+    try (ServerProcess server = ServerProcess.startBy(heap, flags);
+        Wire wire = server.connect(server.port())) {
+      assertThat(wire.ask("EXISTS", "k" + 5 * keys, "k" + (6 * keys - 1))).isEqualTo(":2\r\n");
     }
   }
 

@@ -194,13 +194,15 @@ final class AlwaysTest {
       names = {"ERROR", "FULL"})
   void failedCall_endsTheNode_andIsNeverAcknowledged(DiskFault fault) {
     for (DiskCall call : List.of(DiskCall.WRITE, DiskCall.SYNC)) {
-      stop();
-      start();
+      writer.ask("SET", "acknowledged", call.name());
       disk.faults(DiskFaults.once(call, 1, fault));
       writer.sendCommand("SET", "k", "v");
       server.await("the node ends", () -> server.death() != null);
       assertThat(server.death()).contains("'always'");
       assertThat(writer.isSilent()).as("a reply after " + call + " failed").isTrue();
+      stop();
+      start();
+      assertThat(writer.ask("GET", "acknowledged")).endsWith("\n" + call + "\r\n");
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.server.persistence;
 
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
@@ -9,6 +10,7 @@ import dev.rediscover.simulator.DiskCall;
 import dev.rediscover.simulator.DiskFault;
 import dev.rediscover.simulator.DiskFaults;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -204,6 +206,8 @@ final class DiskTroubleTest {
     assertThat(server.node().log.output().isBrief()).isFalse();
     assertThat(server.death()).isNull();
     wire.close();
+    server.close();
+    assertRecovers(server, Map.of("meanwhile", "1", "behind", "1"));
   }
 
   /// A base of commands is made of a snapshot that is read again.
@@ -222,5 +226,7 @@ final class DiskTroubleTest {
     wire.ask("BGREWRITEAOF");
     awaitStatus("aof_last_bgrewrite_status", "ok");
     wire.close();
+    server.close();
+    assertRecovers(server, Map.of("a", "1"));
   }
 }

@@ -1,13 +1,18 @@
 package dev.rediscover.server.persistence;
 
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that starts listens before its data are loaded, and asks its clients for patience.
@@ -48,5 +53,33 @@ final class LoadingTest {
       assertThat(wire.ask("DBSIZE")).isEqualTo(":3\r\n");
       assertThat(wire.ask("CONFIG", "SET", "appendonly", "no")).isEqualTo("+OK\r\n");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yes, KILL", "no, TERM"})
+  @Timeout(120)
+  void signalDuringLoading_losesNothing(String appendOnly, String signal) {
+    RunningServer stopped = serverOn(folder, "appendonly", appendOnly);
+    try (RunningServer server = stopped.begun();
+        Wire wire = server.connect()) {
+      wire.ask("SET", "a", "1");
+      wire.ask("SET", "b", "2");
+      wire.ask("SAVE");
+    }
+    try (ServerProcess server =
+            ServerProcess.start(
+                "--port=0",
+                "--dir=" + folder,
+                "--appendonly=" + appendOnly,
+                "--key-load-delay=60000000",
+                "--save",
+                "3600 1");
+        Wire wire = server.connect(server.earlyPort())) {
+      assertThat(wire.ask("GET", "a")).isEqualTo(PATIENCE);
+      server.signal(signal);
+      server.exitCode();
+      assertThat(server.output()).doesNotContain("Ready to accept");
+    }
+    assertRecovers(stopped, Map.of("a", "1", "b", "2"));
   }
 }

@@ -54,7 +54,8 @@ class PluginFaultTest {
   }
 
   @Test
-  void serverFaultDuringTheCommitStopsTheServer() {
+  void serverFaultDuringTheCommitStopsTheServer() throws IOException {
+    String digest = primary.digest();
     primary.server.runOnEngine(() -> {
       primary
           .server
@@ -72,6 +73,9 @@ class PluginFaultTest {
     });
     primary.ask("NOTES.ADD new a");
     assertThat(primary.server.death()).startsWith("Internal error in the middle of a write");
+    primary.close();
+    primary = PluginNode.withFixtures(folder.resolve("primary"), "appendonly", "yes");
+    assertThat(primary.digest()).isEqualTo(digest);
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.rediscover.server.process;
 
+import static dev.rediscover.server.testing.DataDirectories.ask;
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,10 +30,11 @@ final class ExitStatusTest {
   @TempDir private Path folder;
   private Process process;
 
-  private void start(String heap, String fault) throws IOException {
+  private void start(String heap, String fault, String... flags) throws IOException {
     List<String> command = ServerBuild.cached().with("-Xmx" + heap).command(FaultyMain.class);
     command.addAll(List.of(fault, "--port", "0"));
     command.addAll(List.of("--bind", "127.0.0.1", "--dir", folder.toString(), "--save", "3600 1"));
+    command.addAll(List.of(flags));
     process = new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 
@@ -59,21 +64,24 @@ final class ExitStatusTest {
     start("128m", fault);
     try (Wire wire = connect()) {
       wire.ask("SET", "a", "1");
+      wire.ask("SAVE");
+      wire.ask("SET", "a", "unsaved");
       process.getOutputStream().close();
       assertThat(exitStatus()).isEqualTo(1);
     }
-    assertThat(folder.resolve("dump.rdb")).doesNotExist();
+    assertRecovers(serverOn(folder), Map.of("a", "1"));
   }
 
   @Test
   void forcedShutdownThatCannotSave_exitsWithStatus1() throws Exception {
-    start("128m", "none");
+    start("128m", "none", "--appendonly", "yes");
     try (Wire wire = connect()) {
       wire.ask("SET", "a", "1");
       Files.createDirectories(folder.resolve("dump.rdb/in-the-way"));
       wire.sendCommand("SHUTDOWN", "FORCE");
       assertThat(exitStatus()).isEqualTo(1);
     }
+    assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }
 
   @Test
@@ -89,5 +97,8 @@ final class ExitStatusTest {
     start("32m", "none");
     assertThat(exitStatus()).isEqualTo(1);
     assertThat(folder.resolve("dump.rdb")).hasBinaryContent(saved);
+    try (RunningServer larger = serverOn(folder).begun()) {
+      assertThat(ask(larger, "DBSIZE")).isEqualTo(":40\r\n");
+    }
   }
 }

@@ -1,7 +1,11 @@
 package dev.rediscover.server.process;
 
+import static dev.rediscover.server.testing.DataDirectories.ask;
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.WaitLimit;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.Main;
@@ -11,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,6 +66,7 @@ final class FullHeapExitTest {
     assertThat(outputOfFailure(collector, HeapFiller.class))
         .containsAnyOf(ADVICE, "java.lang.OutOfMemoryError: Java heap space");
     assertThat(folder.resolve("dump.rdb")).doesNotExist();
+    assertRecovers(serverOn(folder), Map.of());
   }
 
   @ParameterizedTest
@@ -76,6 +82,9 @@ final class FullHeapExitTest {
     byte[] saved = Files.readAllBytes(file);
     assertThat(outputOfFailure(G1, Main.class, "--appendonly", appendonly)).contains(ADVICE);
     assertThat(file).hasBinaryContent(saved);
+    try (RunningServer larger = serverOn(folder, "appendonly", appendonly).begun()) {
+      assertThat(ask(larger, "DBSIZE")).isEqualTo(":10000\r\n");
+    }
   }
 
   @Test
@@ -86,6 +95,11 @@ final class FullHeapExitTest {
       String address = "127.0.0.1 " + primary.port();
       assertThat(outputOfFailure(G1, Main.class, "--replicaof", address, "--dbfilename", "r.rdb"))
           .contains(ADVICE);
+      try (RunningServer larger =
+          serverOn(folder, "replicaof", address, "dbfilename", "r.rdb").begun()) {
+        Poll.eventually(
+            "the replica has all keys", () -> ask(larger, "DBSIZE").equals(":10000\r\n"));
+      }
     }
   }
 

@@ -176,6 +176,7 @@ class RaftDataSafetyTest {
   @Test
   void sigterm_transfersTheLeadershipBeforeTheProcessStops() throws IOException {
     int first = group.leader();
+    assertThat(group.ask(first, "SET", "before SIGTERM", "v")).isEqualTo(OK);
     try (Wire blocked = Wire.to(group.port(first))) {
       blocked.sendCommand("BLPOP", "queue", "0");
       Poll.until("BLPOP blocks", () -> group.ask(first, "INFO").contains("blocked_clients:1"));
@@ -191,6 +192,7 @@ class RaftDataSafetyTest {
       group.stop(first);
       group.start(first);
     }
+    group.awaitOld(first, "$1\r\nv\r\n", "GET", "before SIGTERM");
   }
 
   @Test

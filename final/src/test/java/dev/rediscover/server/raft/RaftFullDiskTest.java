@@ -48,6 +48,19 @@ class RaftFullDiskTest {
     }
   }
 
+  private void assertRestartsWith(int members, String value) throws IOException {
+    hosts.stopAll();
+    for (int i = 0; i < members; i++) {
+      hosts.start(i, "dir", disks.folder(i).toString(), "raft-forward", "yes");
+    }
+    for (int i = 0; i < members; i++) {
+      int member = i;
+      Poll.eventually(
+          "the stored value",
+          () -> hosts.ask(member, "GET", "key").endsWith("\n" + value + "\r\n"));
+    }
+  }
+
   private String diskError(int member) {
     return "-CLUSTERDOWN The disk of Raft member "
         + hosts.member(member).address()
@@ -79,6 +92,7 @@ class RaftFullDiskTest {
       Poll.until("the write", () -> hosts.ask(member, "GET", "key").contains("\n" + role + "\r"));
       assertThat(hosts.ask(member, "INFO", "persistence")).doesNotContain("loading_error");
     }
+    assertRestartsWith(3, "follower");
   }
 
   private int memberWithRole(String role) {
@@ -104,6 +118,7 @@ class RaftFullDiskTest {
     }
     disks.heal();
     Poll.until("the old value", () -> hosts.ask(0, "GET", "key").equals("$3\r\nold\r\n"));
+    assertRestartsWith(1, "old");
   }
 
   @Test
@@ -127,5 +142,7 @@ class RaftFullDiskTest {
     disks.heal();
     hosts.server(0).awaitIdle();
     assertThat(hosts.ask(0, "INFO", "raft")).doesNotContain("raft_snapshot_index:-1");
+    assertRestartsWith(1, "after");
+    assertThat(hosts.ask(0, "DBSIZE")).isEqualTo(":31\r\n");
   }
 }
