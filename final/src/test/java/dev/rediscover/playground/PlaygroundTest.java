@@ -75,6 +75,19 @@ class PlaygroundTest {
     }
   }
 
+  /// Asks every node, because only the owner of the key's slot serves the command.
+  private static void awaitReply(List<Integer> ports, String reply, String... command) {
+    Poll.until(
+        "a node replies " + reply.strip(),
+        () -> ports.stream().anyMatch(port -> ask(port, command).equals(reply)));
+  }
+
+  private static String ask(int port, String... command) {
+    try (Wire wire = Wire.to(port)) {
+      return wire.ask(command);
+    }
+  }
+
   /// Nothing is left behind, whether it ends by itself or not.
   private static void awaitEnd(List<ProcessHandle> nodes) {
     try {
@@ -96,6 +109,7 @@ class PlaygroundTest {
       assertThat(ports).hasSize(2);
       nodes = playground.children().toList();
       assertThat(nodes).hasSize(2);
+      awaitReply(ports, "+OK\r\n", "SET", "a", "1");
       try (Wire wire = Wire.to(ports.getFirst())) {
         String id = wire.ask("CLUSTER", "MYID").split("\r\n")[1];
         int page = Integer.parseInt(table.replaceAll("(?s).*localhost:(\\d+)/.*", "$1"));
@@ -117,6 +131,7 @@ class PlaygroundTest {
       String table = table(again);
       assertThat(table).contains("The existing cluster has been restarted.");
       assertThat(ports(table)).isEqualTo(ports);
+      awaitReply(ports, "$1\r\n1\r\n", "GET", "a");
       nodes = again.children().toList();
     } finally {
       again.destroy();
