@@ -83,7 +83,7 @@ final class PowerRounds extends CrashRounds {
 
   /// An ordinary round is too short to break the promise of `everysec`. This one outlasts it, and
   /// has no AOF rewrites, because they would hide a missing fsync.
-  private void longRound() throws InterruptedException {
+  void longRound() throws InterruptedException {
     try (Wire wire = Wire.to(port())) {
       assertThat(wire.ask("CONFIG", "SET", "auto-aof-rewrite-percentage", "0"))
           .isEqualTo("+OK\r\n");
