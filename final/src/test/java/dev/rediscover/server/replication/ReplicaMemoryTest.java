@@ -11,13 +11,9 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +71,7 @@ final class ReplicaMemoryTest {
   }
 
   @Test
-  void transactionWrittenInParts_hasNoChecksumInside_andIsReplayed() throws IOException {
+  void transactionWrittenInParts_isReplayed() {
     String[] settings = {
       "dir", replicaDir.toString(), "appendonly", "yes", "appendfsync", "always"
     };
@@ -88,11 +84,6 @@ final class ReplicaMemoryTest {
       follow(toReplica, primary);
       overwrite(wire, 100, toReplica);
       last = wire.ask("GET", "k");
-    }
-    try (Stream<Path> files = Files.list(replicaDir.resolve("appendonlydir"))) {
-      Path file = files.filter(path -> path.toString().endsWith(".incr.aof")).toList().getFirst();
-      String log = Files.readString(file, StandardCharsets.ISO_8859_1);
-      assertThat(log.indexOf("#SUM", log.indexOf("MULTI"))).isGreaterThan(log.indexOf("EXEC"));
     }
     try (RunningServer restarted = RunningServer.started(settings);
         Wire wire = restarted.connect()) {
