@@ -119,8 +119,7 @@ final class BeforeSleep implements IoHandler {
   @Override
   public IoRegistration register(IoHandle handle) throws Exception {
     return Transport.best() == Transport.EPOLL
-        ? new LastingRegistration(
-            transport.register(StaleEventFilter.wrap(HeapReadHandle.wrap(handle), () -> polls)))
+        ? new LastingRegistration(transport.register(EpollEventFilter.wrap(handle, () -> polls)))
         : transport.register(handle);
   }
 

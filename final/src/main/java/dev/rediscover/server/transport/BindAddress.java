@@ -2,7 +2,6 @@ package dev.rediscover.server.transport;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +20,7 @@ record BindAddress(String word, @Nullable InetAddress address) {
           case "::*" -> "::";
           default -> hostOf(word);
         };
-    try {
-      return new BindAddress(word, InetAddress.getByName(host));
-    } catch (UnknownHostException _) {
-      return new BindAddress(word, null);
-    }
+    return new BindAddress(word, HostNames.resolve(host).stream().findFirst().orElse(null));
   }
 
   private static String hostOf(String word) {
