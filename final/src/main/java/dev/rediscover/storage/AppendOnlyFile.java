@@ -261,7 +261,7 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
       LOG.info("Starting automatic rewriting of AOF on {}% growth", sizes.growthPercent());
     }
     LogSettings now = settings;
-    if (log != null && (leavesBadDisk || isLost()) && canUse(now)) {
+    if (log != null && (leavesBadDisk || isLost()) && files.tryLock(now)) {
       LOG.warn("The AOF in {} cannot be continued, so a new one is created", files.path());
       output.end();
       sizes.clear();
@@ -277,15 +277,6 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
             engine, loop, format, version, diskThread, form, now.syncsOften(), pace, this);
     rewrites.begins(run, engine.nowMillis());
     run.begin(opening);
-  }
-
-  private boolean canUse(LogSettings now) {
-    try {
-      files.lock(now);
-      return true;
-    } catch (IOException unusable) {
-      return false;
-    }
   }
 
   private boolean hasGrown() {
@@ -376,23 +367,7 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
 
   /// What INFO tells of it.
   public LogFigures figures() {
-    return new LogFigures(
-        isKept(),
-        rewrites.isRunning(),
-        rewrites.isScheduled(),
-        rewrites.lastSeconds(),
-        rewrites.currentSeconds(engine.nowMillis()),
-        rewrites.lastFailed(),
-        rewrites.count(),
-        rewrites.failures(),
-        rewrites.keys(),
-        rewrites.keysInAll(),
-        output.refusal() != null,
-        sizes.bytes(),
-        sizes.rewrittenBytes(),
-        output.unwritten(),
-        output.isUnderWay(),
-        output.delays());
+    return rewrites.figures(isKept(), output, sizes, engine.nowMillis());
   }
 
   /// Sets back to 0 what INFO counts.

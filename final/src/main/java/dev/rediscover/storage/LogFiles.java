@@ -52,9 +52,14 @@ final class LogFiles {
     current = locks.acquire(settings);
   }
 
-  /// As [#check], but the log stays where it is.
-  void lock(LogSettings settings) throws IOException {
-    locks.acquire(settings);
+  /// As [#check], but the log stays where it is. Returns whether the directory can be used.
+  boolean tryLock(LogSettings settings) {
+    try {
+      locks.acquire(settings);
+      return true;
+    } catch (IOException unusable) {
+      return false;
+    }
   }
 
   /// Opens the folder when the node starts. A log of one file, as Redis had it until 6, is taken over.

@@ -219,14 +219,7 @@ final class LogFilesLoad implements DataLoad, LogReplay.Target {
     try {
       outcome = engine.repeat(words, session, reply);
     } catch (RuntimeException bug) {
-      throw new IOException(
-          String.format(
-              Locale.ROOT,
-              "%s has a command that can't be replayed, %s: %s",
-              files.name(),
-              words.word(0),
-              bug),
-          bug);
+      throw new IOException(cannotReplay(words, bug.toString()), bug);
     }
     if (outcome == Outcome.REJECTED
         || outcome == Outcome.FAILED
@@ -258,12 +251,11 @@ final class LogFilesLoad implements DataLoad, LogReplay.Target {
             "Unknown command '%s' reading the append only file %s",
             words.word(0),
             files.name())
-        : String.format(
-            Locale.ROOT,
-            "%s has a command that can't be replayed, %s: %s",
-            files.name(),
-            words.word(0),
-            answer());
+        : cannotReplay(words, answer());
+  }
+
+  private String cannotReplay(Words words, String reason) {
+    return files.name() + " has a command that can't be replayed, " + words.word(0) + ": " + reason;
   }
 
   private String answer() {

@@ -114,7 +114,7 @@ public final class LogOutput implements Durability, WriteLog {
   /// Returns the memory to set aside for unwritten entries. Their buffer doubles when it is full,
   /// so it can briefly take three times their size.
   public long bufferedBytes() {
-    return writer == null ? 0 : 3 * (writer.log().appended() - writer.log().written());
+    return 3 * unwritten();
   }
 
   /// The log that is written, or null.

@@ -52,14 +52,8 @@ public final class Reload {
     if (clears) {
       clear();
     }
-    SnapshotLoad load =
-        new SnapshotLoad(
-            file.name(),
-            disk.folder(file.folder()).open(file.name()),
-            engine.databases(),
-            format,
-            engine.nowMillis());
-    loading.now(file.sums() ? load : load.withoutChecksum());
+    var folder = disk.folder(file.folder());
+    loading.now(SnapshotLoad.open(folder, file, engine.databases(), format, engine.nowMillis()));
   }
 
   /// Loads the append only file in the place of what the node holds.

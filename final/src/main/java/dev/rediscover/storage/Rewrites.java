@@ -111,35 +111,25 @@ final class Rewrites {
     }
   }
 
-  /// Keys that the one that is under way has written.
-  long keys() {
-    return run == null ? 0 : run.keys();
-  }
-
-  /// Keys that it has to write, about.
-  long keysInAll() {
-    return run == null ? 0 : run.keysInAll();
-  }
-
-  long count() {
-    return count;
-  }
-
-  long failures() {
-    return failures;
-  }
-
-  boolean lastFailed() {
-    return lastFailed;
-  }
-
-  long lastSeconds() {
-    return lastSeconds;
-  }
-
-  /// How long the one that is under way has taken, in seconds; -1 if there is none.
-  long currentSeconds(long nowMillis) {
-    return beganMillis == NEVER ? -1 : (nowMillis - beganMillis) / 1000;
+  /// Returns what INFO reports about the rewrites and about the AOF that they rewrite.
+  LogFigures figures(boolean isKept, LogOutput output, LogSizes sizes, long nowMillis) {
+    return new LogFigures(
+        isKept,
+        isRunning(),
+        isScheduled,
+        lastSeconds,
+        beganMillis == NEVER ? -1 : (nowMillis - beganMillis) / 1000,
+        lastFailed,
+        count,
+        failures,
+        run == null ? 0 : run.keys(),
+        run == null ? 0 : run.keysInAll(),
+        output.refusal() != null,
+        sizes.bytes(),
+        sizes.rewrittenBytes(),
+        output.unwritten(),
+        output.isUnderWay(),
+        output.delays());
   }
 
   /// Sets back to 0 what INFO counts.

@@ -3,6 +3,7 @@ package dev.rediscover.storage;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Databases;
 import dev.rediscover.persistence.DataFile;
+import dev.rediscover.persistence.Directory;
 import dev.rediscover.persistence.LeftOutKeys;
 import dev.rediscover.persistence.RdbException;
 import dev.rediscover.persistence.RdbInfo;
@@ -44,6 +45,14 @@ public final class SnapshotLoad implements DataLoad, LeftOutKeys {
     this.totalBytes = file.size();
     this.reader = new RdbReader(this::read);
     this.load = new RdbLoad(reader, databases, format, nowMillis).tellLeftOut(this);
+  }
+
+  /// Opens the RDB file that the settings name, and verifies its checksum only if they say so.
+  static SnapshotLoad open(
+      Directory folder, SnapshotSettings file, Databases into, ValueFormat format, long nowMillis)
+      throws IOException {
+    var load = new SnapshotLoad(file.name(), folder.open(file.name()), into, format, nowMillis);
+    return file.sums() ? load : load.withoutChecksum();
   }
 
   /// Believes the file whatever its checksum says: `rdbchecksum no`.

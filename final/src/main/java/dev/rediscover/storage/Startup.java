@@ -72,16 +72,8 @@ public final class Startup {
   private void load(SnapshotSettings snapshot, Consumer<IOException> end) throws IOException {
     Directory folder = disk.folder(snapshot.folder());
     if (folder.exists(snapshot.name())) {
-      SnapshotLoad load =
-          new SnapshotLoad(
-              snapshot.name(),
-              folder.open(snapshot.name()),
-              engine.databases(),
-              format,
-              stream.keepsTheDead() ? RdbLoad.KEEP_ALL : engine.nowMillis());
-      if (!snapshot.sums()) {
-        load.withoutChecksum();
-      }
+      long now = stream.keepsTheDead() ? RdbLoad.KEEP_ALL : engine.nowMillis();
+      SnapshotLoad load = SnapshotLoad.open(folder, snapshot, engine.databases(), format, now);
       load.tellDead((database, key) -> stream.leftOut(load.point(), database, key));
       loading.begin(load, failure -> loaded(load.point(), failure, end));
     } else {

@@ -6,7 +6,7 @@ import dev.rediscover.persistence.RdbSave;
 import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.persistence.ValueFormat;
 import java.io.IOException;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /// A snapshot that is written while all clients wait: SAVE, and the last one before the process ends.
@@ -29,26 +29,12 @@ record WaitingSave(Databases databases, ValueFormat format) {
     RdbWriter out = new RdbWriter(file.chunks(), settings.packs(), settings.sums());
     new RdbSave(out, format, settings.uses()).writeAll(info, databases);
     IOException[] failure = new IOException[1];
-    CountDownLatch ended = new CountDownLatch(1);
+    Semaphore ended = new Semaphore(0);
     file.finish(cause -> {
       failure[0] = cause;
-      ended.countDown();
+      ended.release();
     });
-    await(ended);
+    ended.acquireUninterruptibly();
     return failure[0];
-  }
-
-  private static void await(CountDownLatch ended) {
-    boolean interrupted = false;
-    while (ended.getCount() > 0) {
-      try {
-        ended.await();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }
