@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Has nodes move their slots while clients go on, and waits until they are there.
 ///
@@ -75,19 +76,9 @@ final class SlotMover {
   /// The ports of the nodes that are to give slots away.
   private List<Integer> sources(int port, List<String> plan) throws IOException {
     return NodeLine.all(list(port, "CLUSTER", "NODES").getFirst()).stream()
-        .filter(line -> isSource(line.id(), plan))
+        .filter(line -> values(plan, "source_node").contains(line.id()))
         .map(NodeLine::port)
         .toList();
-  }
-
-  /// @param plan names and values by turns
-  private static boolean isSource(String id, List<String> plan) {
-    for (int i = 0; i + 1 < plan.size(); i += 2) {
-      if (plan.get(i).equals("source_node") && plan.get(i + 1).equals(id)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /// Waits until nothing leaves a node any more.
@@ -95,7 +86,7 @@ final class SlotMover {
   /// @return why the newest move has failed, or null if it hasn't
   private String awaitEnd(int port) throws IOException {
     List<String> moves = list(port, "CLUSTER", "GETSLOTMIGRATIONS");
-    while (isUnderWay(moves)) {
+    while (!ENDS.containsAll(values(moves, "state"))) {
       Operator.pause(PAUSE_MILLIS);
       moves = list(port, "CLUSTER", "GETSLOTMIGRATIONS");
     }
@@ -104,13 +95,12 @@ final class SlotMover {
         : field(moves, "message");
   }
 
-  private static boolean isUnderWay(List<String> moves) {
-    for (int i = 0; i + 1 < moves.size(); i += 2) {
-      if (moves.get(i).equals("state") && !ENDS.contains(moves.get(i + 1))) {
-        return true;
-      }
-    }
-    return false;
+  /// Returns every value of a field, from a list of alternating names and values.
+  private static List<String> values(List<String> pairs, String name) {
+    return IntStream.range(0, pairs.size() / 2)
+        .filter(i -> pairs.get(2 * i).equals(name))
+        .mapToObj(i -> pairs.get(2 * i + 1))
+        .toList();
   }
 
   /// That of the newest move.

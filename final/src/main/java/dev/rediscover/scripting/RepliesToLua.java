@@ -64,8 +64,8 @@ final class RepliesToLua {
       }
       case '(' -> field("big_number", line);
       case '=' -> verbatim(number(line));
-      case '%' -> map(number(line));
-      case '~' -> set(number(line));
+      case '%' -> table("map", number(line), this::value);
+      case '~' -> table("set", number(line), () -> lua.push(true));
       case '|' -> notes(number(line));
       default -> throw new IllegalStateException("unknown reply type " + (char) type);
     }
@@ -126,28 +126,17 @@ final class RepliesToLua {
     }
   }
 
-  private void map(long pairs) {
-    lua.newTable(0, 1);
-    lua.newTable(0, (int) pairs);
-    for (long i = 0; i < pairs; i++) {
-      value();
-      lua.checkKey();
-      value();
-      lua.set(-3);
-    }
-    lua.set(-2, "map");
-  }
-
-  private void set(long count) {
+  /// Pushes `{kind = {key = value, ...}}`, which is how a script sees a map or a set.
+  private void table(String kind, long count, Runnable pushValue) {
     lua.newTable(0, 1);
     lua.newTable(0, (int) count);
     for (long i = 0; i < count; i++) {
       value();
       lua.checkKey();
-      lua.push(true);
+      pushValue.run();
       lua.set(-3);
     }
-    lua.set(-2, "set");
+    lua.set(-2, kind);
   }
 
   /// Scripts aren't told of notes, only of the reply behind them.

@@ -251,10 +251,7 @@ public final class Metrics implements AutoCloseable {
 
     private static Map<String, Double> values(String text) {
       Map<String, Double> values = new HashMap<>();
-      for (String pair : text.split(",")) {
-        String[] sides = pair.split("=", 2);
-        values.put(sides[0], number(sides[1]));
-      }
+      words(text).forEach((name, word) -> values.put(name, number(word)));
       return values;
     }
 
