@@ -28,7 +28,7 @@ final class ClusterPlayground extends Playground {
 
   /// Whether the last start was cut short before the nodes had met.
   private boolean knowNobody() throws IOException {
-    return operator.allReport(ports(), "cluster_known_nodes:1\r\n") && ports().size() > 1;
+    return operator.allReport(ports(), "INFO", "cluster_known_nodes:1\r\n") && ports().size() > 1;
   }
 
   private boolean isServing(List<Integer> ports) throws IOException {
@@ -52,14 +52,9 @@ final class ClusterPlayground extends Playground {
     String id = operator.ask(node.port(), "CLUSTER", "MYID");
     operator.await(
         "the new node to join the cluster",
-        () -> {
-          for (NodeProcess each : reachable()) {
-            if (!operator.ask(each.port(), "CLUSTER", "NODES").contains(id)) {
-              return false;
-            }
-          }
-          return operator.ask(node.port(), "CLUSTER", "INFO").contains("cluster_state:ok");
-        });
+        () ->
+            operator.allReport(reachable().stream().map(NodeProcess::port).toList(), "NODES", id)
+                && operator.ask(node.port(), "CLUSTER", "INFO").contains("cluster_state:ok"));
     if (of == null) {
       rebalance(id, 1);
     } else {

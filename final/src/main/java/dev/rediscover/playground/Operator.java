@@ -74,10 +74,10 @@ final class Operator {
     ask(port, "CLUSTER", "REPLICATE", primary);
   }
 
-  /// Returns whether the CLUSTER INFO of every node contains this text.
-  boolean allReport(List<Integer> ports, String text) throws IOException {
+  /// Returns whether every node's reply to a CLUSTER subcommand contains this text.
+  boolean allReport(List<Integer> ports, String subcommand, String text) throws IOException {
     for (int port : ports) {
-      if (!ask(port, "CLUSTER", "INFO").contains(text)) {
+      if (!ask(port, "CLUSTER", subcommand).contains(text)) {
         return false;
       }
     }

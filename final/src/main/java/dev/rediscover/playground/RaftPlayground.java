@@ -27,7 +27,8 @@ final class RaftPlayground extends Playground {
     ports.forEach(port -> enter(port, List.of("--raft-members", addresses(ports))));
     startAll();
     operator.await(
-        "the Raft group to elect a leader", () -> operator.allReport(ports, "cluster_state:ok"));
+        "the Raft group to elect a leader",
+        () -> operator.allReport(ports, "INFO", "cluster_state:ok"));
     return isNew;
   }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /// A file that a snapshot goes into: the engine hands over chunks, another thread writes them.
 ///
@@ -61,14 +62,6 @@ final class ChunkFile implements ChunkSink {
   /// Opens the file.
   interface Opening {
     DataFile open() throws IOException;
-  }
-
-  /// How it ended.
-  interface End {
-    /// Thread: disk.
-    ///
-    /// @param failure why a step failed, or null
-    void ended(IOException failure);
   }
 
   /// @param disk runs what it gets in one thread, in order
@@ -151,10 +144,12 @@ final class ChunkFile implements ChunkSink {
   }
 
   /// That were all chunks. What is left to do comes now, unless something has failed.
-  void end(Step last, End end) {
+  ///
+  /// @param end is called on the disk thread, with the failure or null
+  void end(Step last, Consumer<IOException> end) {
     disk.execute(() -> {
       attempt(last);
-      end.ended(failure);
+      end.accept(failure);
     });
   }
 

@@ -4,6 +4,7 @@ import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.persistence.Directory;
 import java.io.IOException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /// A snapshot on its way into its file. That gets its name when it is whole and safe, so the one before it
 /// is there until then.
@@ -38,7 +39,7 @@ final class SnapshotFile {
   }
 
   /// That was all: the file is made safe, then it gets its name.
-  void finish(ChunkFile.End end) {
+  void finish(Consumer<IOException> end) {
     chunks.end(
         () -> {
           chunks.seal();
@@ -49,7 +50,7 @@ final class SnapshotFile {
           if (failure != null) {
             delete();
           }
-          end.ended(failure);
+          end.accept(failure);
         });
   }
 
