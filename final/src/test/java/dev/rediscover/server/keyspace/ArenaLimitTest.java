@@ -230,14 +230,14 @@ final class ArenaLimitTest {
   @Test
   void replicaWithTooFewCells_stopsInsteadOfSkippingKeys() {
     try (RunningServer primary = start(UNLIMITED, UNLIMITED);
-        RunningServer replica = start(0, 2, "dbfilename", "replica.rdb", "key-load-delay", "1");
-        Wire wire = primary.connect();
-        Wire toReplica = replica.connect()) {
+        Wire wire = primary.connect()) {
       wire.ask(tenPairs(new Random(1), "MSET"));
-      toReplica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
-      replica.await("the replica stops", () -> replica.death() != null);
-      assertThat(replica.death()).startsWith("Internal error in the middle of a write");
-      replica.close();
+      try (RunningServer replica = start(0, 2, "dbfilename", "replica.rdb", "key-load-delay", "1");
+          Wire toReplica = replica.connect()) {
+        toReplica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
+        replica.await("the replica stops", () -> replica.death() != null);
+        assertThat(replica.death()).startsWith("Internal error in the middle of a write");
+      }
       try (RunningServer larger = start(UNLIMITED, UNLIMITED, "dbfilename", "replica.rdb");
           Wire toLarger = larger.connect()) {
         toLarger.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
