@@ -67,6 +67,12 @@ final class SnapshotFiles {
   /// the previous snapshot stays the newest if the disk has no room for it.
   static void register(SimpleStateMachineStorage storage, Path temporary, TermIndex last)
       throws IOException {
+    SingleFileSnapshotInfo latest = storage.getLatestSnapshot();
+    if (latest != null && latest.getIndex() == last.getIndex()) {
+      // Ratis keeps the first checksum of an index, so followers would reject a replaced file.
+      Files.delete(temporary);
+      return;
+    }
     File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
     MD5Hash checksum = md5(temporary);
     sync(temporary);
