@@ -156,7 +156,7 @@ class RaftModeTest {
   @Test
   void serverThatHasTheLogFromAFailedChange_isAddedToAnIdleGroup() throws IOException {
     int more = group.join();
-    // Finding the leader writes a key, so the test must not do that again.
+    // Finding the leader writes a key, so the test must not do that again before the change.
     int leader = group.leader();
     AgreedLog log = group.server(leader).node().raftLog();
     List<Member> withDeadServer = new ArrayList<>(log.members());
@@ -175,7 +175,7 @@ class RaftModeTest {
           return group.ask(leader, "RAFT", "NODES").contains(group.address(more));
         });
 
-    assertThat(group.ask(leader, "SET", "grape", "1")).isEqualTo(OK);
+    assertThat(group.ask(group.leader(), "SET", "grape", "1")).isEqualTo(OK);
     group.awaitOld(more, "$1\r\n1\r\n", "GET", "grape");
   }
 
