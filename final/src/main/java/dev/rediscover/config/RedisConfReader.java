@@ -195,6 +195,8 @@ public final class RedisConfReader {
     } catch (IOException unreadable) {
       throw new IllegalArgumentException("cannot read the directory " + folder, unreadable);
     }
+    // macOS leaves these binary files in folders, and Redis' wildcards do not match them.
+    files.removeIf(file -> file.toFile().getName().matches("\\.DS_Store|\\._.*"));
     files.sort(null);
     return files;
   }

@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Reads and writes whole files and folders, with unchecked exceptions.
 @NullMarked
 public final class FileBytes {
+  private static final Set<String> METADATA = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
+
   private FileBytes() {}
 
   public static byte[] read(Path file) {
@@ -24,10 +27,17 @@ public final class FileBytes {
     }
   }
 
-  /// The entries of a folder, sorted.
+  /// Whether Finder or Explorer created this file. macOS writes `._Dict.java` next to `Dict.java`
+  /// on volumes without extended attributes.
+  public static boolean isMetadata(Path file) {
+    String name = String.valueOf(file.getFileName());
+    return name.startsWith("._") || METADATA.contains(name);
+  }
+
+  /// The entries of a folder, sorted, without metadata files.
   public static List<Path> list(Path folder) {
     try (Stream<Path> entries = Files.list(folder)) {
-      return entries.sorted().toList();
+      return entries.filter(entry -> !isMetadata(entry)).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException("can't list " + folder, e);
     }

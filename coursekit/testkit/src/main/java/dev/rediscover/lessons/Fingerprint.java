@@ -64,7 +64,7 @@ public final class Fingerprint {
   }
 
   /// All files below a folder, in order. One that goes meanwhile is not among them: editors save through files
-  /// that live for a moment. Nor are the metadata files of macOS.
+  /// that live for a moment. Nor are the metadata files of macOS and Windows.
   public static List<Path> files(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -74,7 +74,7 @@ public final class Fingerprint {
         new SimpleFileVisitor<Path>() {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (Files.isRegularFile(file) && !isMacMetadata(file)) {
+            if (Files.isRegularFile(file) && !FileBytes.isMetadata(file)) {
               files.add(file);
             }
             return FileVisitResult.CONTINUE;
@@ -91,12 +91,6 @@ public final class Fingerprint {
     Unchecked.run(() -> Files.walkFileTree(folder, visitor));
     files.sort(null);
     return List.copyOf(files);
-  }
-
-  /// macOS writes `._Dict.java` next to `Dict.java` on volumes without extended attributes.
-  private static boolean isMacMetadata(Path file) {
-    String name = file.getFileName().toString();
-    return name.startsWith("._") || name.equals(".DS_Store");
   }
 
   private static void add(MessageDigest digest, Path file) {

@@ -7,6 +7,7 @@ import dev.rediscover.config.ConfigRewrite;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.process.CommandLineFlags;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.WireText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -153,8 +154,9 @@ final class ConfigCommandsTest {
   }
 
   @Test
-  void dir_isTheFolderOfTheProcess_untilItIsSet(@TempDir Path folder) {
-    String here = Path.of("").toAbsolutePath().toString();
+  void dir_isTheFolderOfTheProcess_untilItIsSet(@TempDir Path temporary) {
+    String here = WireText.of(Path.of("").toAbsolutePath().toString());
+    String folder = WireText.of(temporary.toString());
     try (RunningServer server = RunningServer.started();
         Wire wire = server.connect()) {
       assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", here));
@@ -168,8 +170,8 @@ final class ConfigCommandsTest {
       assertThat(wire.ask("CONFIG", "SET", "dir", folder + "/nosuch"))
           .isEqualTo(failed("dir", "No such file or directory"));
       assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", here));
-      assertThat(wire.ask("CONFIG", "SET", "dir", folder.toString())).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", folder.toString()));
+      assertThat(wire.ask("CONFIG", "SET", "dir", folder)).isEqualTo("+OK\r\n");
+      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", folder));
       assertThat(wire.ask("CONFIG", "SET", "dbfilename", "a/b"))
           .isEqualTo(failed("dbfilename", "dbfilename can't be a path, just a filename"));
     }

@@ -32,16 +32,17 @@ class ModuleCommandTest {
   @Test
   void loadListAndUnload() throws IOException {
     Path marker = folder.resolve("unloaded");
+    String jar = PluginJars.TEXT_ARG;
     try (var node = new PluginNode(folder)) {
       String commands = node.ask("COMMAND LIST");
-      assertThat(node.wire.ask("MODULE", "LOAD", PluginJars.TEXT, "marker", "" + marker))
+      assertThat(node.wire.ask("MODULE", "LOAD", jar, "marker", "" + marker))
           .isEqualTo(OK);
       assertThat(RespValues.of(node.ask("MODULE LIST")))
           .containsExactly(
-              "name", "text", "ver", "7", "path", PluginJars.TEXT, "args", "marker", "" + marker);
+              "name", "text", "ver", "7", "path", jar, "args", "marker", "" + marker);
       assertThat(node.ask("HELLO")).endsWith(node.ask("MODULE LIST"));
       assertThat(node.ask("INFO modules")).contains("module:name=text,ver=7,api=1,");
-      assertThat(node.wire.ask("MODULE", "LOAD", PluginJars.TEXT)).isEqualTo(LOAD_FAILED);
+      assertThat(node.wire.ask("MODULE", "LOAD", jar)).isEqualTo(LOAD_FAILED);
       node.run("TEXT.TWICE k");
 
       assertThat(node.ask("MODULE UNLOAD text")).isEqualTo(OK);
@@ -51,9 +52,9 @@ class ModuleCommandTest {
       assertThat(node.ask("INFO commandstats")).doesNotContain("text.twice");
       assertThat(node.ask("MODULE UNLOAD text"))
           .isEqualTo("-ERR Error unloading module: no such module with that name\r\n");
-      assertThat(node.wire.ask("MODULE", "LOADEX", PluginJars.TEXT, "CONFIG", "a", "b"))
+      assertThat(node.wire.ask("MODULE", "LOADEX", jar, "CONFIG", "a", "b"))
           .isEqualTo(LOAD_FAILED);
-      assertThat(node.wire.ask("MODULE", "LOADEX", PluginJars.TEXT, "ARGS", "marker", "" + marker))
+      assertThat(node.wire.ask("MODULE", "LOADEX", jar, "ARGS", "marker", "" + marker))
           .isEqualTo(OK);
     }
     assertThat(marker).as("the shutdown unloads it again").hasContent("xx");
@@ -105,7 +106,7 @@ class ModuleCommandTest {
     try (var node = new PluginNode(folder, "loadmodule", load(PluginJars.NOTES))) {
       String before = node.ask("COMMAND LIST") + node.ask("ACL CAT") + node.ask("MODULE LIST");
       for (String mistake : mistakes) {
-        String[] words = {"MODULE", "LOAD", PluginJars.TEXT, "marker", marker.toString()};
+        String[] words = {"MODULE", "LOAD", PluginJars.TEXT_ARG, "marker", marker.toString()};
         assertThat(node.wire.ask(ConfiguredServer.concat(words, mistake.split(" "))))
             .as(mistake)
             .isEqualTo(LOAD_FAILED);
@@ -114,7 +115,7 @@ class ModuleCommandTest {
       }
       assertThat(marker).hasContent("x".repeat(mistakes.size()));
       assertThat(node.wire.ask("MODULE", "LOAD", "a\0b")).isEqualTo(LOAD_FAILED);
-      assertThat(node.wire.ask("MODULE", "LOAD", PluginJars.TEXT)).isEqualTo(OK);
+      assertThat(node.wire.ask("MODULE", "LOAD", PluginJars.TEXT_ARG)).isEqualTo(OK);
     }
   }
 
@@ -186,7 +187,7 @@ class ModuleCommandTest {
       assertThat(Files.readString(file)).doesNotContain("loadmodule");
       server.ask("MODULE", "UNLOAD", "text");
       assertThat(server.ask("CONFIG", "REWRITE")).contains("must first be removed");
-      server.ask("MODULE", "LOAD", PluginJars.TEXT, "changed");
+      server.ask("MODULE", "LOAD", PluginJars.TEXT_ARG, "changed");
       assertThat(server.ask("CONFIG", "REWRITE")).isEqualTo(OK);
     }
     try (var server = ConfiguredServer.start(folder, file.toString())) {
@@ -211,9 +212,9 @@ class ModuleCommandTest {
     try (var server = ConfiguredServer.start(folder, arguments)) {
       assertThat(server.ask("NOTES.ADD", "k", "a")).startsWith("-ERR unknown command");
       assertThat(server.ask("note", "k", "a")).isEqualTo(OK);
-      assertThat(server.ask("MODULE", "LOAD", PluginJars.TEXT, "command", "MY.GET"))
+      assertThat(server.ask("MODULE", "LOAD", PluginJars.TEXT_ARG, "command", "MY.GET"))
           .isEqualTo(LOAD_FAILED);
-      assertThat(server.ask("MODULE", "LOAD", PluginJars.TEXT)).isEqualTo(OK);
+      assertThat(server.ask("MODULE", "LOAD", PluginJars.TEXT_ARG)).isEqualTo(OK);
       assertThat(server.ask("COMMAND", "LIST")).contains("text.twice");
     }
   }

@@ -55,7 +55,7 @@ class PluginAclTest {
           "ACL SETUSER narrow on ~* +zadd +select|1 (~s:* +@write)");
       reader.ask("AUTH", "reader", "any");
       String before = node.ask("ACL LIST");
-      assertThat(node.wire.ask("MODULE", "LOAD", PluginJars.TEXT)).isEqualTo(OK);
+      assertThat(node.wire.ask("MODULE", "LOAD", PluginJars.TEXT_ARG)).isEqualTo(OK);
 
       assertThat(reader.ask("TEXT.TWICE", "k")).startsWith("-NOPERM");
       assertThat(allows(node, "strings", "TEXT.TWICE k")).isTrue();

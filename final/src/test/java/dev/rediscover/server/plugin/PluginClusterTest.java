@@ -37,7 +37,7 @@ class PluginClusterTest {
       String migrate = "CLUSTER MIGRATESLOTS SLOTSRANGE " + SLOT + " " + SLOT + " NODE " + targetId;
       source.run(migrate);
       source.await("CLUSTER GETSLOTMIGRATIONS", "Bad data format");
-      assertThat(target.wire.ask("MODULE", "LOAD", PluginJars.NOTES)).isEqualTo(OK);
+      assertThat(target.wire.ask("MODULE", "LOAD", PluginJars.NOTES_ARG)).isEqualTo(OK);
       assertThat(target.ask("NOTES.GET {k}1")).startsWith("-MOVED " + SLOT);
 
       source.run("NOTES.BREAK save exception", migrate);

@@ -2,9 +2,11 @@ package dev.rediscover.server.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.plugin.Plugin;
 import dev.rediscover.server.plugin.fixture.NotesPlugin;
 import dev.rediscover.server.plugin.fixture.TextPlugin;
+import dev.rediscover.server.testing.WireText;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +29,10 @@ public final class PluginJars {
   static final String NOTES = fixture("notes", NotesPlugin.class.getName());
   static final String TEXT = fixture("text", TextPlugin.class.getName());
 
+  // The same paths as command arguments.
+  static final String NOTES_ARG = WireText.of(NOTES);
+  static final String TEXT_ARG = WireText.of(TEXT);
+
   private static String bloom;
 
   private PluginJars() {}
@@ -41,12 +47,12 @@ public final class PluginJars {
   public static synchronized String bloom() {
     if (bloom == null) {
       Path main = Path.of("..", "examples", "bloom", "src", "main");
-      try (Stream<Path> files = Files.walk(main.resolve("java"))) {
+      try {
         Path classes = Files.createTempDirectory(FOLDER, "bloom");
         String api = location(Plugin.class) + File.pathSeparator + location(NullMarked.class);
         List<String> arguments =
             new ArrayList<>(List.of("-Xlint:all", "-Werror", "-cp", api, "-d", classes.toString()));
-        files.filter(Files::isRegularFile).forEach(file -> arguments.add(file.toString()));
+        Fingerprint.files(main.resolve("java")).forEach(file -> arguments.add(file.toString()));
         var compiler = ToolProvider.getSystemJavaCompiler();
         assertThat(compiler.run(null, null, null, arguments.toArray(String[]::new))).isZero();
         Path services = main.resolve("resources/META-INF/services/" + Plugin.class.getName());

@@ -71,7 +71,7 @@ class PluginReplicationTest {
       assertThat(replica.info("master_link_status")).isEqualTo("down");
       assertThat(RespValues.of(wire.ask("KEYS", "*"))).containsExactly("before");
 
-      assertThat(wire.ask("MODULE", "LOAD", PluginJars.NOTES)).isEqualTo(OK);
+      assertThat(wire.ask("MODULE", "LOAD", PluginJars.NOTES_ARG)).isEqualTo(OK);
       replica.clock().advance(11_000);
       Poll.until("it catches up", () -> wire.ask("DEBUG", "DIGEST").equals(primary.digest()));
       assertThat(primary.server.info("sync_full")).isEqualTo("1");
@@ -91,7 +91,7 @@ class PluginReplicationTest {
       received.await("type 'test-note' needs a plugin that is not loaded");
       assertThat(replica.server.info("master_link_status")).isEqualTo("down");
 
-      assertThat(replica.wire.ask("MODULE", "LOAD", PluginJars.NOTES)).isEqualTo(OK);
+      assertThat(replica.wire.ask("MODULE", "LOAD", PluginJars.NOTES_ARG)).isEqualTo(OK);
       replica.await("DEBUG DIGEST", primary.digest());
     }
   }

@@ -261,6 +261,15 @@ final class CommandLineFlagsTest {
   }
 
   @Test
+  void include_withAWildcard_skipsMacMetadata(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("a.conf"), "hz 12\n");
+    Files.writeString(folder.resolve("._a.conf"), "Mac OS X");
+    Files.writeString(folder.resolve(".DS_Store"), "Bud1");
+    apply("--include=" + folder + "/*");
+    assertThat(config.general.hz.get()).isEqualTo(12);
+  }
+
+  @Test
   void include_asAFlag_isReadAtItsPosition(@TempDir Path folder) throws IOException {
     String main = Files.writeString(folder.resolve("main"), "hz 11\nsave 9 9\n").toString();
     String common =

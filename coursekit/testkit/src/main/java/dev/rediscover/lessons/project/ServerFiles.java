@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.project;
 
+import dev.rediscover.lessons.FileBytes;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,9 @@ public final class ServerFiles {
     File[] children = folder.listFiles();
     for (File child : children == null ? new File[0] : children) {
       String name = child.getName();
-      if (child.isFile() && !NO_SOURCE.matcher(name).matches()) {
+      if (child.isFile()
+          && !NO_SOURCE.matcher(name).matches()
+          && !FileBytes.isMetadata(child.toPath())) {
         into.add(child.toPath());
       } else if (child.isDirectory()
           && !name.startsWith(".")

@@ -53,7 +53,9 @@ public final class Texts {
   /// The regular files of a tree, sorted.
   public static List<Path> walk(Path tree) {
     try (Stream<Path> all = Files.walk(tree)) {
-      return all.filter(Files::isRegularFile).sorted().toList();
+      return all.filter(file -> Files.isRegularFile(file) && !FileBytes.isMetadata(file))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException("can't list " + tree, e);
     }

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.compatibility;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -35,7 +36,9 @@ record SourceTree(Path root, List<String> files) {
 
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            files.add(root.relativize(file).toString().replace('\\', '/'));
+            if (!FileBytes.isMetadata(file)) {
+              files.add(root.relativize(file).toString().replace('\\', '/'));
+            }
             return FileVisitResult.CONTINUE;
           }
         });

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.rooms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The server decides by a command's flags and traits, never by its name.
@@ -51,11 +51,9 @@ class CommandNameComparisonTest {
   @Test
   void server_comparesNoCommandNames() throws IOException {
     Set<String> found = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(Repository.root().resolve("final/src/main/java"))) {
-      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        if (comparesNames(Files.readString(file))) {
-          found.add(file.getFileName().toString());
-        }
+    for (Path file : Texts.walk(Repository.root().resolve("final/src/main/java"))) {
+      if (file.toString().endsWith(".java") && comparesNames(Files.readString(file))) {
+        found.add(file.getFileName().toString());
       }
     }
     assertThat(found)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.NotJudged;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.project.harness.ServerCommand;
@@ -100,18 +101,16 @@ final class Checks {
         ServerCommand.repository()
             .resolve("exercises/project/src/test/java/dev/rediscover/project/stages");
     var checks = new ArrayList<Check>();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
-        String source = Files.readString(file);
-        String name = file.getFileName().toString().replace(".java", "");
-        Class<?> type = Class.forName("dev.rediscover.project.stages." + name);
-        Stream.of(type.getDeclaredMethods())
-            .filter(method ->
-                Stage.class.isAssignableFrom(type) && method.isAnnotationPresent(Test.class))
-            .sorted(Comparator.comparingInt(method -> source.indexOf(method.getName())))
-            .forEach(method ->
-                checks.add(new Check(type.getAnnotation(Exercise.class).value(), method)));
-      }
+    for (Path file : FileBytes.list(directory)) {
+      String source = Files.readString(file);
+      String name = file.getFileName().toString().replace(".java", "");
+      Class<?> type = Class.forName("dev.rediscover.project.stages." + name);
+      Stream.of(type.getDeclaredMethods())
+          .filter(method ->
+              Stage.class.isAssignableFrom(type) && method.isAnnotationPresent(Test.class))
+          .sorted(Comparator.comparingInt(method -> source.indexOf(method.getName())))
+          .forEach(method ->
+              checks.add(new Check(type.getAnnotation(Exercise.class).value(), method)));
     }
     checks.sort(Comparator.comparing(Check::stage));
     return checks;

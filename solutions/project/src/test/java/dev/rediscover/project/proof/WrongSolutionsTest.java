@@ -2,11 +2,11 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageFailure;
 import dev.rediscover.project.harness.StageRun;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,12 +32,10 @@ class WrongSolutionsTest {
 
   private static List<List<SourceTree.Instruction>> entries() throws IOException {
     var entries = new ArrayList<List<SourceTree.Instruction>>();
-    try (Stream<Path> files = Files.list(SourceTree.module().resolve("proof/wrong-solutions"))) {
-      for (Path file : files.sorted().toList()) {
-        String name = "wrong-solutions/" + file.getFileName();
-        if (Checks.LONG_PROOFS || !file.endsWith("week8-host.txt")) {
-          entries.addAll(SourceTree.readEntries(name, "mistake"));
-        }
+    for (Path file : FileBytes.list(SourceTree.module().resolve("proof/wrong-solutions"))) {
+      String name = "wrong-solutions/" + file.getFileName();
+      if (Checks.LONG_PROOFS || !file.endsWith("week8-host.txt")) {
+        entries.addAll(SourceTree.readEntries(name, "mistake"));
       }
     }
     return entries;

@@ -3,13 +3,13 @@ package dev.rediscover.project.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.project.ServerStarters;
 import dev.rediscover.project.harness.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 
 /// Runs the Raft in `python/`, or an edited copy of it.
 final class PythonPrograms {
@@ -42,8 +42,8 @@ final class PythonPrograms {
     Path starter = ServerStarters.folder(ServerCommand.repository(), "python");
     Files.write(folder.resolve(ADAPTER), Files.readAllBytes(starter.resolve(ADAPTER)));
     var all = new StringBuilder();
-    try (Stream<Path> files = Files.list(REFERENCE)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".py")).toList()) {
+    for (Path file : FileBytes.list(REFERENCE)) {
+      if (file.toString().endsWith(".py")) {
         String text = Files.readString(file);
         all.append(text);
         Files.writeString(folder.resolve(file.getFileName()), text.replace(find, put));
