@@ -250,7 +250,8 @@ final class ArenaLimitTest {
 
   @Test
   void raftGroup_refusesWritesAtTheLeader_andEveryMemberHoldsTheRest() throws IOException {
-    try (RaftGroup group = new RaftGroup(folder, 3)) {
+    try (RaftGroup group =
+        new RaftGroup(folder, 3, "raft-election-timeout", RaftGroup.STABLE_TIMEOUT)) {
       int leader = group.leader();
       for (int i = 0; i < group.size(); i++) {
         limit(group.server(i), i == leader ? 1 : 0, 64);

@@ -37,6 +37,9 @@ final class LatencyTest {
       wire.ask("DEBUG", "SLEEP", "0.02");
       server.clock().advance(1_000);
       wire.ask("DEBUG", "SLEEP", "0.02");
+      // On a busy machine, any later command or background task can take 20 ms too.
+      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1000000");
+      wire.ask("LATENCY", "RESET", "expire-cycle", "eviction-cycle");
       assertThat(wire.ask("LATENCY", "LATEST"))
           .matches(
               "\\*1\r\n\\*4\r\n\\$7\r\ncommand\r\n:"

@@ -18,7 +18,9 @@ class PluginRaftTest {
   @Test
   void membersStayEqualOrStop() throws IOException {
     // The leader must not change, even on a busy machine.
-    String[] settings = {"loadmodule", load(PluginJars.NOTES), "raft-election-timeout", "3000"};
+    String[] settings = {
+      "loadmodule", load(PluginJars.NOTES), "raft-election-timeout", RaftGroup.STABLE_TIMEOUT
+    };
     try (var group = new RaftGroup(folder, 3, settings)) {
       int leader = group.leader();
       int follower = group.follower();
@@ -46,7 +48,11 @@ class PluginRaftTest {
   @Test
   void logAndSnapshotNeedThePlugin() throws IOException {
     int port = RaftGroup.freePort();
-    String[] member = {"port", "" + port, "raft-members", "127.0.0.1:" + port};
+    String[] member = {
+      "port", "" + port,
+      "raft-members", "127.0.0.1:" + port,
+      "raft-election-timeout", RaftGroup.MAX_TIMEOUT
+    };
     try (var node = PluginNode.withFixtures(folder, member)) {
       node.await("NOTES.ADD k a", OK);
     }

@@ -37,6 +37,8 @@ final class RaftLargeScriptTest {
         folder.toString(),
         "--raft-members",
         "127.0.0.1:" + port,
+        "--raft-election-timeout",
+        RaftGroup.MAX_TIMEOUT,
         "--raft-bytes-kept",
         "1gb");
   }

@@ -48,7 +48,8 @@ class RaftRestoreTest {
   void restore_reachesEveryMember_andBadRequestsChangeNothing() throws IOException {
     String digest = saveStandalone(folder);
     byte[] rdb = Files.readAllBytes(folder.resolve("dump.rdb"));
-    try (RaftGroup group = new RaftGroup(folder, 2, "raft-election-timeout", "2000")) {
+    try (RaftGroup group =
+        new RaftGroup(folder, 2, "raft-election-timeout", RaftGroup.STABLE_TIMEOUT)) {
       int leader = group.leader();
       Path dir = folder.resolve("" + group.port(leader));
       Files.write(dir.resolve("backup.rdb"), rdb);
@@ -91,6 +92,8 @@ class RaftRestoreTest {
                 "" + port,
                 "save",
                 "1 1",
+                "raft-election-timeout",
+                RaftGroup.MAX_TIMEOUT,
                 "raft-members",
                 "127.0.0.1:" + port);
         Wire wire = member.connect()) {

@@ -17,6 +17,13 @@ import java.util.stream.Stream;
 ///
 /// Thread: the test's.
 public final class RaftGroup implements AutoCloseable {
+  /// The election timeout for a test whose leader must not change on a busy machine. It is not the
+  /// maximum, because a split vote in the first election costs a whole timeout.
+  public static final String STABLE_TIMEOUT = "10000";
+
+  /// The election timeout for a group of one, whose leader steps down after any longer JVM pause.
+  public static final String MAX_TIMEOUT = "60000";
+
   private static final int SHARDS_MAX = 3;
 
   private final Path folder;
@@ -97,8 +104,11 @@ public final class RaftGroup implements AutoCloseable {
     String port = Arrays.asList(settings).contains("tls-cluster") ? "tls-port" : "port";
     List<String> words =
         List.of(port, "" + ports.get(i), "dir", own.toString(), "save", "", "raft-members", all);
+    List<String> timeout = size() == 1 ? List.of("raft-election-timeout", MAX_TIMEOUT) : List.of();
     return RunningServer.startedNow(
-        Stream.of(words, Arrays.asList(more)).flatMap(Collection::stream).toArray(String[]::new));
+        Stream.of(words, timeout, Arrays.asList(more))
+            .flatMap(Collection::stream)
+            .toArray(String[]::new));
   }
 
   public void stop(int i) {
