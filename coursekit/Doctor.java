@@ -32,6 +32,18 @@ public final class Doctor {
   private static final int PORT = 6379;
   private static final long NEEDED_MEGABYTES = 1500;
   private static final int BUILD_MINUTES = 30;
+  private static final int MAVEN_MINUTES = 5;
+  private static final String OVER_LIMIT = "did not finish within the doctor's time limit";
+  private static final String BUSY_REMEDY =
+      "If this computer is busy, close other programs and run the doctor again.";
+
+  /// Maven 3.8, 3.9 and 4 then report a silent server themselves, before the doctor's time limit.
+  private static final List<String> READ_TIMEOUTS =
+      List.of(
+          "-Dmaven.wagon.rto=30000",
+          "-Daether.connector.requestTimeout=30000",
+          "-Daether.transport.http.requestTimeout=30000");
+
   private static final Pattern FAILED_DOWNLOAD =
       Pattern.compile("Could not (transfer|find) artifact|in offline mode|Non-parseable POM");
 
@@ -224,7 +236,7 @@ public final class Doctor {
   }
 
   private void maven() {
-    Result said = execute(mavenOn(jdk, List.of(), "-v"), 1);
+    Result said = execute(mavenOn(jdk, List.of(), "-v"), MAVEN_MINUTES);
     Matcher version = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)[\\w.-]*").matcher(said.output);
     if (said.status == Result.NOT_STARTED) {
       problem(
@@ -232,6 +244,9 @@ public final class Doctor {
           "`mvn` was not found, or does not run",
           excerpt(said.errors),
           "Install Maven 3.8 or later: START-HERE.md, \"What you need\", has the command for your system.");
+      return;
+    } else if (said.output.equals(OVER_LIMIT)) {
+      problem("Maven", "`mvn -v` " + OVER_LIMIT, BUSY_REMEDY);
       return;
     } else if (!version.find()) {
       problem(
@@ -310,12 +325,13 @@ public final class Doctor {
   private Result downloadIntoEmptyRepository(String home) throws IOException {
     Path empty = Files.createTempDirectory("doctor");
     try {
-      List<String> options = new ArrayList<>(mavenOptions);
+      List<String> options = new ArrayList<>(READ_TIMEOUTS);
+      options.addAll(mavenOptions);
       options.removeIf(option -> option.startsWith("-Dmaven.repo.local="));
       String phase = "no-such-phase";
       ProcessBuilder maven =
           mavenOn(home, options, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
-      String output = execute(maven, 1).output;
+      String output = execute(maven, MAVEN_MINUTES).output;
       return new Result(output.contains(phase) ? 0 : 1, output, "");
     } finally {
       try (Stream<Path> files = Files.walk(empty)) {
@@ -353,7 +369,7 @@ public final class Doctor {
     Result build = execute(mavenOn(jdk, mavenOptions, arguments.split(" ")), BUILD_MINUTES);
     if (build.succeeded()) {
       fine("build", "the course's tools are built");
-    } else if (FAILED_DOWNLOAD.matcher(build.output).find()) {
+    } else if (build.output.equals(OVER_LIMIT) || FAILED_DOWNLOAD.matcher(build.output).find()) {
       problem("build", explain(build.output));
     } else {
       problem(
@@ -379,7 +395,7 @@ public final class Doctor {
 
   /// The JDK that Maven reports, which differs from `home` if ~/.mavenrc sets JAVA_HOME.
   private String runtimeOfMaven(String home) {
-    String said = execute(mavenOn(home, List.of(), "-v"), 1).output;
+    String said = execute(mavenOn(home, List.of(), "-v"), MAVEN_MINUTES).output;
     Matcher runtime = Pattern.compile("runtime: (.+)").matcher(said);
     return runtime.find() ? runtime.group(1) : jdk;
   }
@@ -387,6 +403,9 @@ public final class Doctor {
   /// The cause, the repository and the remedy. Only a report of an unknown kind is quoted, since one
   /// about Maven's settings may contain credentials.
   private String explain(String report) throws IOException {
+    if (report.equals(OVER_LIMIT)) {
+      return indented(List.of("Maven " + OVER_LIMIT, BUSY_REMEDY));
+    }
     List<String> lines = new ArrayList<>();
     Matcher repository =
         Pattern.compile("(\\S+) \\((https?://)(?:\\S*@)?([^/?)\\s]+)").matcher(report);
@@ -700,7 +719,7 @@ public final class Doctor {
         process.destroyForcibly();
         return ended
             ? new Result(process.exitValue(), read(output), read(errors))
-            : new Result(1, "timed out", "timed out");
+            : new Result(1, OVER_LIMIT, OVER_LIMIT);
       } finally {
         Files.deleteIfExists(output);
         Files.deleteIfExists(errors);
