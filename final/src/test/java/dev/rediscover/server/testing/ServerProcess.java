@@ -1,6 +1,7 @@
 package dev.rediscover.server.testing;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.limits.ProcessCpu;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -137,7 +138,7 @@ public final class ServerProcess implements AutoCloseable {
 
   /// CPU time that it has used.
   public long cpuNanos() {
-    return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+    return ProcessCpu.of(process.toHandle()).orElse(Duration.ZERO).toNanos();
   }
 
   /// Sends a signal, `TERM` as `kill` does and `INT` as Ctrl-C.

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.limits.LostTime;
 import dev.rediscover.lessons.limits.MachineLoad;
+import dev.rediscover.lessons.limits.ProcessCpu;
 import dev.rediscover.lessons.worker.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,7 +99,7 @@ final class Watch implements AutoCloseable {
   /// What the process and those that it started have had of the processors.
   private double processorSeconds() {
     for (var each : Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {
-      Duration time = each.info().totalCpuDuration().orElse(Duration.ZERO);
+      Duration time = ProcessCpu.of(each).orElse(Duration.ZERO);
       used.merge(each.pid(), time.toMillis() / 1e3, Math::max);
     }
     return used.values().stream().mapToDouble(Double::doubleValue).sum();

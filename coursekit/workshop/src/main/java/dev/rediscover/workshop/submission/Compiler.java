@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.limits.ProcessCpu;
 import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.Wire;
 import dev.rediscover.workshop.course.GraderFailure;
@@ -112,7 +113,7 @@ public final class Compiler implements AutoCloseable {
   }
 
   private static Duration cpuTime(Process running) {
-    return running.info().totalCpuDuration().orElse(Duration.ZERO);
+    return ProcessCpu.of(running.toHandle()).orElse(Duration.ZERO);
   }
 
   private void start() {

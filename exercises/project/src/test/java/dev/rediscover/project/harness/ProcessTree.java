@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.limits.ProcessCpu;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -153,7 +154,7 @@ public final class ProcessTree implements AutoCloseable {
   /// The processor time of all members, if the operating system reports it.
   public Optional<Duration> cpuTime() {
     return members().stream()
-        .flatMap(member -> member.info().totalCpuDuration().stream())
+        .flatMap(member -> ProcessCpu.of(member).stream())
         .reduce(Duration::plus);
   }
 
