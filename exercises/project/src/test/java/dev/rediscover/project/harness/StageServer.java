@@ -4,6 +4,7 @@ import static dev.rediscover.project.harness.Expected.PONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.project.GivenHost;
 import java.io.File;
 import java.io.IOException;
@@ -127,6 +128,8 @@ public final class StageServer implements AutoCloseable {
             String state = state();
             UnstartedProject.checkServer(process);
             throw run.failure(expected, "the process " + state);
+          } else if (!hasListened && listensOnlyOnIpv6()) {
+            throw run.failure(expected, StartupHints.ONLY_IPV6);
           }
           return "the process is running, but nothing listens on that port";
         });
@@ -223,6 +226,16 @@ public final class StageServer implements AutoCloseable {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /// A server that binds both addresses gets a moment for the second one.
+  private boolean listensOnlyOnIpv6() {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress(InetAddress.ofLiteral("::1"), port), 100);
+    } catch (IOException e) {
+      return false;
+    }
+    return !Poll.inTime(Duration.ofSeconds(2), this::isListening);
   }
 
   Socket open() throws IOException {

@@ -4,14 +4,19 @@ import dev.rediscover.lessons.CheckFailed.Row;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Explains the two parts of the process contract that a server written for other tests tends to
-/// miss: the flags and inline commands.
+/// Explains the parts of the process contract that a server written for other tests tends to
+/// miss: the flags, the address and inline commands.
 final class StartupHints {
+  static final String ONLY_IPV6 = "it listens only on the IPv6 address ::1";
+
   private static final String INLINE_PING = ServerReply.show("PING\r\n");
 
   private static final String FLAGS =
       "Your server must listen on the port in --port, and ignore each --name value pair that it"
           + " does not know. Many argument parsers exit instead.";
+
+  private static final String BIND =
+      "Bind the address in --bind, which is 127.0.0.1. The name localhost can resolve to ::1.";
 
   private static final String INLINE =
       "This PING is an inline command, not a RESP array. If your server parses only arrays, read"
@@ -41,7 +46,8 @@ final class StartupHints {
     for (StageServer server : servers) {
       if (missesInline || server.isStartingForTheFirstTime()) {
         Row command = new Row("command", server.commandLine());
-        Row note = new Row("note", missesInline ? INLINE : FLAGS);
+        String startup = got.contains(ONLY_IPV6) ? BIND : FLAGS;
+        Row note = new Row("note", missesInline ? INLINE : startup);
         return NOT_EXECUTED.matcher(got).find() ? List.of(command) : List.of(command, note);
       }
     }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -65,8 +66,8 @@ class MisbehavingServerTest {
     }
 
     private static void listen(String[] args) throws IOException {
-      try (var listener =
-          new ServerSocket(Integer.parseInt(args[2]), 9, InetAddress.getLoopbackAddress())) {
+      var address = InetAddress.ofLiteral(args[0].equals("ipv6") ? "::1" : "127.0.0.1");
+      try (var listener = new ServerSocket(Integer.parseInt(args[2]), 9, address)) {
         while (true) {
           Socket client = listener.accept();
           if (client.getInputStream().read() >= 0) {
@@ -110,6 +111,14 @@ class MisbehavingServerTest {
     assertThat(failure.row("command"))
         .containsPattern("Faulty exit --port \\d+ --bind 127.0.0.1 --dir .+\nin ");
     assertThat(failure.row("note")).contains("ignore each --name value pair");
+  }
+
+  @Test
+  void listeningOnlyOnIpv6_isNamed() throws Exception {
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "no IPv6");
+    StageFailure failure = failure(faulty("ipv6"));
+    assertThat(failure.row("got")).isEqualTo("it listens only on the IPv6 address ::1");
+    assertThat(failure.row("note")).contains("--bind").doesNotContain("parsers");
   }
 
   @Test
