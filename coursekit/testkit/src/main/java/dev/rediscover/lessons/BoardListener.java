@@ -388,8 +388,6 @@ public final class BoardListener implements TestExecutionListener {
     if (Charset.forName(terminal).newEncoder().canEncode("✓✗·◐…")) {
       return text;
     }
-    String ascii = text.replace('✓', '+').replace('✗', 'x').replace('·', '.').replace('◐', '/');
-    return new String(
-        ascii.replace("…", "...").getBytes(StandardCharsets.US_ASCII), StandardCharsets.US_ASCII);
+    return TerminalText.printable(text, StandardCharsets.US_ASCII);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.cli;
 
+import dev.rediscover.lessons.TerminalText;
 import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.serve.FormerlyGiven;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ final class Main {
   private Main() {}
 
   public static void main(String[] args) {
+    TerminalText.adaptStandardStreams();
     if (args.length == 2 && args[0].equals("--maven")) {
       System.exit(MavenRequest.answer(Context.root(), Path.of(args[1])));
     }

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.serve;
 
 import dev.rediscover.lessons.NotDone;
+import dev.rediscover.lessons.TerminalText;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
@@ -20,6 +21,7 @@ public final class LabMain {
 
   /// @param args the lab's class, followed by its arguments
   public static void main(String[] args) throws Throwable {
+    TerminalText.adaptStandardStreams();
     Thread main = Thread.currentThread();
     Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
       Optional<NotDone> placeholder = NotDone.in(thrown);

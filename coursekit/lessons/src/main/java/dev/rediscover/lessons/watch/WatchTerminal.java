@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.watch;
 
+import dev.rediscover.lessons.TerminalText;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -166,7 +167,7 @@ public final class WatchTerminal implements AutoCloseable {
 
   void println(String line) {
     if (!isInterrupted()) {
-      writer.println(line);
+      writer.println(TerminalText.printable(line, terminal.outputEncoding()));
       writer.flush();
     }
   }
