@@ -68,6 +68,7 @@ class RealClusterTest extends ClusterRules {
   void nobodyThere_isTold() {
     assertThatThrownBy(() -> ClusterClient.connect(ClientSettings.of("127.0.0.1:1")))
         .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("cannot load the slot map")
         .hasMessageContaining("127.0.0.1:1")
         .hasMessageContaining("refused");
   }

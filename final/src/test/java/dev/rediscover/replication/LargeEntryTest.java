@@ -37,7 +37,7 @@ final class LargeEntryTest {
   void snapshot_readsAnElementAboveTheDefaultLimit() {
     RdbReader empty = new RdbReader((_, _, _) -> -1);
     assertThatThrownBy(() -> empty.bytes(600_000_000, new Slice()))
-        .hasMessageNotContaining("more than a key can hold")
+        .hasMessageNotContaining("exceeds the maximum length")
         .hasMessageContaining("end");
   }
 }

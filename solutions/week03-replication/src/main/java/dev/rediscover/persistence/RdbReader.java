@@ -162,7 +162,7 @@ public final class RdbReader {
       length = (long) LONG_LENGTH.get(buffer, at);
       at += Long.BYTES;
     } else {
-      throw damaged(String.format(Locale.ROOT, "a byte of %#x where a length should begin", first));
+      throw damaged(String.format(Locale.ROOT, "unknown length encoding %#x", first));
     }
     if (length < 0) {
       throw damaged("a length of 2^63 or more");
@@ -184,8 +184,7 @@ public final class RdbReader {
       case RdbWriter.LZF -> packed(into);
       default -> {
         if (first >= RdbWriter.SPECIAL) {
-          throw damaged(
-              "a string of form " + (first & SPECIAL_BITS) + ", of which there are 0 to 3");
+          throw damaged("unknown string encoding " + (first & SPECIAL_BITS));
         }
         yield bytes(lengthOf(first), into);
       }
@@ -206,13 +205,13 @@ public final class RdbReader {
     long packedLength = length();
     long length = length();
     if (!Lzf.canBecome(length, packedLength)) {
-      throw damaged(packedLength + " packed bytes that should become " + length);
+      throw damaged(packedLength + " bytes of LZF data cannot decompress to length " + length);
     }
     requireString(length);
     bytes(packedLength, packed);
     byte[] target = roomToUnpack((int) length);
     if (!Lzf.decompress(packed.array(), packed.offset(), packed.length(), target, (int) length)) {
-      throw damaged("packed bytes that do not become the " + length + " they should");
+      throw damaged("LZF data does not decompress to the declared " + length + " bytes");
     }
     return into.set(target, 0, (int) length);
     // exercise 3.4 end
@@ -264,7 +263,7 @@ public final class RdbReader {
   private void requireString(long length) {
     // Not the limit of a string value: an element of a collection may be as long as any argument.
     if (length > RespLimits.ANY_MAX) {
-      throw damaged("a string of " + length + " bytes, more than a key can hold");
+      throw damaged("a string of " + length + " bytes exceeds the maximum length");
     }
   }
 
@@ -275,7 +274,7 @@ public final class RdbReader {
   private void need(int count) {
     // exercise 3.4 begin: ensure that count unread bytes are buffered, or throw
     if (count > end - at && !fill(count)) {
-      throw damaged("an end where " + (count - (end - at)) + " bytes more should come");
+      throw damaged("unexpected end of input, " + (count - (end - at)) + " or more bytes missing");
     }
     // exercise 3.4 end
   }
@@ -315,6 +314,6 @@ public final class RdbReader {
   ///
   /// @param what was found: "a string of form 7"
   public RdbException damaged(String what) {
-    return new RdbException("At byte " + position() + " there is " + what + ".");
+    return new RdbException("Cannot read RDB data at byte " + position() + ": " + what + ".");
   }
 }
