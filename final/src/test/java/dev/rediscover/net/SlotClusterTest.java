@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class SlotClusterTest {
   @Test
   void redisCli_walksThroughIt() throws IOException, InterruptedException {
-    Assumptions.assumeTrue(RealRedis.isInstalled(), "no Redis on the PATH");
+    Assumptions.assumeTrue(RealRedis.isInstalled(), "needs redis-server on the PATH");
     try (SlotCluster cluster = new SlotCluster(0)) {
       Process process =
           new ProcessBuilder("redis-cli", "-c", "-p", "" + cluster.port(0))

@@ -164,23 +164,22 @@ public final class RealRedis implements BeforeAllCallback, AfterAllCallback, Aut
   /// Ends the test if there's nothing to compare with.
   private void look() throws IOException {
     String program = release.program();
-    String advice = " (" + release.variable + " can name the program)";
+    String wanted = release.defaultProgram + " " + release.version;
+    String need = "needs " + wanted + " on the PATH or in " + release.variable;
     if (!isInstalled(program)) {
-      skip("no " + program + " is on the PATH" + advice);
+      skip(need + ", but " + program + " was not found");
     }
     String version = isCompared ? version() : release.version;
     if (!version.startsWith(release.version)) {
-      String expected = ", but the tests expect the replies of " + release.version;
-      skip(program + " is " + version + expected + advice);
+      skip(need + ", but " + program + " is " + version);
     }
   }
 
   private static void skip(String why) {
-    String all = why + ", so nothing was compared with the real Redis";
     if ("true".equals(System.getenv("CI"))) {
-      throw new AssertionError(all + "; with CI=true that is a failure");
+      throw new AssertionError(why + "; with CI=true that is a failure");
     }
-    throw new TestAbortedException(all);
+    throw new TestAbortedException(why);
   }
 
   private void start() {

@@ -106,7 +106,7 @@ final class RedisToolsTest {
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool)))) {
       return;
     }
-    String missing = "no " + tool + " on the PATH, so nobody tried it on our server";
+    String missing = "needs " + tool + " on the PATH";
     if ("true".equals(System.getenv("CI"))) {
       throw new AssertionError(missing + "; with CI=true that is a failure");
     }

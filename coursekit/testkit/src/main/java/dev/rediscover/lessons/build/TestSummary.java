@@ -1,11 +1,17 @@
 package dev.rediscover.lessons.build;
 
+import dev.rediscover.lessons.RealRedis;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.jspecify.annotations.NullMarked;
@@ -19,9 +25,15 @@ import org.xml.sax.SAXException;
 /// Thread: main.
 @NullMarked
 public final class TestSummary {
+  /// A skipped test's reason names the program that it lacks, and possibly a version.
+  private static final Pattern REDIS_PROGRAM =
+      Pattern.compile("(redis|valkey)-(?:server|cli|benchmark)(?: (\\d+\\.\\d+))?");
+
   private final List<String> failed = new ArrayList<>();
   private final List<String> flaky = new ArrayList<>();
   private final Map<String, Integer> skippedByReason = new TreeMap<>();
+  private final Set<String> missingReleases = new TreeSet<>();
+  private int skippedForRedis;
   private int passed;
 
   /// Prints the summary, and exits with status 1 if no test ran.
@@ -66,12 +78,23 @@ public final class TestSummary {
     if (child(test, "failure") != null || child(test, "error") != null) {
       failed.add(name);
     } else if (skipped != null) {
-      skippedByReason.merge(reason(skipped), 1, Integer::sum);
+      addSkipped(reason(skipped));
     } else {
       passed++;
       if (child(test, "flakyFailure") != null || child(test, "flakyError") != null) {
         flaky.add(name);
       }
+    }
+  }
+
+  private void addSkipped(String reason) {
+    Matcher program = REDIS_PROGRAM.matcher(reason);
+    if (program.find()) {
+      String name = program.group(1).equals("redis") ? "Redis " : "Valkey ";
+      missingReleases.add(name + Objects.requireNonNullElse(program.group(2), RealRedis.VERSION));
+      skippedForRedis++;
+    } else {
+      skippedByReason.merge(reason, 1, Integer::sum);
     }
   }
 
@@ -96,12 +119,16 @@ public final class TestSummary {
     flaky.stream().sorted().forEach(name -> text.append("flaky: " + name + "\n"));
     skippedByReason.forEach(
         (reason, count) -> text.append("skipped " + count + ": " + reason + "\n"));
+    if (skippedForRedis > 0) {
+      text.append("skipped " + skippedForRedis + ": to run them, install ");
+      text.append(String.join(", ", missingReleases) + " (see docs/testing.md)\n");
+    }
     text.append("The tests' output is in each module's target/surefire-reports.\n");
     if (tier.equals("fast")) {
       text.append("Left out: the slow tests, and all but a smoke test of each course tool.\n");
       text.append("To include them: mvn verify -Pfull\n");
     }
-    int skipped = skippedByReason.values().stream().mapToInt(Integer::intValue).sum();
+    int skipped = skippedByReason.values().stream().reduce(skippedForRedis, Integer::sum);
     return text + (passed + " passed, " + failed.size() + " failed, " + skipped + " skipped\n");
   }
 }

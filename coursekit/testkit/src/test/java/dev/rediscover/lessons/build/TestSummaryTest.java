@@ -18,7 +18,7 @@ class TestSummaryTest {
         <testcase classname="A" name="wrong"><failure message="no"/></testcase>
         <testcase classname="A" name="disabled"><skipped message="needs Linux"/></testcase>
         <testcase classname="A" name="aborted">
-          <skipped>org.opentest4j.TestAbortedException: Assumption failed: no redis-server
+          <skipped>org.opentest4j.TestAbortedException: Assumption failed: no openssl
             at A.aborted</skipped>
         </testcase>
       </testsuite>
@@ -38,9 +38,32 @@ class TestSummaryTest {
             "failed: A#wrong",
             "flaky: A#retried",
             "skipped 1: needs Linux",
-            "skipped 1: no redis-server")
+            "skipped 1: no openssl")
         .anyMatch(line -> line.contains("-Pfull"))
         .endsWith("2 passed, 1 failed, 2 skipped");
     assertThat(summary.text("full")).doesNotContain("-Pfull");
+  }
+
+  @Test
+  void testsThatNeedRedis_shareOneLine(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("TEST-A.xml"),
+        """
+        <testsuite>
+          <testcase><skipped message="needs valkey-server 9.1 on the PATH"/></testcase>
+          <testcase><skipped message="needs redis-server 7.4, but redis-server is 6.2"/></testcase>
+          <testcase><skipped message="needs redis-cli on the PATH"/></testcase>
+          <testcase><skipped message="redis-server is not installed"/></testcase>
+        </testsuite>
+        """);
+    TestSummary summary = new TestSummary();
+    summary.addReports(folder.toFile(), 0);
+
+    assertThat(summary.text("full").lines())
+        .filteredOn(line -> line.contains("skipped"))
+        .containsExactly(
+            "skipped 4: to run them, install Redis 7.0, Redis 7.4, Valkey 9.1"
+                + " (see docs/testing.md)",
+            "0 passed, 0 failed, 4 skipped");
   }
 }
