@@ -22,6 +22,9 @@ public final class QuietMaven {
               + "| (?=\\S+ (?:was not found in|failed to transfer from) ))"
               + "(?!dev\\.rediscover)([\\w.-]+:[\\w.:-]+)");
 
+  /// Some versions of Maven reset the terminal's colors even in batch mode.
+  private static final Pattern ONLY_COLOR_CODES = Pattern.compile("(\\e\\[[\\d;]*m)+");
+
   private QuietMaven() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -77,6 +80,9 @@ public final class QuietMaven {
     var rest = new StringBuilder();
     try (BufferedReader output = maven.inputReader(ISO_8859_1)) {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
+        if (ONLY_COLOR_CODES.matcher(line).matches()) {
+          continue;
+        }
         if (rest.isEmpty() && !PROBLEM.matcher(line).find()) {
           print(line + System.lineSeparator());
         } else {

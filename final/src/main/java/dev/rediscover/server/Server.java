@@ -36,8 +36,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A running server. This class is the composition root: it creates the [ServerCore], builds each
 /// [Subsystem] on it, and lists the subsystems in the order of their hooks.
@@ -45,8 +43,6 @@ import org.slf4j.LoggerFactory;
 /// Thread: any.
 @NullMarked
 public final class Server implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Server.class);
-
   // Package-private for EmbeddedServer and for the tests, which inspect a running server.
   final EngineEventLoop loop;
   final ServerCore core;
@@ -162,10 +158,10 @@ public final class Server implements AutoCloseable {
     try {
       first.raft.startOtherShards((shardConfig, shard) -> {
         Server other = startShard(shardConfig, environment, shards, shard, _ -> {});
-        return new RaftSubsystem.ShardServer(other.raft, other::stop);
+        return new RaftSubsystem.ShardServer(other.raft, other::close);
       });
     } catch (IOException | RuntimeException cannotStart) {
-      first.stop();
+      first.close();
       throw cannotStart;
     }
     return first;
@@ -192,7 +188,7 @@ public final class Server implements AutoCloseable {
       server.raft.findSelf();
       server.lifecycle.start();
     } catch (IOException cannotStart) {
-      server.stop();
+      server.close();
       throw cannotStart;
     }
     return server;
@@ -214,11 +210,6 @@ public final class Server implements AutoCloseable {
   /// Stops listening, closes all connections and stops the event loop.
   @Override
   public void close() {
-    stop();
-    LOG.info("bye");
-  }
-
-  private void stop() {
     // An engine thread that is stuck in a script cannot close anything.
     if (!shutdown.isStuck()) {
       raft.stopOtherShards();

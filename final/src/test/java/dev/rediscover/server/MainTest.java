@@ -38,7 +38,7 @@ final class MainTest {
       server.signal(signal);
       assertThat(wire.readToEnd()).isEmpty();
       assertThat(server.exitCode()).isZero();
-      assertThat(server.output()).contains("bye").doesNotContain("Exception");
+      assertThat(server.output()).contains("bye bye...").doesNotContain("bye\n", "Exception");
     }
   }
 
@@ -71,7 +71,7 @@ final class MainTest {
       Wire wire = server.connect(server.port());
       assertThat(wire.sendCommand("SHUTDOWN", "NOSAVE").readToEnd()).isEmpty();
       assertThat(server.exitCode()).isZero();
-      assertThat(server.output()).contains("bye").doesNotContain("Exception");
+      assertThat(server.output()).contains("bye bye...").doesNotContain("bye\n", "Exception");
     }
   }
 

@@ -55,6 +55,21 @@ class LauncherScriptTest {
   }
 
   @Test
+  void build_omitsMavensLineOfColorCodes() throws Exception {
+    Path maven =
+        Files.writeString(home.resolve("mvn"), "#!/bin/sh\nprintf 'a\\n\\nb\\n\\033[0m\\033[0m'");
+    assertThat(maven.toFile().setExecutable(true)).isTrue();
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    Path source = CoursePages.REAL.resolve(".mvn/QuietMaven.java").toAbsolutePath();
+    var builder = new ProcessBuilder(java.toString(), source.toString(), maven.toString());
+    builder.environment().remove("COURSE_MAVEN_HOME");
+
+    Process build = builder.directory(root.toFile()).start();
+
+    assertThat(new String(build.getInputStream().readAllBytes(), UTF_8)).isEqualTo("a\n\nb\n");
+  }
+
+  @Test
   void course_throughAChainOfLinks_findsItsRepository() throws Exception {
     Files.writeString(
         Files.createDirectory(root.resolve("coursekit")).resolve("Doctor.java"),
