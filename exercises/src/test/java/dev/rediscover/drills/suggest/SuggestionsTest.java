@@ -85,6 +85,18 @@ class SuggestionsTest {
   }
 
   @Test
+  @DisplayName("equal counts above 127: are in alphabetical order")
+  void equalCounts_above127_areInAlphabeticalOrder() {
+    suggestions.searched("pear", 1_000);
+    suggestions.searched("plum", 1_000);
+    suggestions.searched("peach", 1_000);
+    rule("equal counts are a tie even above 127, where == on boxed Longs is false")
+        .did("1,000 times each: pear, plum, peach", "type p")
+        .expect(List.of("peach", "pear"))
+        .got(suggestions.of("p"));
+  }
+
+  @Test
   void phrase_thatWasLeftOut_comesBackWhenItIsSearchedFor() {
     suggestions.searched("pear", 3);
     suggestions.searched("peach", 2);

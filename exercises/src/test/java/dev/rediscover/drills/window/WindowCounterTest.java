@@ -165,6 +165,23 @@ class WindowCounterTest {
 
   @LargeTest
   @Test
+  @Instrumented
+  @Step(2)
+  @SeeHint(2)
+  void expiredSecond_doesNotVisitEachKey() {
+    checkEachExpiry(
+        "no call visits all keys when a second leaves the window",
+        "hit, hitFor, count, total",
+        large -> {
+          large.hit();
+          large.hitFor("key 0");
+          large.count("key 1");
+          large.total();
+        });
+  }
+
+  @LargeTest
+  @Test
   @Step(2)
   @SeeHint(2)
   void randomKeys_matchAModel() {
@@ -325,6 +342,18 @@ class WindowCounterTest {
 
   @LargeTest
   @Test
+  @Instrumented
+  @Step(4)
+  @SeeHint(4)
+  void activeKeys_afterAnExpiredSecond_doesNotVisitEachKey() {
+    checkEachExpiry(
+        "activeKeys does not visit all keys when a second leaves the window",
+        "activeKeys",
+        WindowCounter::activeKeys);
+  }
+
+  @LargeTest
+  @Test
   @Step(4)
   @SeeHint(4)
   void randomCalls_matchAModel() {
@@ -345,6 +374,26 @@ class WindowCounterTest {
           var clock = new AtomicLong(100);
           var large = new WindowCounter(Growth.ROUNDS + 10, clock::get);
           IntStream.range(0, n).forEach(i -> fill.accept(large, i));
+          return () -> {
+            clock.incrementAndGet();
+            round.accept(large);
+          };
+        });
+  }
+
+  /// In each round one old key leaves the window, while n newer keys stay in it.
+  private static void checkEachExpiry(String rule, String called, Consumer<WindowCounter> round) {
+    Growth.LOGARITHMIC.checkRounds(
+        rule,
+        "hit n keys, then rounds of: clock +1 s (one older key expires), " + called,
+        n -> {
+          var clock = new AtomicLong(100);
+          var large = new WindowCounter(Growth.ROUNDS + 1, clock::get);
+          for (int i = 0; i < Growth.ROUNDS; i++) {
+            large.hitFor("old " + i);
+            clock.incrementAndGet();
+          }
+          IntStream.range(0, n).forEach(i -> large.hitFor("key " + i));
           return () -> {
             clock.incrementAndGet();
             round.accept(large);
