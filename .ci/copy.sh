@@ -13,6 +13,16 @@ copy_inputs() {
     (cd "$build" && { cut -f2 "$scratch/inputs" && compiled_inputs; } | xargs -d '\n' cp -a --parents -t "$1")
 }
 
+# Clones the indexed working tree into the new folder $1, with a binary .DS_Store in every folder.
+copy_with_finder_files() {
+  local folder
+  git clone --quiet --shared --no-checkout . "$1" && git -C "$1" read-tree HEAD &&
+    with_index checkout-index --all --prefix="$1/" || return
+  find "$1" -name .git -prune -o -type d -print | while read -r folder; do
+    printf '\0\0\0\1Bud1\377' >"$folder/.DS_Store"
+  done
+}
+
 # Prints the compiler's output for each source root that has inputs. If some of its sources are
 # missing, Maven compiles it again. Resources are left out, because Maven would not delete them.
 compiled_inputs() {

@@ -9,12 +9,17 @@ with_index() {
   GIT_INDEX_FILE=$scratch/index git -c core.quotePath=false "$@"
 }
 
-# Sets tree to the hash of the working tree, untracked files included. Lists the inputs of step $1 in
-# $scratch/inputs and its tests in $scratch/tests, and sets key to the hash of all that it depends on.
-compute_key() {
+# Puts the working tree, untracked files included, in the private index, and sets tree to its hash.
+index_working_tree() {
   cp -p "$(git rev-parse --git-path index)" "$scratch/index"
   with_index add --all
   tree=$(with_index write-tree)
+}
+
+# Lists the inputs of step $1 in $scratch/inputs and its tests in $scratch/tests, and sets key to
+# the hash of all that it depends on.
+compute_key() {
+  index_working_tree
   with_index ls-files >"$scratch/files"
   with_index ls-files --stage | select_inputs "$1" >"$scratch/inputs"
   slow_tests "$scratch/files" | assign_tests | sed -n "s/^$1 //p" >"$scratch/tests"

@@ -18,15 +18,28 @@ with_python() {
   PATH=$tools/python/bin:$tools/publishing/bin:$PATH "$@"
 }
 
+build_checkout() {
+  maven -q test-compile package -DskipTests || result=failed
+}
+
+# Runs the README's command, on the JDK that the user's shell selects, in an awkward folder.
+verify_as_on_a_laptop() {
+  # The JVM decodes file names in the locale's encoding.
+  if [ "$(locale charmap)" != UTF-8 ]; then local -x LC_ALL=C.UTF-8; fi
+  index_working_tree
+  run_in_copy 'José Silva' copy_with_finder_files mvn -B verify
+  # The later steps that run in the checkout use its classes and jars.
+  if [ "$result" = passed ]; then build_checkout; fi
+}
+
 # Runs the part of stage $1 that is never skipped.
 begin_stage() {
   case $1 in
-    # The README's command, on the JDK that the user's shell selects.
-    test) always mvn -B verify ;;
+    test) verify_as_on_a_laptop ;;
     # The publishing stage reads this proof's report from the checkout.
     mutants) always maven -q verify -DskipTests "${proof_options[@]}" -Dproof=mutants ;;
     # These tests use classes and jars of modules that they do not depend on.
-    grading | compatibility) maven -q test-compile package -DskipTests || result=failed ;;
+    grading | compatibility) build_checkout ;;
   esac
 }
 

@@ -59,6 +59,15 @@ class CiRunTest {
   }
 
   @Test
+  void readmeCommandRunsInAnAwkwardFolder() throws Exception {
+    checkout.write("final/src/New.java", "");
+    assertThat(checkout.succeed("DURING='find \"$PWD/final\"' .ci/run test"))
+        .contains("/José Silva/final/src/.DS_Store", "/José Silva/final/src/New.java")
+        .contains("package -DskipTests")
+        .doesNotContain("checkout/final/src/.DS_Store");
+  }
+
+  @Test
   void namedStagesRunInTheirUsualOrder() throws Exception {
     assertThat(table(checkout.succeed(".ci/run server lint")))
         .containsExactly("setup passed", "lint passed", "server passed", "total passed");
