@@ -75,8 +75,9 @@ final class SlotMover {
 
   /// The ports of the nodes that are to give slots away.
   private List<Integer> sources(int port, List<String> plan) throws IOException {
+    List<String> ids = values(plan, "source_node");
     return NodeLine.all(list(port, "CLUSTER", "NODES").getFirst()).stream()
-        .filter(line -> values(plan, "source_node").contains(line.id()))
+        .filter(line -> ids.contains(line.id()))
         .map(NodeLine::port)
         .toList();
   }

@@ -87,6 +87,10 @@ abstract class CrashRounds implements AutoCloseable {
     }
   }
 
+  int completed() {
+    return rounds;
+  }
+
   long acknowledged() {
     return acknowledged;
   }

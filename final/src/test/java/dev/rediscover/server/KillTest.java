@@ -22,12 +22,7 @@ final class KillTest {
   private static void run(CrashRounds rounds, int times) throws InterruptedException {
     try (rounds) {
       for (int i = 0; i < times; i++) {
-        // Only a long round outlasts the two seconds of writes that everysec may lose.
-        if (i % 50 == 49 && rounds instanceof PowerRounds power) {
-          power.longRound();
-        } else {
-          rounds.round();
-        }
+        rounds.round();
       }
       System.out.println(rounds);
       assertThat(rounds.acknowledged()).as("writes that were acknowledged").isPositive();

@@ -83,12 +83,22 @@ final class PowerRounds extends CrashRounds {
 
   /// An ordinary round is too short to break the promise of `everysec`. This one outlasts it, and
   /// has no AOF rewrites, because they would hide a missing fsync.
-  void longRound() throws InterruptedException {
+  private void longRound() throws InterruptedException {
     try (Wire wire = Wire.to(port())) {
       assertThat(wire.ask("CONFIG", "SET", "auto-aof-rewrite-percentage", "0"))
           .isEqualTo("+OK\r\n");
     }
     round(Duration.ofMillis(2 * EVERYSEC_MILLIS + random.nextInt(1000)));
+  }
+
+  /// Only a long round outlasts the two seconds of writes that everysec may lose.
+  @Override
+  void round() throws InterruptedException {
+    if (completed() % 50 == 49) {
+      longRound();
+    } else {
+      super.round();
+    }
   }
 
   /// Runs many rounds.
@@ -100,11 +110,7 @@ final class PowerRounds extends CrashRounds {
     System.out.println("seed " + seed);
     try (PowerRounds rounds = new PowerRounds(folder, arguments[0], seed)) {
       for (int i = 0; i < Integer.parseInt(arguments[1]); i++) {
-        if (i % 50 == 0) {
-          rounds.longRound();
-        } else {
-          rounds.round();
-        }
+        rounds.round();
       }
       System.out.println(rounds);
       rounds.verify();

@@ -4,12 +4,12 @@ import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Databases;
 import dev.rediscover.rdb.Codecs;
+import dev.rediscover.scripting.Digest;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
 import dev.rediscover.types.encoding.ValueCodec;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /// A fingerprint of all keys and values that does not depend on their order: DEBUG DIGEST.
@@ -38,13 +38,13 @@ public final class KeyspaceDigest {
     if (handle == Keyspace.NONE) {
       return HexFormat.of().formatHex(new byte[BYTES]);
     }
-    MessageDigest sha = sha1();
+    MessageDigest sha = Digest.sha1();
     addValue(sha, keyspace, handle);
     return HexFormat.of().formatHex(sha.digest());
   }
 
   private static byte[] ofRecord(Keyspace keyspace, int handle, int database) {
-    MessageDigest sha = sha1();
+    MessageDigest sha = Digest.sha1();
     Slice key = keyspace.key(handle, new Slice());
     sha.update((byte) database);
     sha.update((byte) (database >>> 8));
@@ -84,7 +84,7 @@ public final class KeyspaceDigest {
   }
 
   public static byte[] ofParts(Slice... parts) {
-    MessageDigest sha = sha1();
+    MessageDigest sha = Digest.sha1();
     for (Slice part : parts) {
       add(sha, part);
     }
@@ -101,14 +101,6 @@ public final class KeyspaceDigest {
   public static void xor(byte[] sum, byte[] more) {
     for (int i = 0; i < BYTES; i++) {
       sum[i] ^= more[i];
-    }
-  }
-
-  public static MessageDigest sha1() {
-    try {
-      return MessageDigest.getInstance("SHA-1");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new AssertionError("SHA-1 is unavailable", impossible);
     }
   }
 }

@@ -19,13 +19,14 @@ record MemorySection(
   @Override
   public void write(InfoLines lines) {
     MemoryFigures figures = MemoryFigures.of(engine.memory());
+    long systemBytes = JvmMemoryLimits.ofThisJvm().systemBytes();
     used(figures, lines);
     lines
         .line("allocator_allocated", figures.used())
         .line("allocator_active", figures.held())
         .line("allocator_resident", figures.heap())
         .line("allocator_muzzy", 0)
-        .bytes("total_system_memory", JvmMemoryLimits.ofThisJvm().systemBytes());
+        .bytes("total_system_memory", systemBytes == Long.MAX_VALUE ? 0 : systemBytes);
     scripts(lines);
     lines
         .line("maxmemory", config.memory.maxmemory.text())

@@ -35,11 +35,9 @@ class ModuleCommandTest {
     String jar = PluginJars.TEXT_ARG;
     try (var node = new PluginNode(folder)) {
       String commands = node.ask("COMMAND LIST");
-      assertThat(node.wire.ask("MODULE", "LOAD", jar, "marker", "" + marker))
-          .isEqualTo(OK);
+      assertThat(node.wire.ask("MODULE", "LOAD", jar, "marker", "" + marker)).isEqualTo(OK);
       assertThat(RespValues.of(node.ask("MODULE LIST")))
-          .containsExactly(
-              "name", "text", "ver", "7", "path", jar, "args", "marker", "" + marker);
+          .containsExactly("name", "text", "ver", "7", "path", jar, "args", "marker", "" + marker);
       assertThat(node.ask("HELLO")).endsWith(node.ask("MODULE LIST"));
       assertThat(node.ask("INFO modules")).contains("module:name=text,ver=7,api=1,");
       assertThat(node.wire.ask("MODULE", "LOAD", jar)).isEqualTo(LOAD_FAILED);
@@ -52,8 +50,7 @@ class ModuleCommandTest {
       assertThat(node.ask("INFO commandstats")).doesNotContain("text.twice");
       assertThat(node.ask("MODULE UNLOAD text"))
           .isEqualTo("-ERR Error unloading module: no such module with that name\r\n");
-      assertThat(node.wire.ask("MODULE", "LOADEX", jar, "CONFIG", "a", "b"))
-          .isEqualTo(LOAD_FAILED);
+      assertThat(node.wire.ask("MODULE", "LOADEX", jar, "CONFIG", "a", "b")).isEqualTo(LOAD_FAILED);
       assertThat(node.wire.ask("MODULE", "LOADEX", jar, "ARGS", "marker", "" + marker))
           .isEqualTo(OK);
     }

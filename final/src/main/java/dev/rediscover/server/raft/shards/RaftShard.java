@@ -1,7 +1,7 @@
 package dev.rediscover.server.raft.shards;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.server.keyspace.KeyspaceDigest;
+import dev.rediscover.scripting.Digest;
 import dev.rediscover.sharding.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public record RaftShard(
   /// address.
   public static String id(Member member) {
     byte[] address = member.address().getBytes(StandardCharsets.UTF_8);
-    return HexFormat.of().formatHex(KeyspaceDigest.sha1().digest(address));
+    return HexFormat.of().formatHex(Digest.sha1().digest(address));
   }
 
   public boolean isLeader(Member member) {

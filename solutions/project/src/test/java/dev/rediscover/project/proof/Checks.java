@@ -109,8 +109,8 @@ final class Checks {
           .filter(method ->
               Stage.class.isAssignableFrom(type) && method.isAnnotationPresent(Test.class))
           .sorted(Comparator.comparingInt(method -> source.indexOf(method.getName())))
-          .forEach(method ->
-              checks.add(new Check(type.getAnnotation(Exercise.class).value(), method)));
+          .forEach(
+              method -> checks.add(new Check(type.getAnnotation(Exercise.class).value(), method)));
     }
     checks.sort(Comparator.comparing(Check::stage));
     return checks;
