@@ -25,7 +25,7 @@ import java.util.StringJoiner;
 /// snapshot begins. The lab needs no RDB code, and runs after each of steps 4 to 6 of exercise 4.2.
 ///
 /// ```
-/// ./course lab primary-trace 7000
+/// ./course lab primary-trace 7003
 /// ```
 public final class PrimaryTraceLab implements PrimaryEffects {
   private static final int REPLICA = 1;

@@ -22,7 +22,7 @@ import java.util.StringJoiner;
 /// applies. It stores nothing, so it needs no RDB code and runs after step 3 of exercise 4.2.
 ///
 /// ```
-/// ./course lab replica-trace 7000
+/// ./course lab replica-trace 7003
 /// ```
 public final class ReplicaTraceLab implements LinkEffects {
   private static final int READ_BYTES = 64 << 10;
