@@ -162,8 +162,7 @@ public final class RdbReader {
       case RdbWriter.LZF -> packed(into);
       default -> {
         if (first >= RdbWriter.SPECIAL) {
-          throw damaged(
-              "a string of form " + (first & SPECIAL_BITS) + ", of which there are 0 to 3");
+          throw damaged("unknown string encoding " + (first & SPECIAL_BITS));
         }
         yield bytes(lengthOf(first), into);
       }
@@ -212,7 +211,7 @@ public final class RdbReader {
   private void requireString(long length) {
     // Not the limit of a string value: an element of a collection may be as long as any argument.
     if (length > RespLimits.ANY_MAX) {
-      throw damaged("a string of " + length + " bytes, more than a key can hold");
+      throw damaged("a string of " + length + " bytes exceeds the maximum length");
     }
   }
 
@@ -260,6 +259,6 @@ public final class RdbReader {
   ///
   /// @param what was found: "a string of form 7"
   public RdbException damaged(String what) {
-    return new RdbException("At byte " + position() + " there is " + what + ".");
+    return new RdbException("Cannot read RDB data at byte " + position() + ": " + what + ".");
   }
 }

@@ -80,7 +80,7 @@ final class Batch {
     return switch (trip.next) {
       case RequestStep.Done(RespValue reply) -> Reply.of(reply);
       case RequestStep.Failed(ClientException why) -> Reply.failed(why);
-      case RequestStep next -> throw new IllegalStateException("not at its end: " + next);
+      case RequestStep next -> throw new IllegalStateException("unfinished request: " + next);
     };
   }
 

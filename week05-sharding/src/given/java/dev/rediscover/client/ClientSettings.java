@@ -36,13 +36,13 @@ public record ClientSettings(
   public ClientSettings {
     seeds = List.copyOf(seeds);
     if (seeds.isEmpty()) {
-      throw new IllegalArgumentException("name at least one node of the cluster");
+      throw new IllegalArgumentException("at least one seed node is required");
     }
     if (timeout.toMillis() < 1 || replyTimeout.toMillis() < 1) {
-      throw new IllegalArgumentException("a timeout has at least one millisecond");
+      throw new IllegalArgumentException("timeouts must be at least 1 ms");
     }
     if (connections < 1) {
-      throw new IllegalArgumentException("not a number of connections: " + connections);
+      throw new IllegalArgumentException("connections must be at least 1: " + connections);
     }
   }
 

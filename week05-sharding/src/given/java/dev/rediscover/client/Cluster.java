@@ -76,10 +76,10 @@ final class Cluster implements AutoCloseable {
     try {
       return Reply.of(nodes.ask(node, request, millis));
     } catch (IOException e) {
-      throw new UnavailableException("it has not run: " + request + ": " + e.getMessage());
+      throw new UnavailableException(request + " has not run: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("it has not run: " + request + ": interrupted");
+      throw new UnavailableException(request + " has not run: interrupted");
     }
   }
 

@@ -128,7 +128,7 @@ final class CommandBook {
     }
     if (FOR_ONE_CONNECTION.contains(name)) {
       throw new IllegalArgumentException(
-          request + " is for one connection, and this client shares its connections");
+          request + " needs a dedicated connection, but this client pools its connections");
     }
     return new RequestTraits(
         request.toString(),

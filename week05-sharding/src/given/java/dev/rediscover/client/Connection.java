@@ -60,7 +60,7 @@ final class Connection implements AutoCloseable {
     Patience patience = Patience.of(millis);
     InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
     if (address.isUnresolved()) {
-      throw new UnknownHostException("nobody knows the host " + node.host());
+      throw new UnknownHostException("cannot resolve host " + node.host());
     }
     SocketChannel channel = SocketChannel.open();
     try {
@@ -133,7 +133,7 @@ final class Connection implements AutoCloseable {
         writer.join();
       }
     } catch (IOException | ProtocolException e) {
-      fail(e.getMessage() == null ? "the connection was cut" : e.getMessage());
+      fail(e.getMessage() == null ? "connection lost" : e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       fail("interrupted");
@@ -182,7 +182,7 @@ final class Connection implements AutoCloseable {
     while (count == 0) {
       long millis = patience.left(movedAt);
       if (millis < 1) {
-        throw new InterruptedIOException("no reply in time");
+        throw new InterruptedIOException("timed out waiting for a reply");
       }
       channel.socket().setSoTimeout((int) Math.min(millis, Integer.MAX_VALUE));
       try {
@@ -192,7 +192,7 @@ final class Connection implements AutoCloseable {
       }
     }
     if (count < 0) {
-      throw new IOException("the node has closed the connection");
+      throw new IOException("connection closed by the server");
     }
     movedAt = System.nanoTime();
     reader.feed(buffer, 0, count);

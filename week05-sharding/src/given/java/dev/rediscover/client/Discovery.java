@@ -80,7 +80,7 @@ final class Discovery {
       if (!map.nodes().isEmpty()) {
         return map;
       }
-      answers.add(node + ": knows of no slots");
+      answers.add(node + ": no slots are assigned");
     } catch (IOException | LostReplyException | IllegalArgumentException e) {
       answers.add(node + ": " + e.getMessage());
     }
@@ -88,7 +88,7 @@ final class Discovery {
   }
 
   private static UnavailableException unavailable(List<String> answers) {
-    return new UnavailableException("no node tells who has which slot: " + answers);
+    return new UnavailableException("cannot load the slot map from any node: " + answers);
   }
 
   /// A server that isn't a member of any cluster has everything. It says `ERR`; one that can't tell at the moment says

@@ -11,7 +11,7 @@ public record NodeAddress(String host, int port) {
   /// @throws IllegalArgumentException if there is no such port, or no host
   public NodeAddress {
     if (host.isEmpty() || port < 1 || port > PORT_MAX) {
-      throw new IllegalArgumentException("not an address: '" + host + ":" + port + "'");
+      throw new IllegalArgumentException("invalid host or port: '" + host + ":" + port + "'");
     }
   }
 
@@ -22,7 +22,7 @@ public record NodeAddress(String host, int port) {
   public static NodeAddress parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 0 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-      throw new IllegalArgumentException("not of the form host:port: '" + text + "'");
+      throw new IllegalArgumentException("expected host:port, but got '" + text + "'");
     }
     String host = text.substring(0, colon);
     boolean isBracketed = host.startsWith("[") && host.endsWith("]");

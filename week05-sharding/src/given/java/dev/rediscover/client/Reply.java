@@ -75,7 +75,7 @@ public final class Reply {
       case RespValue.Bool(boolean yes) -> yes ? 1 : 0;
       case RespValue.Bulk(Slice bytes) when bytes.toString().matches("-?\\d{1,18}") ->
           Long.parseLong(bytes.toString());
-      case RespValue other -> throw isNot("a whole number", other);
+      case RespValue other -> throw isNot("an integer", other);
     };
   }
 
@@ -87,7 +87,7 @@ public final class Reply {
     if (Shape.isList(all)) {
       return Shape.elements(all).stream().map(Reply::text).toList();
     }
-    throw isNot("a list", all);
+    throw isNot("an array", all);
   }
 
   /// The elements of a list, each as a reply of its own: what the commands of a transaction have brought.
@@ -98,7 +98,7 @@ public final class Reply {
     if (Shape.isList(all)) {
       return Shape.elements(all).stream().map(Reply::of).toList();
     }
-    throw isNot("a list", all);
+    throw isNot("an array", all);
   }
 
   private static boolean isNil(RespValue value) {
@@ -108,7 +108,7 @@ public final class Reply {
   private static String text(RespValue value) {
     String text = Shape.text(value);
     if (text == null && !isNil(value)) {
-      throw isNot("a text", value);
+      throw isNot("a string", value);
     }
     return text;
   }

@@ -22,7 +22,7 @@ public final class Request {
 
   private Request(List<Slice> words, List<Request> body, boolean mayRunTwice) {
     if (words.isEmpty()) {
-      throw new IllegalArgumentException("a request without a command");
+      throw new IllegalArgumentException("a request needs a command name");
     }
     this.words = words;
     this.body = body;
@@ -46,7 +46,7 @@ public final class Request {
   public static Request transaction(Request... commands) {
     List<Request> body = List.of(commands);
     if (body.isEmpty() || body.stream().anyMatch(command -> !command.body.isEmpty())) {
-      throw new IllegalArgumentException("a transaction is made of commands, at least one");
+      throw new IllegalArgumentException("a transaction cannot be empty or nested");
     }
     return new Request(MULTI.words, body, false);
   }

@@ -48,7 +48,7 @@ final class SlotMap {
     for (RespValue range : elements(reply)) {
       List<RespValue> parts = elements(range);
       if (parts.size() < 3) {
-        throw new IllegalArgumentException("a range of slots without a node");
+        throw new IllegalArgumentException("CLUSTER SLOTS returned a range without a node");
       }
       List<NodeAddress> nodes = new ArrayList<>();
       for (RespValue node : parts.subList(2, parts.size())) {
@@ -68,14 +68,14 @@ final class SlotMap {
     if (value instanceof RespValue.Array(List<RespValue> elements)) {
       return elements;
     }
-    throw new IllegalArgumentException("not a list of slots: " + value);
+    throw new IllegalArgumentException("expected an array from CLUSTER SLOTS: " + value);
   }
 
   private static int slot(RespValue value) {
     if (value instanceof RespValue.Int(long slot) && slot >= 0 && slot < Slots.COUNT) {
       return (int) slot;
     }
-    throw new IllegalArgumentException("not a slot: " + value);
+    throw new IllegalArgumentException("invalid slot in CLUSTER SLOTS: " + value);
   }
 
   private static NodeAddress node(List<RespValue> parts, NodeAddress asked) {
@@ -85,7 +85,7 @@ final class SlotMap {
     if (parts.size() > 1 && parts.get(1) instanceof RespValue.Int(long port)) {
       return new NodeAddress(isKnown ? host : asked.host(), Math.toIntExact(port));
     }
-    throw new IllegalArgumentException("not a node: " + parts);
+    throw new IllegalArgumentException("invalid node in CLUSTER SLOTS: " + parts);
   }
 
   /// The nodes that have a slot, or null.

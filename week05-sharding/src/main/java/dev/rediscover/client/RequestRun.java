@@ -80,7 +80,7 @@ final class RequestRun {
     NodeAddress node = routes.choose(request, now);
     if (node == null) {
       routes.doubt();
-      return again(now, "no node serves it");
+      return again(now, "no node is available for the request");
     }
     return send(node, false);
   }
@@ -97,7 +97,7 @@ final class RequestRun {
     }
     if (NOT_NOW.contains(line.split(" ", 2)[0])) {
       routes.doubt();
-      return again(now, asked + " says: " + line);
+      return again(now, asked + " replied: " + line);
     }
     return new RequestStep.Done(new RespValue.Failure(line));
   }
@@ -128,10 +128,10 @@ final class RequestRun {
 
   /// The end without a reply.
   private RequestStep failed(String why) {
-    String text = request.name() + " after " + failures + " pauses: " + why;
+    String text = request.name() + " (backoffs: " + failures + "): " + why;
     return new RequestStep.Failed(
         mayHaveRun
-            ? new LostReplyException("it may have run or not: " + text)
-            : new UnavailableException("it has not run: " + text));
+            ? new LostReplyException("a reply was lost, so the command may have run: " + text)
+            : new UnavailableException("the command has not run: " + text));
   }
 }
