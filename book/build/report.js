@@ -22,6 +22,6 @@ export function readReport(checkout = process.env.PROOF_CHECKOUT || ROOT) {
 
 /** The text files of a folder, which may be missing: `{name, text}`. */
 export const readFolder = folder => (existsSync(folder) ? readdirSync(folder) : [])
-  .filter(name => name.endsWith('.txt')).sort().map(name => readFile(join(folder, name)));
+  .filter(name => /^[^.].*\.txt$/.test(name)).sort().map(name => readFile(join(folder, name)));
 
 const readFile = path => ({name: basename(path), text: readFileSync(path, 'utf8').replaceAll('\r\n', '\n')});
