@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// its release added to the previous one, and after `- ` those that it dropped.
 final class ReleaseLists {
   private static final List<String> RELEASES =
-      List.of("v1", "v1.1.0", "v1.2.0", "v1.3.0", "v1.4.0", "v1.5.0");
+      List.of("v1", "v1.1.0", "v1.2.0", "v1.3.0", "v1.4.0", "v1.5.0", "v1.6.0");
   private static final String DROPPED = "- ";
 
   private ReleaseLists() {}
