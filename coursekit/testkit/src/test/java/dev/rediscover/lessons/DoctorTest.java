@@ -25,6 +25,8 @@ class DoctorTest {
         new ProcessBuilder(
             List.of(java.toString(), "-XX:TieredStopAtLevel=1", doctor, root.toString()));
     builder.environment().put("PATH", folder.toString());
+    // The JVM would announce these variables before the doctor's first line.
+    builder.environment().keySet().removeIf(name -> name.matches(".*JAVA.*_OPTIONS"));
     Process process = builder.redirectErrorStream(true).start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
