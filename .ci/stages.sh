@@ -93,7 +93,7 @@ test_network_paths() {
   local tests=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
   maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 "-Dtest=$tests" &&
     maven verify -pl final -Dio.netty.transport.noNative=true -Dfinal.forks=3 \
-      "-Dtest=$tests,SocketFileTest,ListenersTest,IoThreadsTest,GoneClientTest,LargeReplyTest,WriteBeforeReplyTest"
+      "-Dtest=$tests,BlockingTest,SocketFileTest,ListenersTest,IoThreadsTest,GoneClientTest,LargeReplyTest,WriteBeforeReplyTest"
 }
 
 # docs/releasing.md lists what stands in for each service in the dry runs. This one runs in a clone,

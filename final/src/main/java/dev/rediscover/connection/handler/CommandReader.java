@@ -54,20 +54,25 @@ public final class CommandReader {
   private final TurnBuffers buffers;
   private final Commits commits;
   private final LargeRequests largeRequests;
+  private final boolean mayStopReading;
 
+  /// @param mayStopReading whether the transport reports a reset while reading is paused.
+  ///     Otherwise a blocked client that has disconnected would still pop an element.
   public CommandReader(
       Engine engine,
       CommandRunner runner,
       BlockedClients blockedClients,
       ClientMemory clientMemory,
       TurnBuffers buffers,
-      Commits commits) {
+      Commits commits,
+      boolean mayStopReading) {
     this.engine = engine;
     this.runner = runner;
     this.blockedClients = blockedClients;
     this.clientMemory = clientMemory;
     this.buffers = buffers;
     this.commits = commits;
+    this.mayStopReading = mayStopReading;
     largeRequests = new LargeRequests(clientMemory);
   }
 
@@ -239,7 +244,9 @@ public final class CommandReader {
     if (reader.pendingBytes() > reader.limits().queryBufferMaxBytes()) {
       client.usage().setExceeded(ExceededLimit.QUERY_BUFFER);
       client.close();
-    } else if (client.state().isWaiting() && reader.pendingBytes() > HELD_BYTES_MAX) {
+    } else if (mayStopReading
+        && client.state().isWaiting()
+        && reader.pendingBytes() > HELD_BYTES_MAX) {
       client.channel().config().setAutoRead(false);
     }
   }

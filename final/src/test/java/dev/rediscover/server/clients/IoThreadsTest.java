@@ -84,10 +84,10 @@ final class IoThreadsTest {
         Wire other = server.connect()) {
       wire.send("BLPOP list 0\r\n" + "INCR n\r\n".repeat(20_000));
       server.await(
-          "reading has paused",
+          "enough is queued to pause reading",
           () ->
               server.node().clients.all().stream()
-                  .anyMatch(client -> !client.channel().config().isAutoRead()));
+                  .anyMatch(client -> client.input().reader().pendingBytes() > 1 << 16));
       assertThat(other.ask("EXISTS", "n")).isEqualTo(":0\r\n");
       other.ask("RPUSH", "list", "x");
       assertThat(wire.reply()).isEqualTo("*2\r\n$4\r\nlist\r\n$1\r\nx\r\n");

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;
+import dev.rediscover.server.transport.Transport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -216,10 +217,13 @@ final class BlockingTest {
         sent.add(new String[] {"ECHO", i + block});
       }
       Thread sender = Thread.ofPlatform().start(() -> wire.send(Replies.frames(sent)));
-      server.await(
-          "its socket is left alone", () -> !waiting(server).channel().config().isAutoRead());
-      int kept = server.onEngine(() -> waiting(server).input().reader().pendingBytes());
-      assertThat(kept).isBetween(1 << 16, 1 << 18);
+      server.await("much is queued", () -> hasLongQueue(server));
+      if (Transport.best() == Transport.EPOLL) {
+        assertThat(server.onEngine(() -> waiting(server).channel().config().isAutoRead()))
+            .isFalse();
+        int kept = server.onEngine(() -> waiting(server).input().reader().pendingBytes());
+        assertThat(kept).isLessThanOrEqualTo(1 << 18);
+      }
       assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
       other.ask("RPUSH", "k", "v");
       assertThat(wire.next()).isEqualTo("*2\r\n$1\r\nk\r\n$1\r\nv\r\n");
@@ -229,6 +233,10 @@ final class BlockingTest {
       }
       join(sender);
     }
+  }
+
+  private static boolean hasLongQueue(RunningServer server) {
+    return waiting(server).input().reader().pendingBytes() > 1 << 16;
   }
 
   private static Client waiting(RunningServer server) {
@@ -252,10 +260,8 @@ final class BlockingTest {
       Wire wire = server.connect();
       wire.send("BLPOP k 0\r\n" + "PING\r\n".repeat(100_000));
       server.await(
-          "its socket is left alone",
-          () ->
-              server.node().engine.waiters().size() == 1
-                  && !waiting(server).channel().config().isAutoRead());
+          "much is queued",
+          () -> server.node().engine.waiters().size() == 1 && hasLongQueue(server));
       wire.reset();
       server.await("it is gone", () -> server.node().clients.size() == 0);
       assertThat((int) server.onEngine(() -> server.node().engine.waiters().size())).isZero();
