@@ -2,7 +2,7 @@
 # The stages of run, and the commands behind the steps that steps.sh assigns to them.
 
 default_stages=(lint test server course journeys project proofs)
-release_stages=(acceptance grading mutants compatibility publishing)
+release_stages=(long acceptance grading mutants compatibility publishing)
 stages=("${default_stages[@]}" "${release_stages[@]}")
 
 # The workers share the cores, so a test gets more time before it counts as hung.
@@ -39,7 +39,7 @@ begin_stage() {
     # The publishing stage reads this proof's report from the checkout.
     mutants) always maven -q verify -DskipTests "${proof_options[@]}" -Dproof=mutants ;;
     # These tests use classes and jars of modules that they do not depend on.
-    grading | compatibility) build_checkout ;;
+    long | grading | compatibility) build_checkout ;;
   esac
 }
 

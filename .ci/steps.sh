@@ -87,7 +87,7 @@ step project project
 # A page can link to any file, and the book shows it.
 step pages proofs
   paths '*'
-  tests BookTest CommandCheckTest DocumentedCommandsTest HandoutPagesTest RealClusterTest
+  tests CommandCheckTest DocumentedCommandsTest HandoutPagesTest RealClusterTest
   tests PastedCommandsTest RaftDemoTest SyllabusPageTest TrackHoursTest
   proofs lessons
 
@@ -96,22 +96,31 @@ for module in week01-cache week02-ttl-lru week03-replication week05-sharding wee
   step "$week" proofs
     paths "${prover[@]}" {,coursekit/retired/}"$module" "$fingerprints/*/"{"$week*",retired.zip}
     tests "$module"
-    proofs {red,order}:"$week"
+    proofs red:"$week"
 done
 
 step drills proofs
   paths "${prover[@]}" {,solutions/}exercises '!exercises/'{project,system-design} '*pom.xml'
   paths "$fingerprints/*/exercises.*"
   tests exercises/src
-  proofs {red,order}:exercises
+  proofs red:exercises
 
 step designs proofs
   paths "${prover[@]}" "${server[@]}" {exercises,solutions}/system-design
   paths "$fingerprints/*/system-design.*"
   tests exercises/system-design
-  proofs {red,order}:design
+  proofs red:design
 
 # The remaining steps run before a release.
+
+step server-limits long
+  paths '*'
+  tests {ReplicatedMemory,AllocationFailure,DrainedKeyspace,DrainedCollections,FullHeapExit}Test
+
+step book-and-order long
+  paths '*'
+  tests BookTest OwnRaftClusterTest
+  proofs order
 
 step acceptance acceptance
   paths '*'

@@ -27,6 +27,7 @@ jobs:
           - journeys
           - project
           - proofs
+          - long
           - acceptance
           - grading
           - mutants

@@ -136,7 +136,7 @@ class CiRunTest {
     assertThat(skipped(output)).containsExactly("week02", "week03", "week05", "week07", "designs");
     assertThat(output)
         .containsOnlyOnce("mvn -q -T2 test-compile")
-        .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01,order:week01");
+        .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01");
   }
 
   @Test

@@ -95,9 +95,8 @@ class CiStepsTest {
   void everyModuleIsProved() throws Exception {
     List<String> proofs = query("printf '%s\\n' ${proofs_of[*]}");
 
-    assertThat(proofs).contains("sync", "lessons", "checks");
+    assertThat(proofs).contains("sync", "lessons", "checks", "order");
     assertThat(Course.at(Repository.root()).withDesignLabs().taught())
-        .allSatisfy(
-            module -> assertThat(proofs).contains("red:" + module.key(), "order:" + module.key()));
+        .allSatisfy(module -> assertThat(proofs).contains("red:" + module.key()));
   }
 }

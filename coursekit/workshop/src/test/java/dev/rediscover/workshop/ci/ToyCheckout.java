@@ -31,7 +31,7 @@ final class ToyCheckout {
           Map.entry("a/LintTest.java", "coursekit/workshop"),
           Map.entry("a/SlowTestListTest.java", "coursekit/workshop"),
           Map.entry("a/workshop/hunt/HuntsTest.java", "coursekit/workshop"),
-          Map.entry("a/BookTest.java", "coursekit/workshop"),
+          Map.entry("a/CommandCheckTest.java", "coursekit/workshop"),
           Map.entry("a/GradeTest.java", "coursekit/workshop"),
           Map.entry("a/LastReleaseUpdateTest.java", "coursekit/workshop"),
           Map.entry("a/StartHereTest.java", "acceptance"));
@@ -39,6 +39,8 @@ final class ToyCheckout {
   /// The tests that `--all` adds.
   static final Map<String, String> RELEASE_TESTS =
       Map.of(
+          "a/ReplicatedMemoryTest.java", "final",
+          "a/BookTest.java", "coursekit/workshop",
           "a/EmbeddingTest.java", "acceptance",
           "a/workshop/grade/CheatingTest.java", "coursekit/workshop",
           "a/project/proof/RediscoverStagesTest.java", "solutions/project",
