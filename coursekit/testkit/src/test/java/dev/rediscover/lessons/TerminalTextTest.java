@@ -23,7 +23,7 @@ class TerminalTextTest {
     try (PrintStream out = TerminalText.adapt(new PrintStream(bytes, true, charset))) {
       out.println(text);
       out.printf(Locale.ROOT, "%s%n", text);
-      out.print(new StringBuilder(text));
+      out.print((Object) text);
     }
     assertThat(bytes.toString(charset).lines()).containsExactly(expected, expected, expected);
   }
