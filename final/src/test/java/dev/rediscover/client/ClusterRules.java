@@ -196,7 +196,7 @@ abstract class ClusterRules {
       assertThatThrownBy(
               () -> hasty.within(Duration.ofSeconds(1)).call("BLPOP", "{late}queue", "0"))
           .isInstanceOf(LostReplyException.class)
-          .hasMessageContaining("may have run");
+          .hasMessageContaining("a reply was lost, so the command may have run");
       // On the same connection, GET would wait behind BLPOP.
       assertThat(hasty.call("GET", "late").text()).isEqualTo("right");
     }

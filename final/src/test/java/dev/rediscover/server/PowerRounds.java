@@ -109,7 +109,8 @@ final class PowerRounds extends CrashRounds {
     long seed = arguments.length > 2 ? Long.parseLong(arguments[2]) : System.nanoTime();
     System.out.println("seed " + seed);
     try (PowerRounds rounds = new PowerRounds(folder, arguments[0], seed)) {
-      for (int i = 0; i < Integer.parseInt(arguments[1]); i++) {
+      rounds.longRound();
+      for (int i = 1; i < Integer.parseInt(arguments[1]); i++) {
         rounds.round();
       }
       System.out.println(rounds);

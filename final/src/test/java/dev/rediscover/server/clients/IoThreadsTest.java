@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -88,6 +89,13 @@ final class IoThreadsTest {
           () ->
               server.node().clients.all().stream()
                   .anyMatch(client -> client.input().reader().pendingBytes() > 1 << 16));
+      if (Transport.best() == Transport.EPOLL) {
+        server.await(
+            "reading has paused",
+            () ->
+                server.node().clients.all().stream()
+                    .anyMatch(client -> !client.channel().config().isAutoRead()));
+      }
       assertThat(other.ask("EXISTS", "n")).isEqualTo(":0\r\n");
       other.ask("RPUSH", "list", "x");
       assertThat(wire.reply()).isEqualTo("*2\r\n$4\r\nlist\r\n$1\r\nx\r\n");
