@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.WireText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,7 +191,7 @@ final class AppendOnlyFileTest {
       wire.ask("SET", "a", "1");
       rewrite(server, wire);
       wire.ask("CONFIG", "SET", "appendonly", "no");
-      assertThat(wire.ask("CONFIG", "SET", "dir", other.toString())).isEqualTo("+OK\r\n");
+      assertThat(wire.ask("CONFIG", "SET", "dir", WireText.of("" + other))).isEqualTo("+OK\r\n");
       assertThat(wire.ask("CONFIG", "SET", "appendonly", "yes")).isEqualTo("+OK\r\n");
       server.awaitIdle();
       wire.ask("SET", "b", "1");

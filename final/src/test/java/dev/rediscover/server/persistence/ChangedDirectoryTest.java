@@ -15,6 +15,7 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
+import dev.rediscover.server.testing.WireText;
 import dev.rediscover.simulator.PowerLoss;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class ChangedDirectoryTest {
   @TempDir private Path fresh;
 
   private void changeDir(RunningServer server, Path dir) {
-    assertThat(ask(server, "CONFIG", "SET", "dir", dir.toString())).isEqualTo(OK);
+    assertThat(ask(server, "CONFIG", "SET", "dir", WireText.of(dir.toString()))).isEqualTo(OK);
   }
 
   private static void beginSlowRewrite(RunningServer server) {

@@ -11,6 +11,7 @@ import dev.rediscover.server.plugin.fixture.NotesPlugin;
 import dev.rediscover.server.plugin.fixture.TextPlugin;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.RespValues;
+import dev.rediscover.server.testing.WireText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,12 +33,13 @@ class ModuleCommandTest {
   @Test
   void loadListAndUnload() throws IOException {
     Path marker = folder.resolve("unloaded");
+    String markerArg = WireText.of(marker.toString());
     String jar = PluginJars.TEXT_ARG;
     try (var node = new PluginNode(folder)) {
       String commands = node.ask("COMMAND LIST");
-      assertThat(node.wire.ask("MODULE", "LOAD", jar, "marker", "" + marker)).isEqualTo(OK);
+      assertThat(node.wire.ask("MODULE", "LOAD", jar, "marker", markerArg)).isEqualTo(OK);
       assertThat(RespValues.of(node.ask("MODULE LIST")))
-          .containsExactly("name", "text", "ver", "7", "path", jar, "args", "marker", "" + marker);
+          .containsExactly("name", "text", "ver", "7", "path", jar, "args", "marker", markerArg);
       assertThat(node.ask("HELLO")).endsWith(node.ask("MODULE LIST"));
       assertThat(node.ask("INFO modules")).contains("module:name=text,ver=7,api=1,");
       assertThat(node.wire.ask("MODULE", "LOAD", jar)).isEqualTo(LOAD_FAILED);
@@ -51,8 +53,7 @@ class ModuleCommandTest {
       assertThat(node.ask("MODULE UNLOAD text"))
           .isEqualTo("-ERR Error unloading module: no such module with that name\r\n");
       assertThat(node.wire.ask("MODULE", "LOADEX", jar, "CONFIG", "a", "b")).isEqualTo(LOAD_FAILED);
-      assertThat(node.wire.ask("MODULE", "LOADEX", jar, "ARGS", "marker", "" + marker))
-          .isEqualTo(OK);
+      assertThat(node.wire.ask("MODULE", "LOADEX", jar, "ARGS", "marker", markerArg)).isEqualTo(OK);
     }
     assertThat(marker).as("the shutdown unloads it again").hasContent("xx");
   }
@@ -103,7 +104,9 @@ class ModuleCommandTest {
     try (var node = new PluginNode(folder, "loadmodule", load(PluginJars.NOTES))) {
       String before = node.ask("COMMAND LIST") + node.ask("ACL CAT") + node.ask("MODULE LIST");
       for (String mistake : mistakes) {
-        String[] words = {"MODULE", "LOAD", PluginJars.TEXT_ARG, "marker", marker.toString()};
+        String[] words = {
+          "MODULE", "LOAD", PluginJars.TEXT_ARG, "marker", WireText.of("" + marker)
+        };
         assertThat(node.wire.ask(ConfiguredServer.concat(words, mistake.split(" "))))
             .as(mistake)
             .isEqualTo(LOAD_FAILED);
