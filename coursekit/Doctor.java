@@ -245,7 +245,7 @@ public final class Doctor {
           excerpt(said.errors),
           "Install Maven 3.8 or later: START-HERE.md, \"What you need\", has the command for your system.");
       return;
-    } else if (said.output.equals(OVER_LIMIT)) {
+    } else if (said.status == Result.TIMED_OUT) {
       problem("Maven", "`mvn -v` " + OVER_LIMIT, BUSY_REMEDY);
       return;
     } else if (!version.find()) {
@@ -314,10 +314,10 @@ public final class Doctor {
     } else if (probe.succeeded()) {
       fine("downloads", "Maven can download libraries");
     } else if (!Files.exists(lastBuild) && hasLibrariesOfWeeks()) {
-      note("downloads", explain(probe.output));
+      note("downloads", explain(probe));
       tell("  ", "", "The libraries of the weeks are already here, so you can work offline.");
     } else {
-      problem("downloads", explain(probe.output));
+      problem("downloads", explain(probe));
     }
   }
 
@@ -331,8 +331,8 @@ public final class Doctor {
       String phase = "no-such-phase";
       ProcessBuilder maven =
           mavenOn(home, options, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
-      String output = execute(maven, MAVEN_MINUTES).output;
-      return new Result(output.contains(phase) ? 0 : 1, output, "");
+      Result result = execute(maven, MAVEN_MINUTES);
+      return result.output.contains(phase) ? new Result(0, result.output, "") : result;
     } finally {
       try (Stream<Path> files = Files.walk(empty)) {
         files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
@@ -369,8 +369,8 @@ public final class Doctor {
     Result build = execute(mavenOn(jdk, mavenOptions, arguments.split(" ")), BUILD_MINUTES);
     if (build.succeeded()) {
       fine("build", "the course's tools are built");
-    } else if (build.output.equals(OVER_LIMIT) || FAILED_DOWNLOAD.matcher(build.output).find()) {
-      problem("build", explain(build.output));
+    } else if (build.status == Result.TIMED_OUT || FAILED_DOWNLOAD.matcher(build.output).find()) {
+      problem("build", explain(build));
     } else {
       problem(
           "build",
@@ -400,12 +400,15 @@ public final class Doctor {
     return runtime.find() ? runtime.group(1) : jdk;
   }
 
+  private String explain(Result failure) throws IOException {
+    return failure.status == Result.TIMED_OUT
+        ? indented(List.of("Maven " + OVER_LIMIT, BUSY_REMEDY))
+        : explain(failure.output);
+  }
+
   /// The cause, the repository and the remedy. Only a report of an unknown kind is quoted, since one
   /// about Maven's settings may contain credentials.
   private String explain(String report) throws IOException {
-    if (report.equals(OVER_LIMIT)) {
-      return indented(List.of("Maven " + OVER_LIMIT, BUSY_REMEDY));
-    }
     List<String> lines = new ArrayList<>();
     Matcher repository =
         Pattern.compile("(\\S+) \\((https?://)(?:\\S*@)?([^/?)\\s]+)").matcher(report);
@@ -690,6 +693,7 @@ public final class Doctor {
 
   private static final class Result {
     static final int NOT_STARTED = -1;
+    static final int TIMED_OUT = -2;
 
     final int status;
     final String output;
@@ -719,7 +723,7 @@ public final class Doctor {
         process.destroyForcibly();
         return ended
             ? new Result(process.exitValue(), read(output), read(errors))
-            : new Result(1, OVER_LIMIT, OVER_LIMIT);
+            : new Result(Result.TIMED_OUT, OVER_LIMIT, OVER_LIMIT);
       } finally {
         Files.deleteIfExists(output);
         Files.deleteIfExists(errors);

@@ -2,7 +2,6 @@ package dev.rediscover.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
-import static org.junit.platform.commons.support.ReflectionSupport.tryToReadFieldValue;
 
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -29,12 +28,12 @@ class DoctorTimeLimitTest {
       constructor.setAccessible(true);
       Object doctor = constructor.newInstance(classes, List.of());
       var execute = type.getDeclaredMethod("execute", ProcessBuilder.class, int.class);
+      var explainRun = type.getDeclaredMethod("explain", execute.getReturnType());
       var explain = type.getDeclaredMethod("explain", String.class);
 
       Object run = invokeMethod(execute, null, new ProcessBuilder("sleep", "600"), 0);
-      Object output = tryToReadFieldValue(run.getClass().getDeclaredField("output"), run).get();
 
-      assertThat((String) invokeMethod(explain, doctor, output))
+      assertThat((String) invokeMethod(explainRun, doctor, run))
           .contains("the doctor's time limit")
           .doesNotContain("proxy");
       assertThat((String) invokeMethod(explain, doctor, "Read timed out")).contains("proxy");
