@@ -121,7 +121,10 @@ public final class TestSummary {
         (reason, count) -> text.append("skipped " + count + ": " + reason + "\n"));
     if (skippedForRedis > 0) {
       text.append("skipped " + skippedForRedis + ": to run them, install ");
-      text.append(String.join(", ", missingReleases) + " (see docs/testing.md)\n");
+      text.append(String.join(", ", missingReleases));
+      // A handout lacks the page, and its tests need only the release on the PATH.
+      boolean needsOnlyPath = missingReleases.equals(Set.of("Redis " + RealRedis.VERSION));
+      text.append(needsOnlyPath ? "\n" : " (see docs/testing.md)\n");
     }
     text.append("The tests' output is in each module's target/surefire-reports.\n");
     if (tier.equals("fast")) {

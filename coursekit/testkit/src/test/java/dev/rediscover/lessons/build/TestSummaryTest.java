@@ -66,4 +66,19 @@ class TestSummaryTest {
                 + " (see docs/testing.md)",
             "0 passed, 0 failed, 4 skipped");
   }
+
+  @Test
+  void handoutsTests_nameNoPageThatItLacks(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("TEST-A.xml"),
+        """
+        <testsuite>
+          <testcase><skipped message="no redis-server on the PATH"/></testcase>
+        </testsuite>
+        """);
+    TestSummary summary = new TestSummary();
+    summary.addReports(folder.toFile(), 0);
+
+    assertThat(summary.text("full").lines()).contains("skipped 1: to run them, install Redis 7.0");
+  }
 }
