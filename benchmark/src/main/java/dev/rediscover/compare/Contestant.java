@@ -38,6 +38,9 @@ record Contestant(String name, List<String> command, Map<String, String> environ
   }
 
   List<String> commandFor(int port) {
+    if (command.stream().noneMatch(word -> word.contains("{port}"))) {
+      throw new CannotCompare("Add --port {port} to the command that starts " + name + ".");
+    }
     return command.stream().map(word -> word.replace("{port}", Integer.toString(port))).toList();
   }
 }

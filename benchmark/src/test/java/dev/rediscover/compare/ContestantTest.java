@@ -1,6 +1,7 @@
 package dev.rediscover.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,5 +13,14 @@ class ContestantTest {
     assertThat(redis.set("appendonly", "yes").set("dir", ".").commandFor(7000))
         .containsExactly(
             "redis-server", "--port", "7000", "--appendonly", "yes", "--save", "", "--dir", ".");
+  }
+
+  @Test
+  void commandWithoutAPort_isRefusedBeforeItStarts() {
+    var peer = Contestant.of("Redis", "valkey-server");
+
+    assertThatThrownBy(() -> peer.commandFor(7000))
+        .isInstanceOf(CannotCompare.class)
+        .hasMessageContaining("--port {port}");
   }
 }
