@@ -134,7 +134,7 @@ final class LimitsTest {
         Wire idle = server.connect();
         Wire busy = server.connect()) {
       assertThat(idle.ask("PING")).isEqualTo("+PONG\r\n");
-      server.clock().advance(9_000);
+      server.advanceIdleTime(9_000);
       assertThat(busy.ask("PING")).isEqualTo("+PONG\r\n");
       server.clock().advance(1_500);
       assertThat(idle.readToEnd()).isEmpty();
@@ -152,7 +152,7 @@ final class LimitsTest {
       idle.ask("CLIENT", "PAUSE", "12000", "WRITE");
       paused.send("SET k v\r\n");
       server.await("it waits", () -> server.node().clients.held() == 1);
-      server.clock().advance(11_000);
+      server.advanceIdleTime(11_000);
       assertThat(idle.readToEnd()).isEmpty();
       server.clock().advance(1_000);
       assertThat(paused.reply()).isEqualTo("+OK\r\n");
@@ -174,7 +174,7 @@ final class LimitsTest {
         server.clock().advance(9_000);
       }
       assertThat(slow.send("\r\n").reply()).isEqualTo("$5\r\nxxxxx\r\n");
-      server.clock().advance(10_001);
+      server.advanceIdleTime(10_001);
       assertThat(slow.readToEnd()).isEmpty();
     }
   }

@@ -191,7 +191,7 @@ final class BlockingTest {
       idle.ask("PING");
       wire.sendCommand("BLPOP", "k", "0");
       awaitWaiting(server, 1);
-      server.clock().advance(11_000);
+      server.advanceIdleTime(11_000);
       assertThat(idle.readToEnd()).isEmpty();
       try (Wire other = server.connect()) {
         other.ask("RPUSH", "k", "v");

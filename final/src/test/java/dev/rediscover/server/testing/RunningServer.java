@@ -174,6 +174,17 @@ public final class RunningServer
     return clock;
   }
 
+  /// Advances the clock for a test of idle clients. The cron notices a sent reply up to one tick
+  /// late, and would count it as activity at the new time.
+  public void advanceIdleTime(long millis) {
+    runOnEngine(() -> {
+      for (var client : node().clients.all()) {
+        client.activity().watchUnread(client.unreadBytes(), clock.getAsLong());
+      }
+      clock.advance(millis);
+    });
+  }
+
   /// A new connection.
   public Wire connect() {
     return Wire.to(port());

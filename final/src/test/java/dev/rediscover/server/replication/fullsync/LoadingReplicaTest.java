@@ -32,6 +32,10 @@ final class LoadingReplicaTest {
   @Test
   void replicaThatLoads_mayTakeItsTime_asLongAsItSaysThatItLives() {
     try (var replica = new FakeReplica(primary.port(), false)) {
+      // The cron counts drained output as activity, at whatever time the clock then shows.
+      try (var admin = primary.connect()) {
+        assertThat(admin.ask("DEBUG", "PAUSE-CRON", "1")).isEqualTo("+OK\r\n");
+      }
       for (int i = 0; i < 3; i++) {
         assertThat(leftLater()).as("replicas after 50 s without a word").isEqualTo(1);
         replica.sendNewline();
