@@ -332,7 +332,9 @@ public final class Doctor {
       ProcessBuilder maven =
           mavenOn(home, options, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
       Result result = execute(maven, MAVEN_MINUTES);
-      return result.output.contains(phase) ? new Result(0, result.output, "") : result;
+            return result.status == Result.TIMED_OUT
+          ? result
+          : new Result(result.output.contains(phase) ? 0 : 1, result.output, "");
     } finally {
       try (Stream<Path> files = Files.walk(empty)) {
         files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);

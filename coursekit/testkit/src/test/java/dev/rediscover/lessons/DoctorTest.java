@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The doctor belongs to no module, since it must run where nothing can be built: so it runs here as a
@@ -48,6 +50,19 @@ class DoctorTest {
         .contains("--  git        is not installed, or does not run")
         .contains("--  Redis      no redis-server was found")
         .endsWith("Fix the problems marked XX, then run this again.\n");
+  }
+
+    @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs sh")
+  void mavenThatExitsWithZeroAfterAFailedDownload_isAProblem() throws Exception {
+    Files.writeString(Files.createDirectories(folder.resolve(".mvn")).resolve("course.bsh"), "");
+    Files.writeString(folder.resolve("serve"), "#!/bin/sh\n");
+    String wrapper = "#!/bin/sh\necho Apache Maven 3.9.9\necho Could not transfer artifact\n";
+    Files.writeString(folder.resolve("mvn"), wrapper).toFile().setExecutable(true);
+
+    assertThat(examine(folder))
+        .contains("the connection to the proxy or repository fails")
+        .doesNotContain("Maven can download libraries");
   }
 
   @Test
