@@ -142,6 +142,12 @@ public final class ServerInternals {
     return server.shutdown;
   }
 
+  /// The clients' part of a cron tick. Call it on the engine thread.
+  public void runClientsCron() {
+    engine.beginBatch();
+    server.clients.cron(engine.systemMillis());
+  }
+
   /// Does what SIGTERM does.
   public void terminate() {
     server.shutdownRequests().terminate();

@@ -49,12 +49,6 @@ final class ClosingTest {
     return RunningServer.started("hz", "500");
   }
 
-  /// Two turns of the cron: it had its chance to close too early.
-  private static void letTheCronRun(Wire other) {
-    other.ask("DEBUG", "SLEEP", "0.003");
-    other.ask("DEBUG", "SLEEP", "0.003");
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -118,7 +112,7 @@ final class ClosingTest {
       assertThat(other.ask("CLIENT", "LIST").lines().filter(line -> line.startsWith("id=")))
           .hasSize(1);
       server.clock().advance(999);
-      letTheCronRun(other);
+      server.runClientsCron();
       assertThat(wire.flood(BIG)).as("what it still sends is read").isTrue();
       awaitLingering(server, 1);
       server.clock().advance(1);
@@ -169,10 +163,10 @@ final class ClosingTest {
       other.ask("RPUSH", "big", BIG);
       stuck.send("LINDEX big 0\r\nQUIT\r\n");
       awaitUnread(server);
-      letTheCronRun(other);
+      server.runClientsCron();
       assertThat(other.ask("CLIENT", "LIST")).containsPattern("flags=c .*cmd=quit");
       server.clock().advance(60_000);
-      letTheCronRun(other);
+      server.runClientsCron();
       awaitClients(server, 2);
       server.clock().advance(1);
       awaitClients(server, 1);
@@ -187,16 +181,16 @@ final class ClosingTest {
       other.ask("SET", "big", BIG);
       slow.send("GET big\r\nGET big\r\nQUIT\r\n");
       awaitUnread(server);
-      letTheCronRun(other);
+      server.runClientsCron();
       server.clock().advance(60_000);
       long before = server.onEngine(() -> unread(server));
       int read = 0;
       while (server.onEngine(() -> unread(server)) == before) {
         read += slow.read(1 << 20).length();
       }
-      letTheCronRun(other);
+      server.runClientsCron();
       server.clock().advance(60_000);
-      letTheCronRun(other);
+      server.runClientsCron();
       awaitClients(server, 2);
       assertThat(slow.readToEnd())
           .hasSize(2 * BIG_REPLY.length() + OK.length() - read)
@@ -229,7 +223,7 @@ final class ClosingTest {
       stuck.send("LINDEX big 0\r\n" + half).halfClose();
       awaitUnread(server);
       server.await("half a command is forgotten", () -> pending(server) == 0);
-      letTheCronRun(other);
+      server.runClientsCron();
       awaitClients(server, 2);
       server.clock().advance(60_001);
       awaitClients(server, 1);
@@ -295,7 +289,8 @@ final class ClosingTest {
       writer.send("SET k 1\r\nGET k\r\nBLPOP list 0\r\nGET k\r\n");
       awaitHeld(server, 1);
       writer.halfClose();
-      letTheCronRun(boss);
+      boss.ask("PING"); // The event loop polls its sockets again, and sees the half-close.
+      server.runClientsCron();
       assertThat(boss.ask("CLIENT", "UNPAUSE")).isEqualTo(OK);
       assertThat(writer.readToEnd()).isEqualTo(OK + "$1\r\n1\r\n");
       awaitClients(server, 1);

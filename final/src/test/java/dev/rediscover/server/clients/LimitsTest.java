@@ -156,7 +156,8 @@ final class LimitsTest {
       assertThat(idle.readToEnd()).isEmpty();
       server.clock().advance(1_000);
       assertThat(paused.reply()).isEqualTo("+OK\r\n");
-      assertThat(paused.ask("DEBUG", "SLEEP", "0.11")).isEqualTo("+OK\r\n");
+      server.runClientsCron();
+      assertThat(paused.ask("PING")).isEqualTo("+PONG\r\n");
       assertThat(monitor.readLine()).endsWith("\"SET\" \"k\" \"v\"\r\n");
     }
   }
@@ -188,7 +189,7 @@ final class LimitsTest {
       other.ask("SET", "big", big);
       slow.send("GET big\r\n");
       server.await("a part of the reply waits", () -> unread(server) > 1 << 20);
-      other.ask("DEBUG", "SLEEP", "0.11");
+      server.runClientsCron();
       server.clock().advance(9_000);
       other.ask("PING");
       long before = server.onEngine(() -> unread(server));
@@ -196,10 +197,9 @@ final class LimitsTest {
         slow.read(1 << 20);
       }
       assertThat(server.onEngine(() -> unread(server))).as("a part is still unread").isPositive();
-      other.ask("DEBUG", "SLEEP", "0.11");
+      server.runClientsCron();
       server.clock().advance(9_000);
-      other.ask("DEBUG", "SLEEP", "0.11");
-      other.ask("DEBUG", "SLEEP", "0.11");
+      server.runClientsCron();
       assertThat(server.onEngine(() -> server.node().clients.size())).isEqualTo(2);
     }
   }
@@ -364,9 +364,7 @@ final class LimitsTest {
           "replies wait",
           () -> server.node().clients.all().stream().anyMatch(c -> c.unreadBytes() > 1 << 20));
       server.clock().advance(9_000);
-      // Two rounds of the cron: it had its chance to cut too early.
-      other.ask("DEBUG", "SLEEP", "0.11");
-      other.ask("DEBUG", "SLEEP", "0.11");
+      server.runClientsCron();
       assertThat(server.onEngine(() -> server.node().clients.size())).isEqualTo(2);
       server.clock().advance(2_000);
       server.await("it is cut", () -> server.node().clients.size() == 1);

@@ -195,8 +195,7 @@ final class BlockingTest {
       assertThat(idle.readToEnd()).isEmpty();
       try (Wire other = server.connect()) {
         other.ask("RPUSH", "k", "v");
-        other.ask("DEBUG", "SLEEP", "0.11");
-        other.ask("DEBUG", "SLEEP", "0.11");
+        server.runClientsCron();
       }
       assertThat(wire.reply()).isEqualTo("*2\r\n$1\r\nk\r\n$1\r\nv\r\n");
       assertThat(wire.ask("PING")).as("its time begins with the reply").isEqualTo("+PONG\r\n");

@@ -174,15 +174,19 @@ public final class RunningServer
     return clock;
   }
 
-  /// Advances the clock for a test of idle clients. The cron notices a sent reply up to one tick
-  /// late, and would count it as activity at the new time.
+  /// Checks the clients' timeouts and limits now, as the next cron tick would.
+  public void runClientsCron() {
+    runOnEngine(node()::runClientsCron);
+  }
+
+  /// Advances the clock for a test of idle clients. An I/O thread reports a sent reply late, and
+  /// the cron notices it later still, which would count as activity at the new time.
   public void advanceIdleTime(long millis) {
-    runOnEngine(() -> {
-      for (var client : node().clients.all()) {
-        client.activity().watchUnread(client.unreadBytes(), clock.getAsLong());
-      }
-      clock.advance(millis);
-    });
+    await(
+        "all replies are sent",
+        () -> node().clients.all().stream().allMatch(client -> client.unreadBytes() == 0));
+    runClientsCron();
+    clock.advance(millis);
   }
 
   /// A new connection.
