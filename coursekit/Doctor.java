@@ -332,7 +332,7 @@ public final class Doctor {
       ProcessBuilder maven =
           mavenOn(home, options, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
       Result result = execute(maven, MAVEN_MINUTES);
-            return result.status == Result.TIMED_OUT
+      return result.status == Result.TIMED_OUT
           ? result
           : new Result(result.output.contains(phase) ? 0 : 1, result.output, "");
     } finally {

@@ -52,7 +52,7 @@ class DoctorTest {
         .endsWith("Fix the problems marked XX, then run this again.\n");
   }
 
-    @Test
+  @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs sh")
   void mavenThatExitsWithZeroAfterAFailedDownload_isAProblem() throws Exception {
     Files.writeString(Files.createDirectories(folder.resolve(".mvn")).resolve("course.bsh"), "");
