@@ -34,11 +34,11 @@ final class CutReplyTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "HRANDFIELD h -9999999",
-        "HRANDFIELD h -9999999 WITHVALUES",
-        "SRANDMEMBER s -9999999",
-        "ZRANDMEMBER z -9999999",
-        "ZRANDMEMBER z -9999999 WITHSCORES"
+        "HRANDFIELD h -99999",
+        "HRANDFIELD h -99999 WITHVALUES",
+        "SRANDMEMBER s -99999",
+        "ZRANDMEMBER z -99999",
+        "ZRANDMEMBER z -99999 WITHSCORES"
       })
   void aHugeCount_endsWithTheClient(String command) {
     engine.run("HSET h a b", "SADD s a", "ZADD z 1 a");

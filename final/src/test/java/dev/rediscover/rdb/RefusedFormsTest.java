@@ -54,6 +54,14 @@ final class RefusedFormsTest {
   }
 
   @Test
+  void listpack_withAWrongBackLength_isRefused() {
+    byte[] listpack = {10, 0, 0, 0, 1, 0, (byte) 0x81, 'a', 2, (byte) 0xff};
+    assertThat(read(20, out -> out.string(Slice.of(listpack)))).isNotNull();
+    listpack[8]++;
+    refused(20, out -> out.string(Slice.of(listpack)));
+  }
+
+  @Test
   void aListsPlainNode_ofNoBytes_isRefused() {
     refused(
         18,
