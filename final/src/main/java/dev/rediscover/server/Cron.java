@@ -72,7 +72,7 @@ final class Cron {
     }
   }
 
-  private void tick() {
+  void tick() {
     if (isPaused) {
       return;
     }

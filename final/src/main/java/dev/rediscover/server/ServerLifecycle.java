@@ -44,7 +44,7 @@ final class ServerLifecycle {
   private final FaultLog faults;
   private final List<Subsystem> subsystems;
   private final ClientSubsystem clients;
-  private final Cron cron;
+  final Cron cron;
   private final DataSource data;
   private final AtomicReference<State> state = new AtomicReference<>(State.NEW);
   private final CompletableFuture<@Nullable IOException> loaded = new CompletableFuture<>();

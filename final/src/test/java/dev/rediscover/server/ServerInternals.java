@@ -23,6 +23,7 @@ import dev.rediscover.scripting.Functions;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.management.Shutdown;
 import dev.rediscover.server.process.Environment;
+import dev.rediscover.server.raft.RaftMode;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.storage.AppendOnlyFile;
 import dev.rediscover.storage.EngineLoop;
@@ -120,6 +121,10 @@ public final class ServerInternals {
     server.raft.ignore(members);
   }
 
+  public RaftMode raftMember() {
+    return server.raft.member();
+  }
+
   /// This member's Raft log, or null while it is closed.
   public AgreedLog raftLog() {
     return server.raft.member().log();
@@ -142,10 +147,9 @@ public final class ServerInternals {
     return server.shutdown;
   }
 
-  /// The clients' part of a cron tick. Call it on the engine thread.
-  public void runClientsCron() {
-    engine.beginBatch();
-    server.clients.cron(engine.systemMillis());
+  /// Runs a cron tick. Call it on the engine thread.
+  public void runCron() {
+    server.lifecycle.cron.tick();
   }
 
   /// Does what SIGTERM does.

@@ -2,8 +2,8 @@ package dev.rediscover.server.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.connection.Client;
 import dev.rediscover.lessons.Check;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.ArrayList;
@@ -24,11 +24,7 @@ final class ClosingTest {
   private static final String BIG_REPLY = "$" + BIG.length() + "\r\n" + BIG + "\r\n";
 
   private static void awaitUnread(RunningServer server) {
-    server.await("a part of a reply waits", () -> unread(server) > 1 << 20);
-  }
-
-  private static long unread(RunningServer server) {
-    return server.node().clients.all().stream().mapToLong(Client::unreadBytes).sum();
+    Poll.soon("a part of a reply waits", () -> server.unreadBytes() > 1 << 20);
   }
 
   private static long pending(RunningServer server) {
@@ -112,7 +108,7 @@ final class ClosingTest {
       assertThat(other.ask("CLIENT", "LIST").lines().filter(line -> line.startsWith("id=")))
           .hasSize(1);
       server.clock().advance(999);
-      server.runClientsCron();
+      server.runCron();
       assertThat(wire.flood(BIG)).as("what it still sends is read").isTrue();
       awaitLingering(server, 1);
       server.clock().advance(1);
@@ -163,10 +159,10 @@ final class ClosingTest {
       other.ask("RPUSH", "big", BIG);
       stuck.send("LINDEX big 0\r\nQUIT\r\n");
       awaitUnread(server);
-      server.runClientsCron();
+      server.runCron();
       assertThat(other.ask("CLIENT", "LIST")).containsPattern("flags=c .*cmd=quit");
       server.clock().advance(60_000);
-      server.runClientsCron();
+      server.runCron();
       awaitClients(server, 2);
       server.clock().advance(1);
       awaitClients(server, 1);
@@ -181,16 +177,16 @@ final class ClosingTest {
       other.ask("SET", "big", BIG);
       slow.send("GET big\r\nGET big\r\nQUIT\r\n");
       awaitUnread(server);
-      server.runClientsCron();
+      server.runCron();
       server.clock().advance(60_000);
-      long before = server.onEngine(() -> unread(server));
+      long before = server.unreadBytes();
       int read = 0;
-      while (server.onEngine(() -> unread(server)) == before) {
+      while (server.unreadBytes() == before) {
         read += slow.read(1 << 20).length();
       }
-      server.runClientsCron();
+      server.runCron();
       server.clock().advance(60_000);
-      server.runClientsCron();
+      server.runCron();
       awaitClients(server, 2);
       assertThat(slow.readToEnd())
           .hasSize(2 * BIG_REPLY.length() + OK.length() - read)
@@ -223,7 +219,7 @@ final class ClosingTest {
       stuck.send("LINDEX big 0\r\n" + half).halfClose();
       awaitUnread(server);
       server.await("half a command is forgotten", () -> pending(server) == 0);
-      server.runClientsCron();
+      server.runCron();
       awaitClients(server, 2);
       server.clock().advance(60_001);
       awaitClients(server, 1);
@@ -289,8 +285,8 @@ final class ClosingTest {
       writer.send("SET k 1\r\nGET k\r\nBLPOP list 0\r\nGET k\r\n");
       awaitHeld(server, 1);
       writer.halfClose();
-      boss.ask("PING"); // The event loop polls its sockets again, and sees the half-close.
-      server.runClientsCron();
+      server.awaitHalfClose();
+      server.runCron();
       assertThat(boss.ask("CLIENT", "UNPAUSE")).isEqualTo(OK);
       assertThat(writer.readToEnd()).isEqualTo(OK + "$1\r\n1\r\n");
       awaitClients(server, 1);

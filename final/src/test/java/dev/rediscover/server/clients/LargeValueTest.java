@@ -9,7 +9,6 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.transport.Transport;
 import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.channel.socket.DuplexChannel;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,11 +209,7 @@ final class LargeValueTest {
     other.ask("SET", "key", value);
     other.ask("CLIENT", "PAUSE", "100000", "WRITE");
     wire.send("GETDEL key\r\n").halfClose();
-    server.await(
-        "the half-close has arrived",
-        () ->
-            server.node().clients.all().stream()
-                .anyMatch(client -> ((DuplexChannel) client.channel()).isInputShutdown()));
+    server.awaitHalfClose();
     other.ask("CLIENT", "UNPAUSE");
     awaitUnsentReply();
     assertBulk(wire.reply(), value);

@@ -2,8 +2,8 @@ package dev.rediscover.server.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.connection.Client;
 import dev.rediscover.lessons.Check;
+import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
@@ -156,7 +156,7 @@ final class LimitsTest {
       assertThat(idle.readToEnd()).isEmpty();
       server.clock().advance(1_000);
       assertThat(paused.reply()).isEqualTo("+OK\r\n");
-      server.runClientsCron();
+      server.runCron();
       assertThat(paused.ask("PING")).isEqualTo("+PONG\r\n");
       assertThat(monitor.readLine()).endsWith("\"SET\" \"k\" \"v\"\r\n");
     }
@@ -188,24 +188,20 @@ final class LimitsTest {
       String big = "x".repeat(16 << 20);
       other.ask("SET", "big", big);
       slow.send("GET big\r\n");
-      server.await("a part of the reply waits", () -> unread(server) > 1 << 20);
-      server.runClientsCron();
+      Poll.soon("a part of the reply waits", () -> server.unreadBytes() > 1 << 20);
+      server.runCron();
       server.clock().advance(9_000);
       other.ask("PING");
-      long before = server.onEngine(() -> unread(server));
-      while (server.onEngine(() -> unread(server)) == before) {
+      long before = server.unreadBytes();
+      while (server.unreadBytes() == before) {
         slow.read(1 << 20);
       }
-      assertThat(server.onEngine(() -> unread(server))).as("a part is still unread").isPositive();
-      server.runClientsCron();
+      assertThat(server.unreadBytes()).as("a part is still unread").isPositive();
+      server.runCron();
       server.clock().advance(9_000);
-      server.runClientsCron();
+      server.runCron();
       assertThat(server.onEngine(() -> server.node().clients.size())).isEqualTo(2);
     }
-  }
-
-  private static long unread(RunningServer server) {
-    return server.node().clients.all().stream().mapToLong(Client::unreadBytes).sum();
   }
 
   @Test
@@ -364,7 +360,7 @@ final class LimitsTest {
           "replies wait",
           () -> server.node().clients.all().stream().anyMatch(c -> c.unreadBytes() > 1 << 20));
       server.clock().advance(9_000);
-      server.runClientsCron();
+      server.runCron();
       assertThat(server.onEngine(() -> server.node().clients.size())).isEqualTo(2);
       server.clock().advance(2_000);
       server.await("it is cut", () -> server.node().clients.size() == 1);

@@ -195,7 +195,7 @@ final class BlockingTest {
       assertThat(idle.readToEnd()).isEmpty();
       try (Wire other = server.connect()) {
         other.ask("RPUSH", "k", "v");
-        server.runClientsCron();
+        server.runCron();
       }
       assertThat(wire.reply()).isEqualTo("*2\r\n$1\r\nk\r\n$1\r\nv\r\n");
       assertThat(wire.ask("PING")).as("its time begins with the reply").isEqualTo("+PONG\r\n");

@@ -9,6 +9,7 @@ import dev.rediscover.command.Rows;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ModuleDirective;
 import dev.rediscover.config.RedisConfReader;
+import dev.rediscover.connection.Client;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.lessons.Poll;
@@ -21,6 +22,7 @@ import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.storage.DeferredSave;
 import dev.rediscover.storage.Disk;
+import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -174,19 +176,31 @@ public final class RunningServer
     return clock;
   }
 
-  /// Checks the clients' timeouts and limits now, as the next cron tick would.
-  public void runClientsCron() {
-    runOnEngine(node()::runClientsCron);
+  /// Runs a cron tick now, so that a test need not wait for the next one.
+  public void runCron() {
+    runOnEngine(node()::runCron);
   }
 
   /// Advances the clock for a test of idle clients. An I/O thread reports a sent reply late, and
   /// the cron notices it later still, which would count as activity at the new time.
   public void advanceIdleTime(long millis) {
-    await(
-        "all replies are sent",
-        () -> node().clients.all().stream().allMatch(client -> client.unreadBytes() == 0));
-    runClientsCron();
+    Poll.soon("all replies are sent", () -> unreadBytes() == 0);
+    runCron();
     clock.advance(millis);
+  }
+
+  /// The bytes of replies that all clients have yet to read.
+  public long unreadBytes() {
+    return onEngine(() -> node().clients.all().stream().mapToLong(Client::unreadBytes).sum());
+  }
+
+  /// Waits until the server has seen a client shut down its output.
+  public void awaitHalfClose() {
+    await(
+        "the half-close arrives",
+        () ->
+            node().clients.all().stream()
+                .anyMatch(client -> ((DuplexChannel) client.channel()).isInputShutdown()));
   }
 
   /// A new connection.
