@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -132,14 +133,26 @@ public final class AgreedLogs implements AutoCloseable {
               return machine;
             })
             .build();
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
     try {
       server.start();
     } catch (IOException | RuntimeException failed) {
       // Release the folder's lock and the threads, so that the caller can try again.
       server.close();
+      stopOrphanedEviction(self, earlier);
       throw failed;
     }
     return new AgreedLogs(server, settings, List.copyOf(customizers));
+  }
+
+  /// Ratis 3.3.0 does not close a log that failed to open. Its eviction thread would then keep the
+  /// log's cache and write buffer in memory.
+  private static void stopOrphanedEviction(Member self, Set<Thread> earlier) {
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !earlier.contains(thread))
+        .filter(thread -> thread.getName().startsWith(self.id() + "@"))
+        .filter(thread -> thread.getName().contains("-cacheEviction"))
+        .forEach(Thread::interrupt);
   }
 
   private static RaftProperties properties(Member self, Path folder, LogSettings settings) {

@@ -145,7 +145,7 @@ final class OpenLog {
           openTransport = transport;
           opened.accept(last);
         });
-      } catch (IOException | RuntimeException cannot) {
+      } catch (IOException | RuntimeException | OutOfMemoryError cannot) {
         close(started);
         if (locked != null) {
           locked.close();
@@ -158,7 +158,8 @@ final class OpenLog {
   /// Ratis wraps the useful message in several exceptions.
   private static String reason(Throwable failure) {
     Throwable cause = failure.getCause();
-    String own = failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
+    boolean needsType = failure instanceof FileSystemException || failure instanceof Error;
+    String own = needsType ? failure.toString() : failure.getMessage();
     if (cause == null) {
       return own == null ? failure.toString() : own;
     }

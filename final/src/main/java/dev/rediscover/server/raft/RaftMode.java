@@ -52,6 +52,9 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   /// The same after Ratis has stopped the node, which a removed member sees again and again.
   private static final long STOPPED_MILLIS = 5_000;
 
+  /// Client buffers are freed within seconds, but a longer shortage of memory needs a new process.
+  private static final int OUT_OF_MEMORY_ATTEMPTS = 3;
+
   private static final long DRAIN_MILLIS_MAX = 5_000;
 
   /// How long a leader that was told to stop keeps redirecting clients to its successor.
@@ -82,6 +85,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   /// Why the last attempt to reopen the log failed, so that each reason is logged once.
   private @Nullable String openFailure;
 
+  private int outOfMemoryFailures;
   private boolean isRestoring;
   private boolean isClosed;
 
@@ -154,7 +158,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     return Objects.requireNonNull(driver);
   }
 
-  private RaftSession session() {
+  RaftSession session() {
     return driver().session();
   }
 
@@ -220,6 +224,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     }
     if (openFailure != null) {
       openFailure = null;
+      outOfMemoryFailures = 0;
       LOG.info("The Raft log is open again");
     }
     try {
@@ -267,6 +272,10 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   }
 
   private void retryOpen(String why) {
+    if (why.contains("OutOfMemoryError") && ++outOfMemoryFailures == OUT_OF_MEMORY_ATTEMPTS) {
+      fatal("The Raft log cannot be opened: " + why + ". Restart with a larger -Xmx");
+      return;
+    }
     if (!why.equals(openFailure)) {
       openFailure = why;
       LOG.warn("The Raft log cannot be opened yet: {}", why);

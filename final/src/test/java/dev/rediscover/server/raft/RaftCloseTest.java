@@ -1,6 +1,7 @@
 package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Copy;
@@ -16,6 +17,7 @@ import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -92,6 +94,32 @@ class RaftCloseTest {
     RaftFolder.lock(folder.resolve("raft")).close();
   }
 
+  @Test
+  void failedOpening_leavesNoThreadThatRetainsTheLog(@TempDir Path folder) throws IOException {
+    Member self = new Member("127.0.0.1", RaftGroup.freePort());
+    var part = new AgreedLogs.Part(new Idle(), new Idle());
+    Path current;
+    try (AgreedLogs logs = AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> part)) {
+      current =
+          logs.join(0, List.of())
+              .division()
+              .getRaftStorage()
+              .getStorageDir()
+              .getCurrentDir()
+              .toPath();
+    }
+    Files.writeString(current.resolve("log_0-1"), "not a log segment");
+
+    assertThatThrownBy(() -> AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> part))
+        .hasMessageContaining("Failed to initRaftLog");
+    Poll.soon("the eviction thread ends", () -> !hasEvictionThread(self));
+  }
+
+  private static boolean hasEvictionThread(Member member) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(thread -> thread.getName().matches(".*_" + member.port() + "@.*cacheEviction.*"));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void close_whileTheCacheEvictionWantsTheLock_returns(boolean byRatis, @TempDir Path folder)
@@ -126,11 +154,7 @@ class RaftCloseTest {
       ((AwaitToRun) eviction.get(log)).signal();
       Poll.until(
           "the eviction waits for it too, or has stopped",
-          () ->
-              isWaitingIn(self, "checkAndEvictCache")
-                  || Thread.getAllStackTraces().keySet().stream()
-                      .map(Thread::getName)
-                      .noneMatch(name -> name.matches(".*_" + self.port() + "@.*cacheEviction.*")));
+          () -> isWaitingIn(self, "checkAndEvictCache") || !hasEvictionThread(self));
     }
     Poll.until("the log is closed", closed::isDone);
     assertThat(closed).isCompleted();
