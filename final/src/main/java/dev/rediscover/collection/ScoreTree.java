@@ -1,5 +1,6 @@
 package dev.rediscover.collection;
 
+import dev.rediscover.bytes.ReusedSlices;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import java.util.Arrays;
@@ -85,10 +86,9 @@ final class ScoreTree {
 
   /// Puts a member in order.
   void insert(int member, double score) {
-    Edge place = placeOf(member, score);
-    search(place);
+    search(placeOf(member, score));
     if (depth > 0 && TreeBalance.spill(path[depth - 1], slots[depth - 1])) {
-      search(place);
+      search(placeOf(member, score));
     }
     size++;
     TreeNode added = TreeBalance.insert(path[depth], slots[depth], score, member);
@@ -123,13 +123,13 @@ final class ScoreTree {
     find(member, from);
     TreeNode leaf = path[depth];
     int at = slots[depth];
-    edge.moveTo(to, placed);
-    if (!leaf.holds(edge)) {
+    if (!leaf.holds(placeOf(member, to))) {
       delete(at, 1);
       insert(member, to);
       return;
     }
     leaf.move(at, to, edge);
+    releaseKeys();
     firstEntriesChanged();
   }
 
@@ -218,12 +218,20 @@ final class ScoreTree {
   /// Looks for an edge: the path leads behind the last entry before it.
   private void search(Edge border) {
     slots[depth] = leafOf(border).search(border);
+    releaseKeys();
   }
 
   /// Looks for a member: the path leads to its entry.
   private void find(int member, double score) {
     // In the leaf its handle is found without a look at any score or bytes.
     slots[depth] = leafOf(placeOf(member, score)).find(member);
+    releaseKeys();
+  }
+
+  /// The reused slices would keep a member's bytes on the heap after its removal.
+  private void releaseKeys() {
+    ReusedSlices.clear(placed);
+    common.releaseKey();
   }
 
   /// Lets the path lead to the leaf that has the last entry before an edge.

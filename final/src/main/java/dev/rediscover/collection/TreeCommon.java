@@ -1,5 +1,6 @@
 package dev.rediscover.collection;
 
+import dev.rediscover.bytes.ReusedSlices;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 
@@ -22,6 +23,11 @@ final class TreeCommon {
   /// The bytes of a member. Valid until the next call.
   Slice key(int member) {
     return table.key(member, compared);
+  }
+
+  /// Invalidates the result of [#key(int)].
+  void releaseKey() {
+    ReusedSlices.clear(compared);
   }
 
   /// The most entries in a node.

@@ -12,6 +12,7 @@ import dev.rediscover.command.Dispatcher;
 import dev.rediscover.command.Effects;
 import dev.rediscover.command.Gate;
 import dev.rediscover.command.Outcome;
+import dev.rediscover.command.ReusedCalls;
 import dev.rediscover.command.Session;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.command.traits.CommandTraits;
@@ -241,7 +242,7 @@ public final class Engine {
     }
     // A command ends where the next one begins: one look at the clock for each, not two.
     long nowNanos = System.nanoTime();
-    observer.ended(call, outcome, nowNanos - lastNanos);
+    finish(observer, call, outcome, nowNanos - lastNanos);
     lastNanos = nowNanos;
     return outcome;
   }
@@ -310,7 +311,7 @@ public final class Engine {
     isWriting = isApplying;
     try {
       Outcome outcome = dispatcher.execute(words, session, reply, withAdmission(gates));
-      observer.ended(lastCall(outcome), outcome, System.nanoTime() - startNanos);
+      finish(observer, lastCall(outcome), outcome, System.nanoTime() - startNanos);
       return outcome;
     } catch (RuntimeException | Error fault) {
       // A script could catch the error and go on.
@@ -372,7 +373,7 @@ public final class Engine {
       if (tracking.isOn()) {
         tracking.ended(call);
       }
-      ended.ended(call, outcome, System.nanoTime() - startNanos);
+      finish(ended, call, outcome, System.nanoTime() - startNanos);
     } catch (RuntimeException | Error fault) {
       isWriting |= table().resolve(command).command().isWrite();
       stopIfChanging(fault, removed);
@@ -394,7 +395,7 @@ public final class Engine {
       if (outcome == Outcome.REJECTED) {
         transactions.refused(call, reply, start);
       }
-      observer.ended(call, outcome, System.nanoTime() - beganNanos);
+      finish(observer, call, outcome, System.nanoTime() - beganNanos);
     } finally {
       isAside = false;
     }
@@ -410,6 +411,11 @@ public final class Engine {
       tracking.ran(call, outcome);
     }
     return call;
+  }
+
+  private static void finish(CallObserver observer, Call call, Outcome outcome, long nanos) {
+    observer.ended(call, outcome, nanos);
+    ReusedCalls.clear(call);
   }
 
   /// A client is gone, or begins anew: it is in no transaction, watches nothing.
@@ -534,7 +540,7 @@ public final class Engine {
     long beganNanos = System.nanoTime();
     try {
       Outcome outcome = dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
-      observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
+      finish(observer, lastCall(outcome), outcome, System.nanoTime() - beganNanos);
       return outcome;
     } catch (RuntimeException | Error fault) {
       failStop.stop(fault);
@@ -545,7 +551,9 @@ public final class Engine {
   /// Runs a command of this node's own log while that is loaded: as [#apply(Words, Session, RespWriter)],
   /// but nobody hears of it, and it does not count.
   public Outcome repeat(Words words, Session session, RespWriter reply) {
-    return dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
+    Outcome outcome = dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
+    ReusedCalls.clear(dispatcher.call());
+    return outcome;
   }
 
   /// The `rename-command` directives. Callers of the `execute` methods translate names first.

@@ -1,5 +1,6 @@
 package dev.rediscover.engine;
 
+import dev.rediscover.bytes.ReusedSlices;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.eviction.Evictions;
 import dev.rediscover.sharding.SlotSet;
@@ -78,9 +79,15 @@ public final class SlotIndex implements KeyIndex {
     }
   }
 
+  private int slotOf(int handle) {
+    int slot = SlotHash.of(keyspace.key(handle, key));
+    ReusedSlices.clear(key);
+    return slot;
+  }
+
   @Override
   public void added(int handle) {
-    int slot = SlotHash.of(keyspace.key(handle, key));
+    int slot = slotOf(handle);
     int second = first[slot];
     links.set(handle, NEXT, second);
     if (second != Keyspace.NONE) {
@@ -92,7 +99,7 @@ public final class SlotIndex implements KeyIndex {
 
   @Override
   public void removed(int handle) {
-    int slot = SlotHash.of(keyspace.key(handle, key));
+    int slot = slotOf(handle);
     int next = links.get(handle, NEXT);
     int before = links.get(handle, BEFORE);
     if (next != Keyspace.NONE) {
@@ -114,7 +121,7 @@ public final class SlotIndex implements KeyIndex {
       links.set(next, BEFORE, to);
     }
     if (before == Keyspace.NONE) {
-      first[SlotHash.of(keyspace.key(to, key))] = to;
+      first[slotOf(to)] = to;
     } else {
       links.set(before, NEXT, to);
     }
@@ -138,7 +145,7 @@ public final class SlotIndex implements KeyIndex {
 
   @Override
   public boolean hides(int handle) {
-    return !hidden.isEmpty() && hidden.has(SlotHash.of(keyspace.key(handle, key)));
+    return !hidden.isEmpty() && hidden.has(slotOf(handle));
   }
 
   @Override

@@ -64,8 +64,15 @@ public final class ScriptCalls {
   ///
   /// @return a buffer that starts with its reply, valid until the next call
   byte[] call(ScriptRun whose, Words typed) {
-    Words words = engine.renames().fromClient(typed);
     run = whose;
+    try {
+      return execute(whose, engine.renames().fromClient(typed));
+    } finally {
+      run = null;
+    }
+  }
+
+  private byte[] execute(ScriptRun whose, Words words) {
     ScriptSession session = whose.session();
     session.cutWhen(isReplyLost);
     RespWriter writer = reply.begin(session.protocol());

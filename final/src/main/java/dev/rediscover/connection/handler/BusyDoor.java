@@ -28,7 +28,6 @@ public final class BusyDoor {
   private final Engine engine;
   private final Outbox outbox;
   private final RespWriter reply = new RespWriter();
-  private final Words words = new Words();
   private List<Runnable> later = new ArrayList<>();
 
   public BusyDoor(ScriptRunner runner, Engine engine, Outbox outbox) {
@@ -93,6 +92,7 @@ public final class BusyDoor {
     RespReader reader = client.input().reader();
     reader.feed(bytes, 0, bytes.length);
     reply.protocol(client.protocol());
+    Words words = new Words();
     try {
       while (client.state().isRunning() && reader.next(words)) {
         if (HttpRequest.isPartOfOne(words)) {

@@ -58,5 +58,6 @@ public final class NamedKeys {
         queued.command().keys().forEach(words, visitor);
       }
     }
+    words = null;
   }
 }

@@ -21,7 +21,6 @@ final class LeavingWrites implements WriteLog {
   private final CommandTable table;
   private final List<ExportJob> leaving;
   private final RespReader reader = new RespReader(ReplayLimits.RESP);
-  private final Words words = new Words();
   private int slot;
 
   /// @param leaving all that leave, also later
@@ -51,6 +50,7 @@ final class LeavingWrites implements WriteLog {
   }
 
   private void tell(Slice resp) {
+    Words words = new Words();
     while (reader.next(words)) {
       Command command = table.resolve(words).command();
       if (CommandTraits.has(command, Trait.STARTS_TRANSACTION)) {

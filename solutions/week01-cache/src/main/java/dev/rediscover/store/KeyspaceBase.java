@@ -1,6 +1,7 @@
 package dev.rediscover.store;
 
 import dev.rediscover.bytes.Numbers;
+import dev.rediscover.bytes.ReusedSlices;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.KeyspaceListener.Removal;
 import org.jspecify.annotations.NullMarked;
@@ -119,6 +120,7 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
     expiry.clear(handle);
     dropObject(handle);
     dict.remove(handle);
+    ReusedSlices.clear(removedKey);
   }
 
   /// SETRANGE. Overwrites the string from `offset`, pads a gap with zero bytes and
