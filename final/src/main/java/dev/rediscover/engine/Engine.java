@@ -229,6 +229,7 @@ public final class Engine {
     } catch (RuntimeException | Error fault) {
       stopIfChanging(fault, removed);
       abortTransaction(dispatcher.call(), reply, start);
+      releaseFailed(words);
       throw fault;
     } finally {
       endEffects();
@@ -316,6 +317,7 @@ public final class Engine {
     } catch (RuntimeException | Error fault) {
       // A script could catch the error and go on.
       stopIfChanging(fault, removed);
+      releaseFailed(words);
       throw fault;
     } finally {
       isWriting |= wasWriting;
@@ -377,6 +379,7 @@ public final class Engine {
     } catch (RuntimeException | Error fault) {
       isWriting |= table().resolve(command).command().isWrite();
       stopIfChanging(fault, removed);
+      releaseFailed(command);
       throw fault;
     } finally {
       endEffects();
@@ -396,6 +399,9 @@ public final class Engine {
         transactions.refused(call, reply, start);
       }
       finish(observer, call, outcome, System.nanoTime() - beganNanos);
+    } catch (RuntimeException | Error fault) {
+      releaseFailed(words);
+      throw fault;
     } finally {
       isAside = false;
     }
@@ -416,6 +422,14 @@ public final class Engine {
   private static void finish(CallObserver observer, Call call, Outcome outcome, long nanos) {
     observer.ended(call, outcome, nanos);
     ReusedCalls.clear(call);
+  }
+
+  /// Clears the call of a command that threw an exception. If the command never started, the last
+  /// call may be that of the enclosing script or EXEC, which is still in use.
+  private void releaseFailed(Words words) {
+    if (dispatcher.call().words() == words) {
+      ReusedCalls.clear(dispatcher.call());
+    }
   }
 
   /// A client is gone, or begins anew: it is in no transaction, watches nothing.

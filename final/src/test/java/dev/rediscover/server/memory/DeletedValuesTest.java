@@ -74,6 +74,24 @@ final class DeletedValuesTest {
     }
   }
 
+  /// No command follows the failure, because it would overwrite the reused call.
+  @ParameterizedTest
+  @ValueSource(strings = {"FAIL BIG", "EVAL redis.call('FAIL',ARGV[1]) 0 BIG"})
+  void commandThatThrows_retainsNothing(String command) {
+    try (var server = RunningServer.started("dir", folder.toString());
+        Wire wire = server.connect()) {
+      server.addCommand(
+          "FAIL",
+          (_, _) -> {
+            throw new IllegalStateException("injected");
+          });
+
+      assertThat(wire.ask(command.replace("BIG", BIG).split(" ", -1))).startsWith("-ERR");
+
+      assertThat(largeArrays(server)).as(command).isEmpty();
+    }
+  }
+
   @Test
   void clusterNode_retainsNothing() {
     String port = Integer.toString(FreePorts.next());
