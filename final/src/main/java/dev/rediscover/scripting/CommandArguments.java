@@ -1,6 +1,7 @@
 package dev.rediscover.scripting;
 
 import dev.rediscover.bytes.Numbers;
+import dev.rediscover.bytes.ReusedSlices;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.Words;
@@ -57,7 +58,7 @@ final class CommandArguments {
       // A reused slice must not keep a large argument alive.
       for (Slice word : words) {
         if (word.length() > BUFFER_BYTES) {
-          word.set(buffer, 0, 0);
+          ReusedSlices.clear(word);
         }
       }
     }

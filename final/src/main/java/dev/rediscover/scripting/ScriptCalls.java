@@ -66,14 +66,14 @@ public final class ScriptCalls {
   byte[] call(ScriptRun whose, Words typed) {
     run = whose;
     try {
-      return execute(whose, engine.renames().fromClient(typed));
+      return execute(engine.renames().fromClient(typed));
     } finally {
       run = null;
     }
   }
 
-  private byte[] execute(ScriptRun whose, Words words) {
-    ScriptSession session = whose.session();
+  private byte[] execute(Words words) {
+    ScriptSession session = run.session();
     session.cutWhen(isReplyLost);
     RespWriter writer = reply.begin(session.protocol());
     Outcome outcome = engine.executeInside(words, session, writer, gates);
@@ -84,7 +84,7 @@ public final class ScriptCalls {
         writer.error(reason);
       }
     }
-    if (reply.isLost() && rules.isObeyed(whose.caller())) {
+    if (reply.isLost() && rules.isObeyed(run.caller())) {
       // The script must take the same path as on the node that ran it first.
       OutOfMemoryError full = new OutOfMemoryError(RequestAdmission.REPLY_LOST);
       engine.failStop().stop(full);

@@ -1,5 +1,6 @@
 package dev.rediscover.transaction;
 
+import dev.rediscover.bytes.ReusedSlices;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
 
@@ -101,6 +102,6 @@ public final class TransactionLog implements WriteLog {
     if (buffer.length > KEPT_BYTES_MAX) {
       buffer = new byte[BUFFER_BYTES];
     }
-    first.set(buffer, 0, 0);
+    ReusedSlices.clear(first);
   }
 }

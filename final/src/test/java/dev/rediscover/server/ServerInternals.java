@@ -127,20 +127,20 @@ public final class ServerInternals {
 
   /// This member's Raft log, or null while it is closed.
   public AgreedLog raftLog() {
-    return server.raft.member().log();
+    return raftMember().log();
   }
 
   /// Whether Ratis considers this member the leader, which the engine learns only later.
   public boolean isRaftLeader() {
     try {
-      return server.raft.member().log().division().getInfo().isLeader();
+      return raftMember().log().division().getInfo().isLeader();
     } catch (IOException closed) {
       return false;
     }
   }
 
   public boolean isWithinStaleBound() {
-    return server.raft.member().isWithinStaleBound();
+    return raftMember().isWithinStaleBound();
   }
 
   Shutdown shutdown() {
