@@ -50,6 +50,16 @@ export async function open({cluster, ...options}, test) {
   }
 }
 
+/**
+ * Clicks a button and waits for the response. A click alone can return before the cluster receives the request.
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ */
+export const act = (page, name) => Promise.all([
+  page.waitForResponse(response => response.request().method() === 'POST'),
+  page.getByRole('button', {name, exact: true}).click(),
+]);
+
 /** Waits until an element has a text. */
 export const sees = (page, selector, text) => page.locator(selector).filter({hasText: text}).first().waitFor();
 

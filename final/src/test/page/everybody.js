@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {open, sees, watch} from './browser.js';
+import {act, open, sees, watch} from './browser.js';
 
 const SIZES = {phone: {width: 360, height: 740}, tablet: {width: 800, height: 1100}, desk: {width: 1440, height: 900}};
 
@@ -80,7 +80,7 @@ test('a screen reader finds its way', () => open({}, async page => {
 
 test('prefers-reduced-motion disables animations', () => open({reducedMotion: 'reduce'}, async (page, port) => {
   const line = await watch(page, '#ring .flights line');
-  await page.getByRole('button', {name: 'Add node'}).click();
+  await act(page, 'Add node');
   port.tick();
   await line();
   assert.equal(await page.evaluate(() => document.getAnimations().filter(each => each.playState === 'running').length), 0);

@@ -2,9 +2,8 @@
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {open, sees, watch} from './browser.js';
+import {act, open, sees, watch} from './browser.js';
 
-const button = (page, name) => page.getByRole('button', {name, exact: true});
 const row = (page, name) => page.locator('.shard .node').filter({has: page.getByText(name, {exact: true})});
 
 test('a healthy cluster is seen at a glance', () => open({}, async page => {
@@ -42,7 +41,7 @@ test('a slot is moved to another node, and its key goes along', () => open({}, a
   const owner = await page.locator('#found .node b').innerText();
   const target = owner === '7002' ? '7001' : '7002';
   await page.getByLabel('Move this slot to').selectOption(target);
-  await button(page, 'Move').click();
+  await act(page, 'Move');
   await sees(page, '#found .node b', `${owner}, migrating to ${target}`);
   assert.equal(await page.locator('#ring .moving circle').count(), 1);
   port.tick();
@@ -64,7 +63,7 @@ test('a standalone node stores all keys', () => open({cluster: {primaries: 1, re
 }));
 
 test('a primary that is stopped is replaced, and comes back as a replica', () => open({}, async (page, port) => {
-  await button(page, 'Stop 7001').click();
+  await act(page, 'Stop 7001');
   await sees(page, 'h1', '7001 is stopped');
   await sees(page, '#detail', '7004 will take over');
   port.tick(3);
@@ -72,36 +71,33 @@ test('a primary that is stopped is replaced, and comes back as a replica', () =>
   await sees(page, '#log', '127.0.0.1:7004 was promoted to primary');
   assert.match(await row(page, '7004').innerText(), /primary/);
 
-  await button(page, 'Start 7001').click();
+  await act(page, 'Start 7001');
   port.tick();
   await sees(page, 'h1', 'Healthy');
   assert.match(await row(page, '7001').innerText(), /replica/);
 }));
 
 test('a failover waits for a majority, and a replaced primary gets no slots', () => open({}, async (page, port) => {
-  await button(page, 'Stop 7000').click();
-  await button(page, 'Stop 7001').click();
-  await button(page, 'Start 7001').waitFor();
+  await act(page, 'Stop 7000');
+  await act(page, 'Stop 7001');
   await sees(page, '#detail', 'A failover needs a majority of the primaries, but 1 of 3 can vote.');
   port.tick(3);
   await sees(page, 'h1', 'The cluster is down');
   await sees(page, '#detail', 'A failover needs a majority');
-  await button(page, 'Start 7001').click();
-  await button(page, 'Stop 7001').waitFor();
+  await act(page, 'Start 7001');
   port.tick();
   await sees(page, '#log', '127.0.0.1:7003 was promoted to primary');
-  await button(page, 'Add node').click();
-  await row(page, '7006').waitFor();
+  await act(page, 'Add node');
   port.tick(20);
   await row(page, '7006').filter({hasText: /\d\sslots/}).waitFor();
   assert.equal(port.cluster.view().state, 'ok');
 }));
 
 test('the page says why a restarted replica does not take over', () => open({}, async (page, port) => {
-  await button(page, 'Stop 7003').click();
-  await button(page, 'Stop 7000').click();
+  await act(page, 'Stop 7003');
+  await act(page, 'Stop 7000');
   await sees(page, '#detail', 'No replica is available to take over 5,461 slots.');
-  await button(page, 'Start 7003').click();
+  await act(page, 'Start 7003');
   await sees(page, '#log', 'cannot be promoted until it has synchronized with 7000');
   port.tick(3);
   await sees(page, '#detail', '7000 is unreachable. 7003 can take over only if it was recently in sync.');
@@ -109,17 +105,17 @@ test('the page says why a restarted replica does not take over', () => open({}, 
 }));
 
 test('a node is partitioned and healed', () => open({}, async (page, port) => {
-  await button(page, 'Partition 7005').click();
+  await act(page, 'Partition 7005');
   await sees(page, 'h1', '7005 is partitioned');
   await sees(page, '#detail', '7002 has no replica.');
-  await button(page, 'Heal 7005').click();
+  await act(page, 'Heal 7005');
   port.tick();
   await sees(page, 'h1', 'Healthy');
 }));
 
 test('a node is added and removed, and the slots are seen moving', () => open({}, async (page, port) => {
   const flight = await watch(page, '#ring .flights circle');
-  await button(page, 'Add node').click();
+  await act(page, 'Add node');
   port.tick();
   await sees(page, 'h1', 'Slots are migrating');
   await sees(page, '#detail', 'From 7002 to 7006.');
@@ -128,17 +124,17 @@ test('a node is added and removed, and the slots are seen moving', () => open({}
   await sees(page, 'h1', 'Healthy');
   assert.equal(await page.locator('#ring .slots path').count(), 4);
 
-  await button(page, 'Add replica to 7006').click();
+  await act(page, 'Add replica to 7006');
   await sees(page, '#detail', '4 primaries share the 16,384 slots, and each has a replica.');
 
-  await button(page, 'Remove 7006').click();
+  await act(page, 'Remove 7006');
   port.tick(20);
   await row(page, '7006').waitFor({state: 'detached'});
   await page.locator('#ring .flights circle').first().waitFor({state: 'detached'});
 }));
 
 test('a refused action shows its error', () => open({cluster: {primaries: 1, replicas: 0}, expected: /400/}, async page => {
-  await button(page, 'Remove 7000').click();
+  await act(page, 'Remove 7000');
   await sees(page, '[role=alert]', 'The last primary has to stay.');
 }));
 
