@@ -219,6 +219,14 @@ public final class Engine {
 
   /// Runs a command and writes its reply.
   public Outcome execute(Words words, Session session, RespWriter reply) {
+    try {
+      return executeAndReport(words, session, reply);
+    } finally {
+      release(words);
+    }
+  }
+
+  private Outcome executeAndReport(Words words, Session session, RespWriter reply) {
     long start = reply.mark();
     isWriting = false;
     long removed = keyspaces.removals().total();
@@ -229,7 +237,6 @@ public final class Engine {
     } catch (RuntimeException | Error fault) {
       stopIfChanging(fault, removed);
       abortTransaction(dispatcher.call(), reply, start);
-      releaseFailed(words);
       throw fault;
     } finally {
       endEffects();
@@ -243,7 +250,7 @@ public final class Engine {
     }
     // A command ends where the next one begins: one look at the clock for each, not two.
     long nowNanos = System.nanoTime();
-    finish(observer, call, outcome, nowNanos - lastNanos);
+    observer.ended(call, outcome, nowNanos - lastNanos);
     lastNanos = nowNanos;
     return outcome;
   }
@@ -312,14 +319,14 @@ public final class Engine {
     isWriting = isApplying;
     try {
       Outcome outcome = dispatcher.execute(words, session, reply, withAdmission(gates));
-      finish(observer, lastCall(outcome), outcome, System.nanoTime() - startNanos);
+      observer.ended(lastCall(outcome), outcome, System.nanoTime() - startNanos);
       return outcome;
     } catch (RuntimeException | Error fault) {
       // A script could catch the error and go on.
       stopIfChanging(fault, removed);
-      releaseFailed(words);
       throw fault;
     } finally {
+      release(words);
       isWriting |= wasWriting;
     }
   }
@@ -375,13 +382,13 @@ public final class Engine {
       if (tracking.isOn()) {
         tracking.ended(call);
       }
-      finish(ended, call, outcome, System.nanoTime() - startNanos);
+      ended.ended(call, outcome, System.nanoTime() - startNanos);
     } catch (RuntimeException | Error fault) {
       isWriting |= table().resolve(command).command().isWrite();
       stopIfChanging(fault, removed);
-      releaseFailed(command);
       throw fault;
     } finally {
+      release(command);
       endEffects();
     }
   }
@@ -398,11 +405,9 @@ public final class Engine {
       if (outcome == Outcome.REJECTED) {
         transactions.refused(call, reply, start);
       }
-      finish(observer, call, outcome, System.nanoTime() - beganNanos);
-    } catch (RuntimeException | Error fault) {
-      releaseFailed(words);
-      throw fault;
+      observer.ended(call, outcome, System.nanoTime() - beganNanos);
     } finally {
+      release(words);
       isAside = false;
     }
   }
@@ -419,14 +424,9 @@ public final class Engine {
     return call;
   }
 
-  private static void finish(CallObserver observer, Call call, Outcome outcome, long nanos) {
-    observer.ended(call, outcome, nanos);
-    ReusedCalls.clear(call);
-  }
-
-  /// Clears the call of a command that threw an exception. If the command never started, the last
+  /// Clears the call of a command that has ended. If the command failed before it started, the last
   /// call may be that of the enclosing script or EXEC, which is still in use.
-  private void releaseFailed(Words words) {
+  private void release(Words words) {
     if (dispatcher.call().words() == words) {
       ReusedCalls.clear(dispatcher.call());
     }
@@ -552,22 +552,29 @@ public final class Engine {
   public Outcome apply(Words words, Session session, RespWriter reply) {
     notifications.begin();
     long beganNanos = System.nanoTime();
+    Words command = words;
     try {
-      Outcome outcome = dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
-      finish(observer, lastCall(outcome), outcome, System.nanoTime() - beganNanos);
+      command = renames.fromLog(words);
+      Outcome outcome = dispatcher.execute(command, session, reply, replayGates);
+      observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
       return outcome;
     } catch (RuntimeException | Error fault) {
       failStop.stop(fault);
       throw fault;
+    } finally {
+      release(command);
     }
   }
 
   /// Runs a command of this node's own log while that is loaded: as [#apply(Words, Session, RespWriter)],
   /// but nobody hears of it, and it does not count.
   public Outcome repeat(Words words, Session session, RespWriter reply) {
-    Outcome outcome = dispatcher.execute(renames.fromLog(words), session, reply, replayGates);
-    ReusedCalls.clear(dispatcher.call());
-    return outcome;
+    Words command = renames.fromLog(words);
+    try {
+      return dispatcher.execute(command, session, reply, replayGates);
+    } finally {
+      release(command);
+    }
   }
 
   /// The `rename-command` directives. Callers of the `execute` methods translate names first.

@@ -28,10 +28,13 @@ final class DeletedValuesTest {
     assumeTrue(System.getProperty("rediscover.layers.mine", "").isBlank());
   }
 
+  private static String ask(Wire wire, String command) {
+    return wire.ask(command.replace("BIG", BIG).split(" ", -1));
+  }
+
   private static void run(Wire wire, String commands) {
     for (String command : commands.split("; ", -1)) {
-      String reply = wire.ask(command.replace("BIG", BIG).split(" ", -1));
-      assertThat(reply).as(command).doesNotStartWith("-");
+      assertThat(ask(wire, command)).as(command).doesNotStartWith("-");
     }
   }
 
@@ -86,7 +89,7 @@ final class DeletedValuesTest {
             throw new IllegalStateException("injected");
           });
 
-      assertThat(wire.ask(command.replace("BIG", BIG).split(" ", -1))).startsWith("-ERR");
+      assertThat(ask(wire, command)).startsWith("-ERR");
 
       assertThat(largeArrays(server)).as(command).isEmpty();
     }
