@@ -233,14 +233,14 @@ class CiRunTest {
         """
 
         <testcase name="fails" classname="A" time="1">
-          <failure message="&lt;1&gt; &amp; &quot;2&quot;LINES&#10;  got  3" type="Error"/>
+          <failure message="&lt;1&gt; &amp; &quot;2&quot;LINES&#10;  got  3&#10;✖ b" type="Error"/>
         <testcase name="throws" classname="A" time="1">
           <error type="NoMessage"/>
         """
             .replace("LINES", "&#10;line".repeat(30)));
     String command = "FAIL_ON=verify DURING='report A 1 \"$(cat cases.xml)\"' .ci/run test";
     assertThat(checkout.run(command).output())
-        .contains("A#fails\n  <1> & \"2\"\n" + "  line\n".repeat(9) + "    got  3\n")
+        .contains("A#fails\n  <1> & \"2\"\n" + "  line\n".repeat(9) + "    got  3\n  ✖ b\n")
         .contains("A#throws\n  NoMessage\n");
   }
 
