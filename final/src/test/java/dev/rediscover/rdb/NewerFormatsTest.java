@@ -113,12 +113,15 @@ final class NewerFormatsTest {
     Poll.until("the replica catches up", () -> ask(primary, "WAIT 1 100").contains("1"));
   }
 
+  /// Closing a peer kills it. With `everysec`, it would lose writes that a slow fsync has delayed.
   private String[] peerOptions(String preamble) {
     return new String[] {
       "--dir",
       folder.toString(),
       "--appendonly",
       "yes",
+      "--appendfsync",
+      "no",
       "--aof-use-rdb-preamble",
       preamble,
       "--repl-diskless-sync-delay",
