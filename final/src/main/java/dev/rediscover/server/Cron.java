@@ -25,7 +25,7 @@ final class Cron {
   private final Pause pause;
   private final BlockedClients blocked;
   private final NetworkStats traffic;
-  private final IdleCollector collector;
+  private IdleCollector collector;
   private @Nullable List<Subsystem> subsystems;
   private boolean isPaused;
 
@@ -54,6 +54,11 @@ final class Cron {
   /// Implements DEBUG PAUSE-CRON.
   void setPaused(boolean paused) {
     isPaused = paused;
+  }
+
+  /// For a server that shares its JVM with tests. Call this before [#start].
+  void disableIdleCollection() {
+    collector = IdleCollector.none();
   }
 
   private void run() {

@@ -1,5 +1,6 @@
 package dev.rediscover.server;
 
+import static dev.rediscover.server.testing.RaftGroup.STABLE_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
@@ -121,7 +122,7 @@ class ReleasedDataTest {
     List<String> expected = unpack("raft-" + members);
     String all = release().members(members);
     for (int i = 0; i < members; i++) {
-      startAtRecordedAddress(i, "raft-members", all, "raft-election-timeout", "5000");
+      startAtRecordedAddress(i, "raft-members", all, "raft-election-timeout", STABLE_TIMEOUT);
     }
     for (int i = 0; i < members; i++) {
       Wire wire = Wire.to(release().address(i));

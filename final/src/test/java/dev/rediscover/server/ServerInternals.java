@@ -99,8 +99,12 @@ public final class ServerInternals {
   }
 
   /// Starts a server with the test's clock and disk.
+  ///
+  /// It runs no idle collections, because it would mistake the rest of the JVM's heap for garbage.
+  /// Each one stops all servers of the test, on a busy machine for longer than an election timeout.
   public static Server start(Config config, Environment environment) throws IOException {
-    return Server.start(config, environment);
+    return Server.start(
+        config, environment, server -> server.lifecycle.cron.disableIdleCollection());
   }
 
   public EventLoop eventLoop() {

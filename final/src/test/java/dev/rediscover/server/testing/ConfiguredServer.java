@@ -3,7 +3,9 @@ package dev.rediscover.server.testing;
 import dev.rediscover.config.Config;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.Server;
+import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.process.CommandLineFlags;
+import dev.rediscover.server.process.Environment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -26,7 +28,7 @@ public record ConfiguredServer(Server server, Wire client) implements AutoClosea
   }
 
   public static ConfiguredServer start(Path folder, String... arguments) throws IOException {
-    Server server = Server.start(parse(folder, arguments));
+    Server server = ServerInternals.start(parse(folder, arguments), Environment.REAL);
     return new ConfiguredServer(server, Wire.to(server.port()));
   }
 
