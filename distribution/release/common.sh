@@ -2,7 +2,9 @@
 # Sourced by the release scripts, which docs/releasing.md describes. Sets root, version and scratch.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
-version=$(sed -n '/<version>/{s/.*<version>\(.*\)<.*/\1/p;q;}' "$root/pom.xml")
+# Prints the version of the POM on standard input.
+pom_version() { awk -F '[<>]' '/<version>/ && !seen++ { print $3 }'; }
+version=$(pom_version <"$root/pom.xml")
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 

@@ -1,6 +1,7 @@
 package dev.rediscover.server;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.playground.PlaygroundPage;
 import dev.rediscover.server.testing.FreePorts;
@@ -21,49 +22,59 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Lists the commands, settings and HTTP routes of this build, and those of the releases. A
-/// release's file holds the names that it added, each after its kind.
+/// release's file holds the names that it added, each after its kind. A release that added none has
+/// no file.
 final class ServerNames {
-  private static final List<String> RELEASES =
-      List.of("/names-v1.txt", "/names-v1.1.0.txt", "/names-v1.3.0.txt");
   private static final List<String> PAGES_WITH_ROUTES =
       List.of("docs/monitoring.md", "final/src/main/resources/page/README.md");
   private static final Pattern PATH = Pattern.compile("`(/[\\w/]*)`");
 
   private ServerNames() {}
 
-  /// Prints the file for a new release. It runs in the root of the checkout.
+  /// Records this version for `distribution/release/begin-cycle`, in the root of the checkout.
   ///
-  /// @param args an empty directory for a Raft node
+  /// @param args a temporary directory for a Raft node
   public static void main(String[] args) throws IOException {
     List<String> paths = new ArrayList<>();
     for (String page : PAGES_WITH_ROUTES) {
       PATH.matcher(Files.readString(Path.of(page))).results().forEach(at -> paths.add(at.group(1)));
     }
     List<String> commands = commands();
-    printNew("setting", settings());
-    printNew("command", commands);
+    List<String> lines = new ArrayList<>();
+    addNew(lines, "setting", settings());
+    addNew(lines, "command", commands);
     List<String> ofRaft = new ArrayList<>(raftCommands(Path.of(args[0])));
-    printNew("raft-omits", commands.stream().filter(name -> !ofRaft.contains(name)).toList());
+    addNew(lines, "raft-omits", commands.stream().filter(name -> !ofRaft.contains(name)).toList());
     ofRaft.removeAll(commands);
-    printNew("raft-command", ofRaft);
-    printNew("GET", getRoutes(paths));
-    printNew("POST", postRoutes(paths));
+    addNew(lines, "raft-command", ofRaft);
+    addNew(lines, "GET", getRoutes(paths));
+    addNew(lines, "POST", postRoutes(paths));
+    String version = CheckHistory.COURSE.current();
+    if (!lines.isEmpty()) {
+      Files.write(Path.of("final/src/test/resources" + resource(version)), lines);
+    }
+    System.out.println("Recorded " + version + ": commands, settings and routes");
   }
 
-  private static void printNew(String kind, Collection<String> names) throws IOException {
+  private static void addNew(List<String> lines, String kind, Collection<String> names)
+      throws IOException {
     List<String> released = released(kind);
     names.stream()
         .filter(name -> !released.contains(name))
         .distinct()
         .sorted()
-        .forEach(name -> System.out.println(kind + " " + name));
+        .forEach(name -> lines.add(kind + " " + name));
+  }
+
+  private static String resource(String version) {
+    return "/names-v" + version + ".txt";
   }
 
   static List<String> released(String kind) throws IOException {
     List<String> names = new ArrayList<>();
-    for (String release : RELEASES) {
-      try (InputStream in = ServerNames.class.getResourceAsStream(release)) {
-        new String(in.readAllBytes(), StandardCharsets.UTF_8)
+    for (CheckHistory.Release release : CheckHistory.COURSE.releases()) {
+      try (InputStream in = ServerNames.class.getResourceAsStream(resource(release.version()))) {
+        new String(in == null ? new byte[0] : in.readAllBytes(), StandardCharsets.UTF_8)
             .lines()
             .filter(line -> line.startsWith(kind + " "))
             .forEach(line -> names.add(line.substring(kind.length() + 1)));
