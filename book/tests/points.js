@@ -12,6 +12,7 @@ const CASES = [
   ['release 1.2.0', 2],
   ['release 1.4.0', 4],
   ['release 1.5.0\nchecks 1.6.0', 3],
+  ['release 1.6.0', 2],
   ['checks 1.4.0\n1.5 9 core', 9],
 ];
 

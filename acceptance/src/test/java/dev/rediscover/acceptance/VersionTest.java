@@ -24,6 +24,8 @@ final class VersionTest {
   @Test
   void theChangelogDescribesTheVersion() throws IOException {
     assertThat(Files.readAllLines(build.sources().resolve("CHANGELOG.md")))
-        .contains("## " + build.version());
+        .filteredOn(line -> line.startsWith("## "))
+        .first()
+        .isIn("## Unreleased", "## " + build.version());
   }
 }

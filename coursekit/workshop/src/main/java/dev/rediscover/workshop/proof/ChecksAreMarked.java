@@ -43,9 +43,7 @@ final class ChecksAreMarked {
     var history = CheckHistory.parse(Texts.read(root.resolve(CheckHistory.FILE)).lines().toList());
     CheckHistory.Release last = history.releases().get(history.releases().size() - 2);
     if (last.commit().isEmpty() || isPastRelease(root, history.current())) {
-      String repair =
-          "end the last release's line with its commit,"
-              + " and add a line `release VERSION` for the next one";
+      String repair = "lacks the next release. Run distribution/release/begin-cycle COMMIT VERSION";
       return Finding.of("could not be judged", List.of(Problem.at(CheckHistory.FILE, repair)));
     }
     var proof =

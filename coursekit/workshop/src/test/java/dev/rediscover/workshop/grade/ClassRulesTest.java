@@ -46,7 +46,8 @@ class ClassRulesTest {
     "release 1.3.0, 1.3.0, 4, false, 2",
     "release  1.3.0;checks 1.5.0, 1.5.0, 4, false, 2",
     "release 1.4.0, 1.4.0, 4, true, 2",
-    "release 1.5.0, 1.5.0, 3, true, 2"
+    "release 1.5.0, 1.5.0, 3, true, 2",
+    "release 1.6.0, 1.6.0, 4, true, 2"
   })
   void graderAndBoardFollowTheFile(
       String lines, String checks, int points, boolean has48, int withheld) throws IOException {

@@ -113,6 +113,6 @@ class ChecksAreMarkedTest {
     assertThat(ChecksAreMarked.judge(root).problems())
         .singleElement()
         .asString()
-        .contains("release VERSION");
+        .contains("begin-cycle");
   }
 }
