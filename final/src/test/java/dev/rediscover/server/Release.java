@@ -10,13 +10,13 @@ import java.util.stream.IntStream;
 ///
 /// @param resources the resource folder of its zip files
 record Release(String resources, String host, int firstPort) {
-  /// Commit 8cabfdcc.
+  /// Release 1.
   static final Release FORMAT_1 = new Release("/released/", "127.83.202.1", 7911);
 
-  /// Release 1.1.0, commit 43442734.
+  /// Release 1.1.0.
   static final Release FORMAT_2 = new Release("/released/1.1.0/", "127.83.202.2", 21911);
 
-  /// Release 1.4.0, commit 029e74a6b.
+  /// Release 1.4.0.
   static final Release FORMAT_5 = new Release("/released/1.4.0/", "127.83.202.5", 21411);
 
   int port(int node) {

@@ -14,7 +14,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.Test;
 
-/// Files written by release 1.1.0, commit 43442734, still open in full.
+/// Files written by release 1.1.0 still open in full.
 ///
 /// [ReleasedDataMaker] made the zip files in `src/test/resources/released/1.1.0` by running that
 /// commit's `rediscover.jar` and `examples/bloom`. Besides the data of format version 1, the RDB,

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Files written by the released server, commit 8cabfdcc, still open in full.
+/// Files written by release 1 still open in full.
 ///
 /// [ReleasedDataMaker] made the zip files in `src/test/resources/released` by running that
 /// commit's `rediscover.jar`. The `expected.txt` in each one is what that server reported before it

@@ -3,6 +3,7 @@ package dev.rediscover.lessons.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.source.Marked;
@@ -52,9 +53,9 @@ class CloneUpdateTest {
   @CsvSource({
     "6a8ef4a, false, Dispatcher.run RespWriter.rollback RespWriter.room SampledLfu.rank"
         + " SampledLru.rank",
-    "8cabfdcc, true, ''",
-    "43442734, true, ''",
-    "5f4f6251, true, ''"
+    "1, true, ''",
+    "1.1.0, true, ''",
+    "1.2.0, true, ''"
   })
   void solvedCloneKeepsItsCodeAndGetsAllGivenLines(String version, boolean hasCommand, String named)
       throws Exception {
@@ -107,7 +108,7 @@ class CloneUpdateTest {
         assertThat(givenLines(expected)).as(path).isSubsetOf(lines(mine));
       }
       String before = git(clone, "show", learner + ":" + path);
-      String old = git(clone, "show", version + ":" + path);
+      String old = git(clone, "show", commit(version) + ":" + path);
       List<String> written = new ArrayList<>(lines(before));
       written.removeAll(lines(old));
       written.removeIf(line -> line.startsWith("import "));
@@ -125,7 +126,7 @@ class CloneUpdateTest {
 
   @Test
   void debugPrintInAMethodThatHasMoved_stillCompiles() throws Exception {
-    Path clone = cloneAt("029e74a6b");
+    Path clone = cloneAt("1.4.0");
     Path link =
         clone.resolve(
             "week03-replication/src/main/java/dev/rediscover/replication/ReplicaLink.java");
@@ -142,7 +143,7 @@ class CloneUpdateTest {
 
   @Test
   void unfinishedWorkOnReplacedExercises_isNotLost() throws Exception {
-    Path clone = cloneAt("5f4f6251");
+    Path clone = cloneAt("1.2.0");
     String election = "week07-raft/src/main/java/dev/rediscover/raft/Election.java";
     String log = "week03-replication/src/main/java/dev/rediscover/persistence/AppendLog.java";
     for (String path : List.of(election, log)) {
@@ -165,7 +166,7 @@ class CloneUpdateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"43442734, RaftEnvironment.java", "5f4f6251, host/HostNode.java"})
+  @CsvSource({"1.1.0, RaftEnvironment.java", "1.2.0, host/HostNode.java"})
   void projectKeepsItsEditsToTheGivenRaftFiles(String version, String changedByBoth)
       throws Exception {
     Path clone = cloneAt(version);
@@ -198,12 +199,12 @@ class CloneUpdateTest {
 
   @Test
   void templateCopyThatItsOwnUpdaterHasDamaged_isRepaired() throws Exception {
-    Path clone = cloneAt("5f4f6251");
+    Path clone = cloneAt("1.2.0");
     git(clone, "checkout", "--quiet", "--orphan", "copy");
     git(clone, "-c", "user.name=A", "-c", "user.email=a@localhost", "commit", "-qm", "Copy");
     List<String> solved = solveEverything(clone);
     String latest = git(clone, "rev-parse", "origin/HEAD").strip();
-    git(folder.resolve("origin"), "update-ref", "HEAD", "f7e1e1f0f");
+    git(folder.resolve("origin"), "update-ref", "HEAD", commit("1.3.0"));
     update(clone);
     assertThat(git(clone, "diff", "--name-only", "origin/HEAD").lines()).hasSizeGreaterThan(900);
 
@@ -220,7 +221,7 @@ class CloneUpdateTest {
 
   @Test
   void editedCopyOfAGivenFile_isNamed_althoughARetiredExerciseHasItsPath() throws Exception {
-    Path clone = cloneAt("f7e1e1f0f");
+    Path clone = cloneAt("1.3.0");
     String log = "week03-replication/src/main/java/dev/rediscover/persistence/AppendLog.java";
     String given = Files.readString(clone.resolve(MovedSource.given(log)));
     Files.writeString(clone.resolve(log), given.replaceFirst("}\\s*$", "  int mine;\n}\n"));
@@ -232,7 +233,7 @@ class CloneUpdateTest {
   /// `./course update` runs compiled classes, which look for `retired` at the root after the merge.
   @Test
   void solvedRetiredExercises_surviveTheMoveOfTheirFolder() throws Exception {
-    Path clone = cloneAt("f7e1e1f0f");
+    Path clone = cloneAt("1.3.0");
     var solved = new ArrayList<String>();
     for (String path : git(clone, "ls-files", "retired/week*/src/solution/*").lines().toList()) {
       solved.add(path.replaceAll("^retired/|\\.txt$", "").replace("/solution/", "/main/"));
@@ -259,9 +260,18 @@ class CloneUpdateTest {
         .allMatch(note -> note.startsWith("These methods are now given"));
   }
 
+  /// The commit of a release. A version that precedes the first release is given as a commit.
+  private static String commit(String version) {
+    return CheckHistory.COURSE.releases().stream()
+        .filter(release -> release.version().equals(version))
+        .map(CheckHistory.Release::commit)
+        .findAny()
+        .orElse(version);
+  }
+
   private Path cloneAt(String version) {
     assumeTrue(
-        new Git(COURSE).run("cat-file", "-e", version + "^{commit}").isGood(),
+        new Git(COURSE).run("cat-file", "-e", commit(version) + "^{commit}").isGood(),
         "the repository's history is not available");
     // HEAD may be detached here, so the clone's origin is a copy with a branch.
     Path origin = folder.resolve("origin");
@@ -270,7 +280,7 @@ class CloneUpdateTest {
     git(origin, "symbolic-ref", "HEAD", "refs/heads/latest");
     git(folder, "clone", "--quiet", "--shared", "--no-checkout", origin.toString(), "clone");
     Path clone = folder.resolve("clone");
-    git(clone, "reset", "--quiet", "--hard", version);
+    git(clone, "reset", "--quiet", "--hard", commit(version));
     return clone;
   }
 

@@ -10,19 +10,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every release's solutions of all weeks and drills, optional ones included, earn full marks in a
-/// class of that release. `-Dcases=REGEX` selects cases such as `week02 1.4.0`.
+/// A release's solutions of all weeks and drills, optional ones included, earn full marks in a
+/// class of that release.
 @Timeout(1800)
 class AllReleasesGradingTest {
   @TempDir static Path folder;
 
   static Stream<Arguments> cases() {
-    String selected = System.getProperty("cases", ".*");
     return ReleasedClass.COURSE.taught().stream()
         .flatMap(module ->
-            ReleasedWork.releases().stream()
-                .filter(release -> (module.key() + " " + release.version()).matches(selected))
-                .map(release -> Arguments.of(module.key(), release)));
+            ReleasedWork.toTest("1").stream().map(release -> Arguments.of(module.key(), release)));
   }
 
   @ParameterizedTest

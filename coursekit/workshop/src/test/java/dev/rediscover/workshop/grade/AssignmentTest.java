@@ -10,6 +10,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;
+import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +53,9 @@ class AssignmentTest {
     }
   }
 
-  /// `solved-clone.txt` has the module, ID and points that the release recorded.
   @ParameterizedTest
   @ValueSource(strings = {"1.2.0", "1.3.0"})
   void classOfARelease_hasItsAssignments(String release, @TempDir Path folder) throws Exception {
-    var recorded = getClass().getResource("/released/" + release + "/solved-clone.txt");
     ClassRules rules = ClassRules.of(ReleasedClass.withChoice("release " + release, folder));
     ClassPoints list = rules.points();
     Function<String, Assignment> week =
@@ -66,7 +65,9 @@ class AssignmentTest {
         .filteredOn(id -> !ProjectTrack.isStage(id))
         .map(id -> id + " " + list.points(id, 0))
         .containsExactlyInAnyOrderElementsOf(
-            Texts.read(Path.of(recorded.toURI())).replaceAll("(?m)^\\S+ ", "").lines().toList());
+            ReleasedWork.exercises(ReleasedWork.release(release)).stream()
+                .map(exercise -> exercise.id() + " " + exercise.points())
+                .toList());
     assertThat(graded(week.apply("6"))).containsExactly("6.0", "6.1", "6.2", "6.4", "6.5", "6.6");
     assertThat(graded(week.apply("7"))).hasSize(9).endsWith("7.6", "7.7", "7.8");
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The part of [AllReleasesGradingTest] that CI runs on every change: the last release, for the
+/// The part of [AllReleasesGradingTest] that a default run of CI has: the last release, for the
 /// modules in which a file that the learner edits has changed since.
 @Timeout(1800)
 class LastReleaseGradingTest {

@@ -2,8 +2,10 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.Progress;
-import dev.rediscover.workshop.handout.SolvedClone.Solved;
+import dev.rediscover.workshop.starter.ReleasedWork;
+import dev.rediscover.workshop.starter.ReleasedWork.Solved;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,15 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The part of [ReleasedCloneTest] that CI runs on every change: one release and one week.
+/// The part of [ReleasedCloneTest] that a default run of CI has: one release and one week.
 @Timeout(1800)
 class LastReleaseUpdateTest {
   private static final String MODULE = "week01-cache";
 
   @Test
   void firstWeekKeepsItsPoints(@TempDir Path folder) throws Exception {
-    var clone = new SolvedClone(folder, "1.5.0", "843e5d817");
-    List<Solved> solved = clone.solved().stream().filter(e -> e.module().equals(MODULE)).toList();
+    Release last = ReleasedWork.releases().getLast();
+    var clone = new SolvedClone(folder, last);
+    List<Solved> solved =
+        ReleasedWork.exercises(last).stream().filter(e -> e.module().equals(MODULE)).toList();
 
     clone.update();
 

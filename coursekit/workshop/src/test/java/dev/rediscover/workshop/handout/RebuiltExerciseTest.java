@@ -2,11 +2,13 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.source.SourceMembers.Member;
-import dev.rediscover.workshop.handout.SolvedClone.Solved;
+import dev.rediscover.workshop.starter.ReleasedWork;
+import dev.rediscover.workshop.starter.ReleasedWork.Solved;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ParameterizedClass
 @CsvSource({"4.2, 4.8", "4.3, 4.8", "6.6, 6.7", "8.1, 8.8", "8.2, 8.8"})
 class RebuiltExerciseTest {
-  private static final String RELEASE = "f7e1e1f0f";
+  private static final Release RELEASE = ReleasedWork.release("1.3.0");
 
   @Parameter(0)
   private String releasedId;
@@ -44,10 +46,14 @@ class RebuiltExerciseTest {
 
   @BeforeEach
   void cloneTheRelease(@TempDir Path folder) throws Exception {
-    clone = new SolvedClone(folder, "1.3.0", RELEASE);
+    clone = new SolvedClone(folder, RELEASE);
     learner = clone.learner();
-    released = clone.solved().stream().filter(e -> e.id().equals(releasedId)).findAny().get();
-    for (String path : starters(RELEASE, releasedId)) {
+    released =
+        ReleasedWork.exercises(RELEASE).stream()
+            .filter(e -> e.id().equals(releasedId))
+            .findAny()
+            .get();
+    for (String path : starters(RELEASE.commit(), releasedId)) {
       solutions.put(path, read(path));
     }
   }
@@ -81,7 +87,7 @@ class RebuiltExerciseTest {
     var unsolved = new TreeMap<String, List<Member>>();
     int count = 0;
     for (String path : solutions.keySet()) {
-      String starter = learner.git("show", RELEASE + ":" + path) + "\n";
+      String starter = learner.git("show", RELEASE.commit() + ":" + path) + "\n";
       var methods = new ArrayList<Member>();
       for (Member method : placeholders(starter)) {
         if (count++ % 2 == 0) {

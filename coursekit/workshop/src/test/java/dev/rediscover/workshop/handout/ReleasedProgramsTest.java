@@ -3,6 +3,7 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ReservedPorts;
+import dev.rediscover.workshop.starter.ReleasedWork;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -18,7 +19,7 @@ class ReleasedProgramsTest {
 
   @Test
   void labsAndServerRunOnTheLearnersWeeks(@TempDir Path folder) throws Exception {
-    var clone = new SolvedClone(folder, "1.3.0", "f7e1e1f0f");
+    var clone = new SolvedClone(folder, ReleasedWork.release("1.3.0"));
     TestShell learner = clone.learner();
 
     clone.update();

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.source.Graft;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.SourceMembers;
@@ -13,6 +14,7 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.Workbench;
+import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Work on a starter `X` whose given code has since moved to `XBase` still passes its tests.
 ///
@@ -102,18 +104,17 @@ class SplitStarterTest {
     bench.close();
   }
 
-  /// Reindented files of 1.0 and 1.1 already clash with the base classes of 1.2.
+  static List<Release> releases() {
+    return ReleasedWork.toTest("1");
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "8cabfdcc, false",
-    "43442734, false",
-    "5f4f6251, true",
-    "f7e1e1f0f, true",
-    "029e74a6b, true",
-    "843e5d817, true"
-  })
-  void releasedWork_passesWithAndWithoutTheUpdate(
-      String release, boolean mayReindent, @TempDir Path folder) throws Exception {
+  @MethodSource("releases")
+  void releasedWork_passesWithAndWithoutTheUpdate(Release tested, @TempDir Path folder)
+      throws Exception {
+    String release = tested.commit();
+    // Reindented files of 1.0 and 1.1 already clash with the base classes of 1.2.
+    boolean mayReindent = ReleasedWork.isAtLeast(tested, "1.2.0");
     TestShell.require("git");
     assumeTrue(exists(release), "the history is missing");
     List<Released> files = splitStarters(release);

@@ -11,6 +11,7 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.DatedWork;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.starter.ReleasedWork;
 import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.submission.Submission;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class UnfinishedUpdateTest {
   @Test
   void ownClassesAndEditsOfGivenFiles_areRead() throws Exception {
     String lru = "dev/rediscover/eviction/AbstractExactLru.java";
-    cloneAt("5f4f6251");
+    cloneAt("1.2.0");
     Texts.write(file(WEEK_7 + "Quorum.java"), "class Quorum { Half half; }");
     Texts.write(file(WEEK_7 + "Half.java"), "class Half {}");
     Texts.write(file(WEEK_7 + "Unused.java"), "class Unused {}");
@@ -55,7 +56,7 @@ class UnfinishedUpdateTest {
   @Test
   void conflictingFileAndDroppedImport_areRead() throws Exception {
     String link = "dev/rediscover/replication/ReplicaLink.java";
-    cloneAt("43442734");
+    cloneAt("1.1.0");
     Path node = file(WEEK_7 + "RaftNode.java");
     Texts.write(node, Texts.read(node).replace("It never decreases.", "My note."));
     Path edited = file("week03-replication/src/main/java/" + link);
@@ -72,18 +73,17 @@ class UnfinishedUpdateTest {
 
   @Test
   void solvedClone_keepsItsDateBeforeAndAfterTheUpdateIsFinished() throws Exception {
-    cloneAt("5f4f6251");
+    cloneAt("1.2.0");
     var student = new TestShell(file(""));
-    Path bundle = Path.of(getClass().getResource("/released/1.2.0/solved-clone.bundle").toURI());
-    student.git("pull", "--quiet", "--ff-only", bundle.toString(), "main");
+    // The student does not solve the exercises that later releases added.
+    String old = student.git("grep", "-ho", "exercise [^ ]*:", "--", "*.java");
+    ReleasedWork.commitSolutions(student);
     String solved = "commit " + student.git("rev-parse", "HEAD").substring(0, 9);
     updateAndSubmit();
     assertThat(Update.finish(student.folder())).isNotEmpty();
     String due = student.git("log", "-1", "--format=%cI", solved.substring("commit ".length()));
     Texts.write(folder.resolve("policy.yaml"), "due: " + due);
     Settings policy = Settings.read(folder.resolve("policy.yaml"));
-    // The student has not solved the exercises that later releases added.
-    String old = student.git("grep", "-ho", "exercise [^ ]*:", "5f4f6251", "--", "*.java");
 
     for (CourseModule module : Course.at(CourseCopy.ORIGINAL).taught()) {
       for (String name : List.of("clone", "student")) {
@@ -100,7 +100,8 @@ class UnfinishedUpdateTest {
     }
   }
 
-  private void cloneAt(String release) throws Exception {
+  private void cloneAt(String version) throws Exception {
+    String release = ReleasedWork.release(version).commit();
     TestShell.require("git");
     assumeTrue(
         new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", release + "^{commit}").isGood(),

@@ -1,8 +1,11 @@
 package dev.rediscover.workshop.starter;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
@@ -10,9 +13,20 @@ import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The work of a student who solved a release with its reference solutions, and never updated.
+/// The work of a student who solved a release with its reference solutions, from the history.
 public final class ReleasedWork {
+  /// An exercise or drill, with the points that its tests state.
+  public record Solved(String module, String id, int points) {}
+
+  private static final TestShell HISTORY = new TestShell(Repository.root());
+  private static final Pattern MARK =
+      Pattern.compile(":([\\w-]+)/.*@Exercise\\([^\"]*\"(.+?)\"(?:, points = (\\d+))?\\)");
+
   private ReleasedWork() {}
 
   /// The finished releases, oldest first.
@@ -20,22 +34,61 @@ public final class ReleasedWork {
     return CheckHistory.COURSE.releases().stream().filter(one -> !one.commit().isEmpty()).toList();
   }
 
-  /// Writes the module's `src` folder into a student's folder, from the repository's history.
+  public static Release release(String version) {
+    assertThat(releases()).map(Release::version).contains(version);
+    return releases().stream().filter(one -> one.version().equals(version)).findAny().orElseThrow();
+  }
+
+  /// The oldest release that a test supports, and the newest. `.ci/soak` selects each of the others
+  /// with `-Donly.release=VERSION`.
+  public static List<Release> toTest(String oldest) {
+    String only = System.getProperty("only.release");
+    return (only == null
+            ? Stream.of(release(oldest), releases().getLast())
+            : Stream.of(release(only)))
+        .filter(one -> isAtLeast(one, oldest))
+        .toList();
+  }
+
+  public static boolean isAtLeast(Release release, String version) {
+    return CheckHistory.OLDEST_FIRST.compare(release.version(), version) >= 0;
+  }
+
+  /// The release's exercises and drills, optional ones included.
+  public static List<Solved> exercises(Release release) {
+    var byId = new TreeMap<String, Solved>();
+    String marks =
+        HISTORY.git(
+            "grep", "@Exercise(", release.commit(), "--", "week*/src/test/*", "exercises/src/test");
+    for (var mark : MARK.matcher(marks).results().toList()) {
+      int points = Integer.parseInt(Objects.requireNonNullElse(mark.group(3), "1"));
+      var solved = new Solved(mark.group(1), mark.group(2), points);
+      byId.merge(solved.id(), solved, (one, other) -> one.points() > other.points() ? one : other);
+    }
+    return List.copyOf(byId.values());
+  }
+
+  /// Writes the module's solved `src` folder into the folder of a student who never updated.
   public static void write(Release release, String module, Path student) throws Exception {
     Path tar = Files.createDirectories(student).resolve("work.tar");
-    String main = module + "/src/main";
-    new TestShell(Repository.root())
-        .git(
-            "archive",
-            "--output",
-            tar.toString(),
-            release.commit(),
-            module + "/src",
-            "solutions/" + main);
+    String solution = "solutions/" + module + "/src/main";
+    HISTORY.git("archive", "--output", tar.toString(), release.commit(), module + "/src", solution);
     new TestShell(student).succeed("tar xf work.tar && rm work.tar");
-    CourseModule.files(student.resolve(main))
+    solve(student, module);
+    TemporaryFiles.delete(student.resolve("solutions"));
+  }
+
+  /// Solves every week and drill in a clone of a release, in one commit.
+  public static void commitSolutions(TestShell clone) {
+    Course.at(clone.folder()).taught().forEach(module -> solve(clone.folder(), module.name()));
+    clone.commitAll("Solve every exercise");
+  }
+
+  private static void solve(Path root, String module) {
+    String main = module + "/src/main";
+    CourseModule.files(root.resolve(main))
         .forEach((path, file) -> {
-          Path solution = student.resolve("solutions/" + main).resolve(path);
+          Path solution = root.resolve("solutions/" + main).resolve(path);
           if (path.endsWith(".java") && Files.exists(solution)) {
             Texts.write(
                 file,
@@ -43,6 +96,5 @@ public final class ReleasedWork {
                     .replaceAll("(?m)^ *// (exercise|solution) \\S+ (begin|end).*\n", ""));
           }
         });
-    TemporaryFiles.delete(student.resolve("solutions"));
   }
 }
