@@ -7,7 +7,7 @@ copy_inputs() {
   local build=$scratch/build-$tree
   if [ ! -d "$build" ]; then
     with_index checkout-index --all --prefix="$1/" &&
-      (cd "$1" && maven -q -T2 test-compile) && mv "$1" "$build" || return
+      build "$1" -T2 test-compile && mv "$1" "$build" || return
   fi
   mkdir "$1" &&
     (cd "$build" && { cut -f2 "$scratch/inputs" && compiled_inputs; } | xargs -d '\n' cp -a --parents -t "$1")

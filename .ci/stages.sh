@@ -18,8 +18,16 @@ with_python() {
   PATH=$tools/python/bin:$tools/publishing/bin:$PATH "$@"
 }
 
-build_checkout() {
-  maven -q test-compile package -DskipTests || result=failed
+# Builds the folder $1. No later step can pass if this fails.
+build() {
+  (cd "$1" && maven -q "${@:2}") || { build_failed=yes && return 1; }
+}
+
+# Some tests in the checkout use classes and jars of modules that they do not depend on.
+check_step_in_checkout() {
+  if [ "${built_tree:-}" != "$tree" ]; then build . -T2 test-compile package -DskipTests || return; fi
+  built_tree=$tree
+  check_step "$1"
 }
 
 # Runs the README's command, on the JDK that the user's shell selects, in an awkward folder.
@@ -28,31 +36,31 @@ verify_as_on_a_laptop() {
   if [ "$(locale charmap)" != UTF-8 ]; then local -x LC_ALL=C.UTF-8; fi
   index_working_tree
   run_in_copy 'José Silva' copy_with_finder_files mvn -B verify
-  # The later steps that run in the checkout use its classes and jars.
-  if [ "$result" = passed ]; then build_checkout; fi
-}
-
-# Runs the part of stage $1 that is never skipped.
-begin_stage() {
-  case $1 in
-    test) verify_as_on_a_laptop ;;
-    # The publishing stage reads this proof's report from the checkout.
-    mutants) always maven -q verify -DskipTests "${proof_options[@]}" -Dproof=mutants ;;
-    # These tests use classes and jars of modules that they do not depend on.
-    long | grading | compatibility) build_checkout ;;
-  esac
 }
 
 # Runs the functions, the tests and the proofs of step $1.
 check_step() {
   local command
   for command in ${runs_of[$1]:-}; do "$command" || return; done
-  if [ -s "$scratch/tests" ]; then
-    run_tests "${proofs_of[$1]:-}"
-  elif [ -n "${tests_of[$1]:-}${proofs_of[$1]:-}" ]; then
+  if [ ! -s "$scratch/tests" ] && [ -n "${tests_of[$1]:-}" ]; then
     echo "The step $1 has no tests. Check its entry in .ci/steps.sh." >&2
     return 1
+  elif has_report "$1"; then
+    run_mutants "${proofs_of[$1]}"
+  elif [ -s "$scratch/tests" ]; then
+    run_tests "${proofs_of[$1]:-}"
   fi
+}
+
+# The book shows the failure messages and the traces of the mutants, so their record holds them.
+has_report() {
+  [[ ${proofs_of[$1]:-} == mutants:* ]]
+}
+
+run_mutants() {
+  maven -q verify -pl coursekit/workshop -DskipTests "${proof_options[@]}" "-Dproof=$1" &&
+    find . -path '*/target/course/kills/*' -o -path '*/target/simulation/*.html' |
+    tar -czf "$scratch/report" -T -
 }
 
 # Runs the tests in $scratch/tests, and then the proofs in $1.

@@ -1,17 +1,19 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # The table of CI steps. A step is the part of a stage that is skipped as a whole.
 #
-#   step    its name and its stage
-#   paths   its inputs: files or folders, in which * matches any text. A leading ! excludes, and the
-#           last match decides. Unless it has every file, the step runs in a copy of its inputs.
-#   clones  marks a step that clones the repository, and so depends on the last commit too
-#   tests   its slow tests, by folder or class. A test belongs to the step with the deepest match.
-#   proofs  its parts of the course proof
-#   runs    functions of stages.sh, which run before its tests
+#   step         its name and its stage
+#   paths        its inputs: files or folders, in which * matches any text. A leading ! excludes, and
+#                the last match decides. The step runs in a copy of its inputs.
+#   in_checkout  marks a step that needs the whole repository, to clone it, read its history or follow
+#                links. No copy enforces its inputs, and they count in the last commit too.
+#   tests        its slow tests, by folder or class. A test belongs to the step with the deepest match.
+#   proofs       its parts of the course proof
+#   runs         functions of stages.sh, which run before its tests
 
 fingerprints=coursekit/testkit/src/main/resources/dev/rediscover/lessons
 lessons=coursekit/lessons/src/main/java/dev/rediscover/lessons
 workshop=coursekit/workshop/src/main/java/dev/rediscover/workshop
+mutants=coursekit/workshop/src/main/resources/mutants
 
 # The build, the test kit and the weeks' reference solutions.
 base=(
@@ -32,11 +34,25 @@ course=(
   'week*' exercises solutions coursekit/{retired,Doctor.java}
   "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
 )
+# What a clone builds and ships. It is a list of exclusions, so a new file is an input until it is
+# known not to be one. Each step adds its own tests and the pages that they read.
+shipped=(
+  '*' '!'{README,START-HERE,CHANGELOG,GLOSSARY,AGENTS}.md '!'{docs,book,.github,acceptance/src}
+  '!.ci/'{steps.sh,soak,lint,linters} "!$mutants" '!coursekit/'{slow-tests.txt,not-stricter.txt,survivors.md}
+  '!coursekit/'{testkit,lessons,raft,simulator,workshop}/src/test '!'{final,embedded,plugin-api,benchmark}/src/test
+)
+no_packages=('!'{distribution,deploy,python,examples,Dockerfile})
+# The learner's and the instructor's tools, with the tests of earlier releases.
+tools_on_releases=(
+  "${shipped[@]}" "${no_packages[@]}" '!'{final,embedded,plugin-api,benchmark}/src
+  coursekit/workshop/src/test/{resources,'*/workshop/'{grade,handout,starter}}
+)
+accepted=("${shipped[@]}" acceptance/src)
 
-# These architecture and API tests compare the code with the manual. The proof of the checks reads
-# the last release from the history, which a copy lacks.
+# These architecture and API tests compare the code with the manual.
 step lint lint
   paths '*'
+  in_checkout
   runs lint_scripts
   tests workshop/compatibility RoomsTest ReleasedNamesTest LintTest CiStepsTest
   proofs sync checks
@@ -70,14 +86,9 @@ step grader course
   tests coursekit/workshop AdviceBoardTest
 
 step last-release journeys
-  paths '*'
-  clones
-  tests LastRelease{Update,Grading}Test
-
-step first-use journeys
-  paths '*'
-  clones
-  tests StartHereTest FirstWeekTest
+  paths "${tools_on_releases[@]}"
+  in_checkout
+  tests LastRelease{Update,Grading}Test AssignmentTest
 
 step project project
   paths "${base[@]}" coursekit/lessons/src/main {exercises,solutions,coursekit/retired}/project
@@ -87,6 +98,7 @@ step project project
 # A page can link to any file, and the book shows it.
 step pages proofs
   paths '*'
+  in_checkout
   tests CommandCheckTest DocumentedCommandsTest HandoutPagesTest RealClusterTest
   tests PastedCommandsTest RaftDemoTest SyllabusPageTest TrackHoursTest
   proofs lessons
@@ -97,6 +109,9 @@ for module in week01-cache week02-ttl-lru week03-replication week05-sharding wee
     paths "${prover[@]}" {,coursekit/retired/}"$module" "$fingerprints/*/"{"$week*",retired.zip}
     tests "$module"
     proofs red:"$week"
+  step "mutants-$week" mutants
+    paths "${paths_of[$week]}" "$mutants/$week*"
+    proofs mutants:"$week"
 done
 
 step drills proofs
@@ -114,58 +129,104 @@ step designs proofs
 # The remaining steps run before a release.
 
 step server-limits long
-  paths '*'
+  paths "${paths_of[server]}"
   tests {ReplicatedMemory,AllocationFailure,DrainedKeyspace,DrainedCollections,FullHeapExit}Test
 
-step book-and-order long
-  paths '*'
-  tests BookTest OwnRaftClusterTest
+# The book also shows each file that a page links to. The step `pages` checks that those exist.
+book=(
+  .ci/run '.ci/*.sh' '!.ci/steps.sh' '*pom.xml' '*.md' '*/images' book 'week*' exercises solutions
+  coursekit/{testkit/src/main,simulator/src/main,points,'*-points.txt'} "$mutants"
+  final/src/{main/resources,test}/page
+)
+step book long
+  paths "${book[@]}" '*/workshop/book'
+  in_checkout
+  tests BookTest
+
+step order long
+  paths "${paths_of[learner-tools]}" 'week*/src/test' "$fingerprints"
+  tests OwnRaftClusterTest
   proofs order
 
-step acceptance acceptance
-  paths '*'
-  clones
+step first-use acceptance
+  paths "${accepted[@]}" "${no_packages[@]}" README.md START-HERE.md
+  in_checkout
+  tests StartHereTest PowerShellSessionTest
+
+step core-path acceptance
+  paths "${accepted[@]}" "${no_packages[@]}"
+  in_checkout
+  tests acceptance/checkpoints
+
+step archives acceptance
+  paths "${accepted[@]}" CHANGELOG.md
+  paths docs/{install,embedding,plugin-tutorial,plugins,python,upgrading,configuration,raft-operations}.md
+  in_checkout
   tests acceptance/src
 
 step instructor-tools grading
-  paths '*'
-  clones
+  paths "${shipped[@]}" "${no_packages[@]}" coursekit/workshop/src/test
+  in_checkout
   tests {Autograder,Cheating,DebuggingHabits,MachineFailure,Court,GermanGrader,Orphans}Test
   tests {Advisory,Class,ClassPoints,Project,Retired,Week}GradingTest
-  tests {DecompiledReference,Handout,ReferenceSimilarity,DesignLabs,Prove,Term}Test
+  tests {DecompiledReference,ReferenceSimilarity,DesignLabs,Prove,RediscoverStages}Test
+
+# A handout has the book and about half of the manual.
+step handout grading
+  paths "${paths_of[instructor-tools]}" {START-HERE,GLOSSARY,AGENTS}.md docs book final/src/test/page
+  in_checkout
+  tests HandoutTest TermTest
 
 step project-checks grading
-  paths '*'
+  paths "${paths_of[project]}"
   tests {Linearizability,Membership,Partition,RaftSnapshot}StageTest
-  tests {OwnRaft,PythonHost,Rediscover}StagesTest {Misbehaving,Slow}ServerTest
+  tests {OwnRaft,PythonHost}StagesTest {Misbehaving,Slow}ServerTest
   tests {OptionalFeatures,ReadableFailure,RealServers,ReferenceLimits,Starters,WeekSnapshots}Test
 
+step mutants-drills mutants
+  paths "${paths_of[drills]}" "$mutants/exercises*"
+  proofs mutants:exercises
+
+step mutants-designs mutants
+  paths "${paths_of[designs]}" "$mutants/design*"
+  proofs mutants:design
+
+step mutants-server mutants
+  paths "${paths_of[server]}" "${prover[@]}" "$mutants/final*"
+  proofs mutants:final
+
 step wrong-servers mutants
-  paths '*'
+  paths "${paths_of[project]}"
   tests WrongSolutionsTest
 
+step released-programs compatibility
+  paths "${tools_on_releases[@]}" {final,plugin-api,benchmark}/src/main '*/workshop/serve'
+  in_checkout
+  tests Released{Link,Programs}Test
+
 step upgrades compatibility
-  paths '*'
-  clones
-  tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout,Programs}Test
-  tests SplitStarterTest AllReleasesGradingTest ReleasedLinkTest
+  paths "${tools_on_releases[@]}" coursekit/lessons/src/test
+  in_checkout
+  tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout}Test
+  tests SplitStarterTest AllReleasesGradingTest
 
 step platforms compatibility
-  paths '*'
-  clones
+  paths "${accepted[@]}" START-HERE.md docs/{install,containers}.md
+  in_checkout
   tests acceptance/{containers,ide,maven} {ReproducibleBuild,BundledRuntime,SystemdUnit}Test
 
 step hosted-book publishing
-  paths '*'
-  clones
+  paths "${book[@]}" distribution/release/{build-book,common.sh} "$workshop/"{mutant,proof}
+  in_checkout
   runs dry_run_book
 
 step packages publishing
-  paths '*'
-  clones
+  paths "${accepted[@]}" CHANGELOG.md
+  in_checkout
   tests acceptance/publishing
 
 step image publishing
-  paths '*'
-  clones
+  paths "${base[@]}" {final,plugin-api}/src/main final/jvm-flags benchmark/src/main
+  paths Dockerfile .dockerignore deploy distribution
+  in_checkout
   runs dry_run_image

@@ -1,16 +1,19 @@
 # shellcheck shell=bash disable=SC2034,SC2154 source=/dev/null
 # Reads the table in steps.sh, and selects each step's files and tests.
 
-steps=()
-declare -A stage_of paths_of clones_of tests_of proofs_of runs_of
-
 step() { steps+=("$1") && stage_of[$1]=$2; }
 paths() { paths_of[${steps[-1]}]+="$* "; }
-clones() { clones_of[${steps[-1]}]=yes; }
+in_checkout() { in_checkout_of[${steps[-1]}]=yes; }
 tests() { tests_of[${steps[-1]}]+="$* "; }
 proofs() { proofs_of[${steps[-1]}]=$*; }
 runs() { runs_of[${steps[-1]}]=$*; }
-. .ci/steps.sh
+
+read_table() {
+  steps=()
+  declare -gA stage_of=() paths_of=() in_checkout_of=() tests_of=() proofs_of=() runs_of=()
+  . "$1"
+}
+read_table .ci/steps.sh
 
 # Keeps the lines of standard input whose last tab-separated field is an input of step $1.
 select_inputs() {
@@ -29,7 +32,8 @@ select_inputs() {
     }'
 }
 
-# Prints each test that mvn verify leaves out, as PATH or PATH#method. File $1 lists all paths.
+# Prints each test that mvn verify leaves out, as PATH or PATH#method. File $1 lists all paths,
+# and $2 is slow-tests.txt.
 slow_tests() {
   awk -F/src/test/java/ '
     BEGIN { is_slow_module["acceptance"] }
@@ -38,7 +42,7 @@ slow_tests() {
     pass == 3 && $2 ~ /(Test|Properties)\.java$/ {
       count = split($1 in is_slow_module ? $2 : entries[$2], listed, " ")
       for (i = 1; i <= count; i++) print $1 FS listed[i]
-    }' pass=1 coursekit/slow-tests.txt pass=2 "$1" pass=3 "$1"
+    }' pass=1 "$2" pass=2 "$1" pass=3 "$1"
 }
 
 # Prints "STEP MODULE TEST" for each test on standard input. A solution runs its exercises' tests.

@@ -2,7 +2,7 @@
 # Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
 #   MACHINE   the description of the machine
 #   FAIL_ON   Maven fails if its arguments contain this text
-#   DURING    a command that runs during each build but the shared one, and fails it by failing
+#   DURING    a command that runs during each step's tests, and fails them by failing
 jdk=/none
 tools=/none
 REDISCOVER_MAVEN_3_9=/none
@@ -24,7 +24,13 @@ node() {
 }
 
 mvn() {
+  [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]] || { eval "${DURING:-}"; return 1; }
   case $* in
+    *' package -DskipTests') return ;;
+    *-Dproof=mutants:*)
+      mkdir -p coursekit/workshop/target/course/kills
+      touch "coursekit/workshop/target/course/kills/${*: -1}"
+      ;;
     '-B -q -T2 test-compile')
       for module in final week01-cache; do
         mkdir -p $module/target/{maven-status,classes}
@@ -34,8 +40,7 @@ mvn() {
       ;;
     *-Dsurefire.includesFile=*) cat "$scratch/includes" >>"$TMPDIR/tests-run" ;;
   esac
-  eval "${DURING:-}" || return
-  [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]]
+  eval "${DURING:-}"
 }
 
 # Writes a Surefire report with a class name, its seconds and its content.

@@ -42,6 +42,10 @@ class CiRunTest {
     return groups("^== already passed: (.*)", output);
   }
 
+  private static List<String> ran(String output) {
+    return groups("^== \\w+ in \\d+ s: (.*)", output);
+  }
+
   @Test
   void firstRunDoesEverything_andTheSecondOnlyTheReadmeCommand() throws Exception {
     assertThat(String.join(", ", table(checkout.succeed(".ci/run"))))
@@ -63,7 +67,6 @@ class CiRunTest {
     checkout.write("final/src/New.java", "");
     assertThat(checkout.succeed("DURING='find \"$PWD/final\"' .ci/run test"))
         .contains("/José Silva/final/src/.DS_Store", "/José Silva/final/src/New.java")
-        .contains("package -DskipTests")
         .doesNotContain("checkout/final/src/.DS_Store");
   }
 
@@ -79,11 +82,61 @@ class CiRunTest {
     assertThat(checkout.testsRun()).containsExactly("acceptance/publishing/NotesTest.java");
   }
 
-  /// The record outlives the checkout that holds the proof's report.
+  /// The record outlives the checkout, in which the book reads the proof's report.
   @Test
-  void mutantsProofIsNeverSkipped() throws Exception {
-    checkout.succeed(".ci/run mutants");
-    assertThat(checkout.succeed(".ci/run mutants")).contains("-Dproof=mutants");
+  void skippedMutantsLeaveTheirReport() throws Exception {
+    checkout.succeed(".ci/run mutants; git clean -qfdx");
+    checkout.write("coursekit/workshop/src/main/resources/mutants/week02-resp.txt", "");
+
+    String output = checkout.succeed(".ci/run mutants publishing");
+
+    assertThat(groups("^== mvn .*-Dproof=(.*)", output)).containsExactly("mutants:week02");
+    assertThat(groups("^-Dproof=mutants:(.*)", output))
+        .contains("week01", "week02", "final")
+        .hasSize(8);
+  }
+
+  @Test
+  void since_runsUnchangedMutantsOnlyIfTheBookLacksTheirReport() throws Exception {
+    String command = ".ci/run --all --since HEAD mutants publishing";
+    assertThat(checkout.succeed(command)).doesNotContain("== mvn");
+    checkout.write("docs/new.md", "");
+    assertThat(checkout.succeed(command)).contains("== mvn -q verify", "book built");
+    assertThat(checkout.succeed(command)).doesNotContain("== mvn -q verify").contains("book built");
+  }
+
+  @Test
+  void since_skipsUnchangedSteps_andRecordsOnlyTheOthers() throws Exception {
+    checkout.write("docs/new.md", "");
+    checkout.commit();
+
+    assertThat(ran(checkout.succeed(".ci/run --since HEAD~1")))
+        .containsExactly("lint", "mvn verify", "pages");
+    assertThat(skipped(checkout.succeed(".ci/run lint journeys proofs")))
+        .containsExactly("lint", "pages");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo >final/src/main/New.java, server",
+    "echo a/ServerTest.java#method >>coursekit/slow-tests.txt, server",
+    "sed -i s/install_page_tests// .ci/steps.sh, server",
+    "echo >exercises/project/README.md, project",
+    "echo >>.ci/steps.sh, ''"
+  })
+  void since_comparesFilesTestsAndCommands(String change, String steps) throws Exception {
+    checkout.succeed("mkdir final/src/main; " + change);
+    assertThat(String.join(" ", ran(checkout.succeed(".ci/run server --since HEAD project"))))
+        .isEqualTo(steps);
+  }
+
+  @Test
+  void since_runsAStepThatClonesAChangeWhichTheWorkingTreeHasUndone() throws Exception {
+    checkout.write("week02-ttl-lru/pom.xml", "changed");
+    checkout.commit();
+    checkout.write("week02-ttl-lru/pom.xml", "");
+    assertThat(ran(checkout.succeed(".ci/run --since HEAD~1 journeys project")))
+        .containsExactly("last-release");
   }
 
   @Test
@@ -97,11 +150,16 @@ class CiRunTest {
         .doesNotHaveDuplicates();
   }
 
-  @Test
-  void unknownStageIsRefused() throws Exception {
-    TestShell.Result result = checkout.run(".ci/run lint sever");
+  @ParameterizedTest
+  @CsvSource({
+    "lint sever, no stage or option \"sever\"",
+    "--since, needs a commit",
+    "--since lint, 'needs a commit of this repository, but got \"lint\"'"
+  })
+  void invalidArgumentsAreRefused(String arguments, String message) throws Exception {
+    TestShell.Result result = checkout.run(".ci/run " + arguments);
     assertThat(result.status()).isEqualTo(2);
-    assertThat(result.output()).contains("no stage or option \"sever\"").doesNotContain("== mvn");
+    assertThat(result.output()).contains(message).doesNotContain("== mvn");
   }
 
   @ParameterizedTest
@@ -135,7 +193,7 @@ class CiRunTest {
 
     assertThat(skipped(output)).containsExactly("week02", "week03", "week05", "week07", "designs");
     assertThat(output)
-        .containsOnlyOnce("mvn -q -T2 test-compile")
+        .containsOnlyOnce("mvn -q -T2 test-compile\n")
         .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01");
   }
 
@@ -182,12 +240,12 @@ class CiRunTest {
   }
 
   @Test
-  void commitInvalidatesOnlyTheStepsThatCloneIt() throws Exception {
+  void commitInvalidatesOnlyTheStepsThatCloneItsFiles() throws Exception {
     checkout.write("final/src/main/java/Set.java", "changed");
-    checkout.succeed(".ci/run server acceptance");
+    checkout.succeed(".ci/run server journeys acceptance");
     checkout.commit();
-    assertThat(table(checkout.succeed(".ci/run server acceptance")))
-        .contains("server skipped", "acceptance passed");
+    assertThat(table(checkout.succeed(".ci/run server journeys acceptance")))
+        .contains("server skipped", "journeys skipped", "acceptance passed");
   }
 
   @Test
@@ -211,12 +269,23 @@ class CiRunTest {
   }
 
   @Test
-  void failureEndsTheRun_andIsNotRecorded() throws Exception {
-    TestShell.Result result = checkout.run("FAIL_ON=ioThreads .ci/run server acceptance");
+  void failuresAreListedAtTheEnd_andAreNotRecorded() throws Exception {
+    TestShell.Result result = checkout.run("FAIL_ON=red:week0 .ci/run proofs acceptance");
     assertThat(result.status()).isOne();
     assertThat(table(result.output()))
-        .containsExactly("setup passed", "server FAILED", "acceptance not run", "total failed");
-    assertThat(skipped(checkout.succeed(".ci/run server"))).isEmpty();
+        .containsExactly("setup passed", "proofs FAILED", "acceptance passed", "total failed");
+    assertThat(result.output())
+        .endsWith("The failed steps:\n  week01\n  week02\n  week03\n  week05\n  week07\n");
+    assertThat(skipped(checkout.succeed(".ci/run proofs")))
+        .containsExactly("pages", "drills", "designs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lint", "server"})
+  void failedBuildEndsTheRun(String stage) throws Exception {
+    String output = checkout.run("FAIL_ON=-T2 .ci/run project " + stage).output();
+    assertThat(ran(output)).containsExactly(stage);
+    assertThat(table(output)).endsWith(stage + " FAILED", "project not run", "total failed");
   }
 
   @Test

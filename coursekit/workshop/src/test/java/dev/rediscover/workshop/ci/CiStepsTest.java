@@ -18,8 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The table of CI steps, applied to this repository's files.
 @EnabledOnOs(value = OS.LINUX, disabledReason = ".ci/run needs Linux")
 class CiStepsTest {
-  private static final List<String> STEPS_WITH_ALL_INPUTS =
-      List.of("lint", "last-release", "first-use", "pages");
+  private static final List<String> STEPS_WITH_ALL_INPUTS = List.of("lint", "pages");
+
+  private static final String ASSIGNED_TESTS =
+      "find * -name target -prune -o -type f -print >\"$files\";"
+          + " slow_tests \"$files\" coursekit/slow-tests.txt | assign_tests";
 
   @TempDir Path scratch;
 
@@ -48,14 +51,14 @@ class CiStepsTest {
     "coursekit/slow-tests.txt, java",
     "final/src/main/java/Server.java, java server learner-tools authoring grader designs",
     "benchmark/src/main/java/Load.java, java server learner-tools authoring grader designs",
-    "$lessons/update/Update.java, java learner-tools authoring grader project",
-    "week02-ttl-lru/week2/README.md, learner-tools authoring grader week02",
-    "week01-cache/src/main/java/FirstStore.java, java learner-tools authoring grader week01",
-    "$fingerprints/*/week03*, java learner-tools authoring grader week03",
-    "$fingerprints/question/hunts/week03.zip, java learner-tools authoring grader week03",
-    "exercises/src/main/java/Glob.java, java learner-tools authoring grader drills",
-    "exercises/system-design/src/Feed.java, java learner-tools authoring grader designs",
-    "exercises/project/src/main/java/Main.java, java learner-tools authoring grader project",
+    "$lessons/update/Update.java, java learner-tools authoring grader last-release project",
+    "week02-ttl-lru/week2/README.md, learner-tools authoring grader last-release week02",
+    "week01-cache/src/main/java/FirstStore.java, java learner-tools authoring grader last-release week01",
+    "$fingerprints/*/week03*, java learner-tools authoring grader last-release week03",
+    "$fingerprints/question/hunts/week03.zip, java learner-tools authoring grader last-release week03",
+    "exercises/src/main/java/Glob.java, java learner-tools authoring grader last-release drills",
+    "exercises/system-design/src/Feed.java, java learner-tools authoring grader last-release designs",
+    "exercises/project/src/main/java/Main.java, java learner-tools authoring grader last-release project",
     "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, java authoring grader"
   })
   void fileIsAnInputOfItsOwnSteps(String files, String steps) throws Exception {
@@ -64,6 +67,36 @@ class CiStepsTest {
 
     assertThat(all).containsAll(STEPS_WITH_ALL_INPUTS);
     assertThat(String.join(" ", own)).isEqualTo(steps);
+  }
+
+  /// Each row has a change, and a test of a release stage that has to run after it.
+  @ParameterizedTest
+  @CsvSource({
+    "final/src/main/java/Server.java, ReleasedLinkTest",
+    "week05-sharding/src/test/java/Keys.java, ReleasedLinkTest",
+    "week05-sharding/src/test/java/Keys.java, AllReleasesGradingTest",
+    "week03-replication/week4/wrap-up.md, CorePathTest",
+    "START-HERE.md, StartHereTest",
+    "docs/limits.md, HandoutTest",
+    "docs/containers.md, ComposeFilesTest"
+  })
+  void changeRerunsTheTestThatReadsIt(String file, String test) throws Exception {
+    String step = query(ASSIGNED_TESTS + " | grep /" + test + " | cut -d' ' -f1").getFirst();
+    assertThat(query("echo " + file + " | select_inputs " + step)).containsExactly(file);
+  }
+
+  @Test
+  void pagesThatAnAcceptanceTestNames_areAmongItsInputs() throws Exception {
+    String script =
+        """
+        | while read -r step module test; do
+          [ "$module" = acceptance ] || continue
+          for page in $(grep -oP '(?<=")(docs/[a-z-]+|START-HERE)\\.md(?=")' "$module/src/test/java/$test"); do
+            [ -n "$(echo "$page" | select_inputs "$step")" ] && echo found || echo "$step lacks $page"
+          done
+        done
+        """;
+    assertThat(query(ASSIGNED_TESTS + script)).containsOnly("found");
   }
 
   @Test
@@ -81,10 +114,7 @@ class CiStepsTest {
     "$workshop/roster/*.java, 15"
   })
   void smallChangeRerunsFewSlowTests(String files, int percent) throws Exception {
-    List<String> stepOfEachTest =
-        query(
-            "find * -name target -prune -o -type f -print >\"$files\";"
-                + " slow_tests \"$files\" | assign_tests | cut -d' ' -f1");
+    List<String> stepOfEachTest = query(ASSIGNED_TESTS + " | cut -d' ' -f1");
     long all = stepOfEachTest.stream().filter(stepsThatRead("pom.xml")::contains).count();
 
     assertThat(stepOfEachTest.stream().filter(stepsThatRead(files)::contains).count())
@@ -96,7 +126,8 @@ class CiStepsTest {
     List<String> proofs = query("printf '%s\\n' ${proofs_of[*]}");
 
     assertThat(proofs).contains("sync", "lessons", "checks", "order");
-    assertThat(Course.at(Repository.root()).withDesignLabs().taught())
-        .allSatisfy(module -> assertThat(proofs).contains("red:" + module.key()));
+    Course course = Course.at(Repository.root()).withDesignLabs();
+    assertThat(course.taught()).allMatch(module -> proofs.contains("red:" + module.key()));
+    assertThat(course.modules()).allMatch(module -> proofs.contains("mutants:" + module.key()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.ci;
 
+import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.handout.TestShell;
@@ -33,22 +34,26 @@ final class ToyCheckout {
           Map.entry("a/workshop/hunt/HuntsTest.java", "coursekit/workshop"),
           Map.entry("a/CommandCheckTest.java", "coursekit/workshop"),
           Map.entry("a/GradeTest.java", "coursekit/workshop"),
-          Map.entry("a/LastReleaseUpdateTest.java", "coursekit/workshop"),
-          Map.entry("a/StartHereTest.java", "acceptance"));
+          Map.entry("a/LastReleaseUpdateTest.java", "coursekit/workshop"));
 
   /// The tests that `--all` adds.
   static final Map<String, String> RELEASE_TESTS =
-      Map.of(
-          "a/ReplicatedMemoryTest.java", "final",
-          "a/BookTest.java", "coursekit/workshop",
-          "a/EmbeddingTest.java", "acceptance",
-          "a/workshop/grade/CheatingTest.java", "coursekit/workshop",
-          "a/project/proof/RediscoverStagesTest.java", "solutions/project",
-          "a/PartitionStageTest.java", "exercises/project",
-          "a/ReleasedCloneTest.java", "coursekit/workshop",
-          "a/project/proof/WrongSolutionsTest.java", "solutions/project",
-          "acceptance/ide/ImportTest.java", "acceptance",
-          "acceptance/publishing/NotesTest.java", "acceptance");
+      Map.ofEntries(
+          Map.entry("a/ReplicatedMemoryTest.java", "final"),
+          Map.entry("a/BookTest.java", "coursekit/workshop"),
+          Map.entry("a/OwnRaftClusterTest.java", "coursekit/workshop"),
+          Map.entry("a/StartHereTest.java", "acceptance"),
+          Map.entry("acceptance/checkpoints/CorePathTest.java", "acceptance"),
+          Map.entry("a/EmbeddingTest.java", "acceptance"),
+          Map.entry("a/workshop/grade/CheatingTest.java", "coursekit/workshop"),
+          Map.entry("a/TermTest.java", "coursekit/workshop"),
+          Map.entry("a/project/proof/RediscoverStagesTest.java", "solutions/project"),
+          Map.entry("a/PartitionStageTest.java", "exercises/project"),
+          Map.entry("a/ReleasedLinkTest.java", "coursekit/workshop"),
+          Map.entry("a/ReleasedCloneTest.java", "coursekit/workshop"),
+          Map.entry("a/project/proof/WrongSolutionsTest.java", "solutions/project"),
+          Map.entry("acceptance/ide/ImportTest.java", "acceptance"),
+          Map.entry("acceptance/publishing/NotesTest.java", "acceptance"));
 
   private final Path folder;
   private final Path root;
@@ -69,9 +74,12 @@ final class ToyCheckout {
     try (var setup = ToyCheckout.class.getResourceAsStream("/ci/setup.sh")) {
       write(".ci/setup.sh", new String(setup.readAllBytes(), StandardCharsets.UTF_8));
     }
+    write(CheckHistory.FILE, "release 1 a\nrelease 2 b\nrelease 3 c\nrelease 4 d\nrelease 5\n");
     write(".gitignore", "target/\n");
     write(".ci/lint", "#!/bin/sh\n");
-    write("distribution/release/build-book", "#!/bin/sh\necho book built\n");
+    write(
+        "distribution/release/build-book",
+        "#!/bin/sh\necho book built from\nls $PROOF_CHECKOUT/coursekit/workshop/target/course/kills || :\n");
     write("distribution/release/dry-run-image", "#!/bin/sh\necho image built\n");
     write("week02-ttl-lru/pom.xml", "");
     var tests = new TreeMap<>(DEFAULT_TESTS);
