@@ -56,7 +56,7 @@ final class PythonPackageTest {
     String commands =
         Checkout.codeBlock(PAGE, "pip wheel").strip()
             + " --no-build-isolation\n"
-            + Checkout.codeBlock("CHANGELOG.md", "pip uninstall")
+            + Checkout.codeBlock("docs/upgrading.md", "pip uninstall")
             + Checkout.codeBlock(PAGE, "pip install");
     ReleaseBuild build = ReleaseBuild.get();
     // Adds only python/target to the shared build.
