@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/// The released name of the updater. Released updaters and the changelog's repair commands run this
+/// The released name of the updater. Released updaters and the manual's repair commands run this
 /// file from source, so it must keep its path and compile with the JDK alone.
 public final class Update {
   public static final Set<String> SUBJECTS = dev.rediscover.lessons.update.Update.SUBJECTS;
