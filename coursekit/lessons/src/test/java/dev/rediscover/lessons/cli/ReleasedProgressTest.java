@@ -26,8 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `./course` continues from the files that releases 1.2.0 (commit 5f4f6251), 1.3.0 (f7e1e1f0f),
-/// 1.4.0 (029e74a6b) and 1.5.0 (843e5d817) wrote in a clone.
+/// `./course` continues from the files that releases 1.2.0 to 1.5.0 wrote in a clone.
 ///
 /// Each `released/VERSION/progress.zip` has those files, without caches. Never regenerate it. The
 /// clone had solved `lru-cache`, week 2 except for step 2.8.2, and p1.1 in Python only. It ran:

@@ -31,11 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A handout of an earlier release takes the next release, and so does its clone.
 ///
 /// Each `released/VERSION/handout.bundle` is a git bundle of the repository that [HandoutCommand]
-/// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`: in release 1.1.0 at commit
-/// 43442734, and in release 1.2.0 at commit 5f4f6251 with `-Dhandout.references=needed`. Release
-/// 1.3.0, at commit f7e1e1f0f, had the same options as 1.2.0, but `-Dweek=3`, and so had 1.4.0, at
-/// commit 029e74a6b, and 1.5.0, at commit 843e5d817. To keep each bundle small, files were removed
-/// from its only commit with `git rm` and `git commit --amend --no-edit`.
+/// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`, with
+/// `-Dhandout.references=needed` since 1.2.0 and `-Dweek=3` since 1.3.0. To keep each bundle small,
+/// files were removed from its only commit with `git rm` and `git commit --amend --no-edit`.
 /// The commit message and these files remain as they were written:
 ///
 /// - the files at the root, `.mvn`, `.github` and `coursekit/handout.properties`;
