@@ -1,5 +1,8 @@
 package dev.rediscover.workshop.grade;
 
+import dev.rediscover.lessons.CheckHistory;
+import dev.rediscover.lessons.ClassPoints;
+import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
@@ -55,6 +58,13 @@ final class ReleasedGradingMaker {
     ToyCourse toy = ToyWeek.in(folder.course());
     toy.change(ToyCourse.TESTS, "@Nested", MORE_TESTS).build();
     Texts.write(folder.policy(), POLICY);
+    // These files are not kept, so a later grader finds the class's rules only in the records.
+    Texts.write(
+        folder.course().resolve(ClassPoints.FILE),
+        "1.0 3 core\n1.1 1 core\n1.2 1 core\n1.3 2 optional\n1.4 1 core\nchecks "
+            + CheckHistory.COURSE.current());
+    Texts.write(folder.course().resolve(RetiredPolicy.FILE), "");
+    Files.createDirectories(folder.course().resolve("coursekit/retired/week01-toy"));
 
     String full = "return count >= MOST;";
     folder.submit("correct", "Counter", full, full);
