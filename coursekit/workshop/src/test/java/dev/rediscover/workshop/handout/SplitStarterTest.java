@@ -188,7 +188,8 @@ class SplitStarterTest {
         Texts.write(file.in(origin.folder(), work), Files.readString(current));
       }
     }
-    origin.commitAll("Split the starters");
+    // The starters of the newest release may be the current ones.
+    origin.git("commit", "--quiet", "--all", "--allow-empty", "--message", "Split the starters");
     new TestShell(clone).commitAll("My work");
     history.git("archive", "--output", folder.resolve("tools.tar").toString(), release, TOOLS);
     shell.succeed(
