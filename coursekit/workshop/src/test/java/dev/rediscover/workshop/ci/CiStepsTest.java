@@ -45,20 +45,21 @@ class CiStepsTest {
             .replace("FILES", files));
   }
 
+  /// `TOOLS` stands for the steps that test the course's tools.
   @ParameterizedTest
   @CsvSource({
     "docs/*.md README.md, ''",
     "coursekit/slow-tests.txt, java",
     "final/src/main/java/Server.java, java server learner-tools authoring grader designs",
     "benchmark/src/main/java/Load.java, java server learner-tools authoring grader designs",
-    "$lessons/update/Update.java, java learner-tools authoring grader last-release project",
-    "week02-ttl-lru/week2/README.md, learner-tools authoring grader last-release week02",
-    "week01-cache/src/main/java/FirstStore.java, java learner-tools authoring grader last-release week01",
-    "$fingerprints/*/week03*, java learner-tools authoring grader last-release week03",
-    "$fingerprints/question/hunts/week03.zip, java learner-tools authoring grader last-release week03",
-    "exercises/src/main/java/Glob.java, java learner-tools authoring grader last-release drills",
-    "exercises/system-design/src/Feed.java, java learner-tools authoring grader last-release designs",
-    "exercises/project/src/main/java/Main.java, java learner-tools authoring grader last-release project",
+    "$lessons/update/Update.java, java TOOLS project",
+    "week02-ttl-lru/week2/README.md, TOOLS week02",
+    "week01-cache/src/main/java/FirstStore.java, java TOOLS week01",
+    "$fingerprints/*/week03*, java TOOLS week03",
+    "$fingerprints/question/hunts/week03.zip, java TOOLS week03",
+    "exercises/src/main/java/Glob.java, java TOOLS drills",
+    "exercises/system-design/src/Feed.java, java TOOLS designs",
+    "exercises/project/src/main/java/Main.java, java TOOLS project",
     "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, java authoring grader"
   })
   void fileIsAnInputOfItsOwnSteps(String files, String steps) throws Exception {
@@ -66,7 +67,8 @@ class CiStepsTest {
     List<String> own = all.stream().filter(step -> !STEPS_WITH_ALL_INPUTS.contains(step)).toList();
 
     assertThat(all).containsAll(STEPS_WITH_ALL_INPUTS);
-    assertThat(String.join(" ", own)).isEqualTo(steps);
+    assertThat(String.join(" ", own))
+        .isEqualTo(steps.replace("TOOLS", "learner-tools authoring grader last-release"));
   }
 
   /// Each row has a change, and a test of a release stage that has to run after it.
@@ -91,8 +93,9 @@ class CiStepsTest {
         """
         | while read -r step module test; do
           [ "$module" = acceptance ] || continue
-          for page in $(grep -oP '(?<=")(docs/[a-z-]+|START-HERE)\\.md(?=")' "$module/src/test/java/$test"); do
-            [ -n "$(echo "$page" | select_inputs "$step")" ] && echo found || echo "$step lacks $page"
+          file=$module/src/test/java/$test
+          for page in $(grep -oP '(?<=")(docs/[a-z-]+|START-HERE)\\.md(?=")' "$file"); do
+            echo "$page" | select_inputs "$step" | grep -q . && echo found || echo "$step: $page"
           done
         done
         """;

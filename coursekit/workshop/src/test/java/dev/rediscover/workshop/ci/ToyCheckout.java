@@ -79,7 +79,11 @@ final class ToyCheckout {
     write(".ci/lint", "#!/bin/sh\n");
     write(
         "distribution/release/build-book",
-        "#!/bin/sh\necho book built from\nls $PROOF_CHECKOUT/coursekit/workshop/target/course/kills || :\n");
+        """
+        #!/bin/sh
+        echo book built from
+        ls $PROOF_CHECKOUT/coursekit/workshop/target/course/kills || :
+        """);
     write("distribution/release/dry-run-image", "#!/bin/sh\necho image built\n");
     write("week02-ttl-lru/pom.xml", "");
     var tests = new TreeMap<>(DEFAULT_TESTS);

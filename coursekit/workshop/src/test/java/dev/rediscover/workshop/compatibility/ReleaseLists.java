@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Reads and records what each release offers. A file such as `api-v1.1.0.txt` holds the lines that
-/// its release added to the previous one, and after `- ` those that it dropped. A release that changed
-/// nothing has no file.
+/// its release added to the previous one, and after `- ` those that it dropped. A release that
+/// changed nothing has no file.
 final class ReleaseLists {
   private static final String VERSION = CheckHistory.COURSE.current();
   private static final String DROPPED = "- ";
