@@ -30,7 +30,7 @@ prover=(
 )
 # Everything that a learner works on, and its solutions.
 course=(
-  "${prover[@]}" "${server[@]}" coursekit/lessons/src/main
+  "${prover[@]}" coursekit/lessons/src/main
   'week*' exercises solutions coursekit/{retired,Doctor.java}
   "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
 )
@@ -69,20 +69,22 @@ step server server
   tests {final,embedded,plugin-api,benchmark}/src
 
 step learner-tools course
-  paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator} '*/workshop/serve'
+  paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator}
   paths '!week*/src/test' "!$fingerprints/tests/week*"
-  paths '*/workshop/'{starter/ReleasedWork,handout/TestShell,format/Repository}.java
-  tests coursekit/{testkit,lessons,raft,simulator} workshop/serve
+  tests coursekit/{testkit,lessons,raft,simulator}
 
-# Also those tests of the learner's tools that read the weeks' tests.
-authoring=(ci course format hunt lesson mutant pit proof starter variant)
+# Also those tests of the learner's tools that read the weeks' tests or need the server.
+authoring=(ci course format hunt lesson mutant pit proof serve starter variant)
 step authoring course
-  paths "${course[@]}" coursekit/{testkit,lessons,simulator,survivors.md} 'coursekit/workshop/src/*/resources'
-  paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java' .ci .github/workflows
+  paths "${server[@]}" "${course[@]}" coursekit/{testkit,lessons,simulator,survivors.md}
+  paths 'coursekit/workshop/src/*/resources' .ci .github/workflows
+  paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java'
   tests "${authoring[@]/#/workshop/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
 
+# The design labs and the API tests do not compile without the server.
 step grader course
   paths "${course[@]}" coursekit/{workshop,alike,grading.yaml}
+  paths '!'{exercises,solutions}/system-design/src '!*/workshop/compatibility'
   tests coursekit/workshop AdviceBoardTest
 
 step last-release journeys
@@ -144,7 +146,7 @@ step book long
   tests BookTest
 
 step order long
-  paths "${paths_of[learner-tools]}" 'week*/src/test' "$fingerprints"
+  paths "${paths_of[authoring]}" "!$mutants" '!.ci/steps.sh'
   tests OwnRaftClusterTest
   proofs order
 

@@ -50,15 +50,15 @@ class CiStepsTest {
   @CsvSource({
     "docs/*.md README.md, ''",
     "coursekit/slow-tests.txt, java",
-    "final/src/main/java/Server.java, java server learner-tools authoring grader designs",
-    "benchmark/src/main/java/Load.java, java server learner-tools authoring grader designs",
+    "final/src/main/java/Server.java, java server authoring designs",
+    "benchmark/src/main/java/Load.java, java server authoring designs",
     "$lessons/update/Update.java, java TOOLS project",
     "week02-ttl-lru/week2/README.md, TOOLS week02",
     "week01-cache/src/main/java/FirstStore.java, java TOOLS week01",
     "$fingerprints/*/week03*, java TOOLS week03",
     "$fingerprints/question/hunts/week03.zip, java TOOLS week03",
     "exercises/src/main/java/Glob.java, java TOOLS drills",
-    "exercises/system-design/src/Feed.java, java TOOLS designs",
+    "exercises/system-design/src/Feed.java, java learner-tools authoring last-release designs",
     "exercises/project/src/main/java/Main.java, java TOOLS project",
     "coursekit/workshop/src/main/resources/mutants/week02-resp.txt, java authoring grader"
   })
