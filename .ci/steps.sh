@@ -223,7 +223,7 @@ step hosted-book publishing
   runs dry_run_book
 
 step packages publishing
-  paths "${accepted[@]}" CHANGELOG.md
+  paths "${accepted[@]}" CHANGELOG.md '*/workshop/compatibility' '*/ServerNames.java'
   in_checkout
   tests acceptance/publishing
 
