@@ -90,6 +90,7 @@ maven_release() {
 maven_release 3.8.9 REDISCOVER_MAVEN_3_8
 maven_release 3.9.16 REDISCOVER_MAVEN_3_9
 maven_release 3.10.3 REDISCOVER_MAVEN_3_10
+maven_release 4.0.0-rc-7 REDISCOVER_MAVEN_4
 
 if ! redis-server --version | grep -q 'v=7\.0\.'; then
   from_conda redis-7.0 redis-server=7.0

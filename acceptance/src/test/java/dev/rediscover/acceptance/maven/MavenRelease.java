@@ -10,7 +10,8 @@ import java.nio.file.Path;
 enum MavenRelease {
   MAVEN_3_8,
   MAVEN_3_9,
-  MAVEN_3_10;
+  MAVEN_3_10,
+  MAVEN_4;
 
   /// A shell command for which `mvn` is this release.
   ExternalCommand shell(String line) {

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.CommandResult;
+import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.ReplacingFile;
+import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -22,7 +26,7 @@ final class MavenReleasesTest {
   private static final Path CLONE = Checkout.freshClone();
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "MAVEN_3.*")
   void commandsOfStartHerePrintOnlyTheBoard(MavenRelease maven) throws IOException {
     String page = Files.readString(CLONE.resolve("START-HERE.md"));
     List<String> commands = COMMAND.matcher(page).results().map(MatchResult::group).toList();
@@ -53,6 +57,25 @@ final class MavenReleasesTest {
         .hasContent("edit");
     assertThat(marker).doesNotExist();
     assertThat(target.resolve("given-sources")).doesNotExist();
+  }
+
+  /// By default, Maven 4 installs a POM of its own in place of the flattened one.
+  @Test
+  void maven4InstallsTheEmbeddedServerWithoutDependencies() {
+    Path repository = Scratch.directory("repository");
+    String install = Checkout.codeBlock("docs/embedding.md", "mvn install").strip();
+    MavenRelease.MAVEN_4
+        .shell(install + " -Dmaven.repo.local=\"$0\" -Dmaven.repo.local.tail=\"$1\"")
+        .with(repository, ReleaseBuild.get().repository())
+        .in(Checkout.freshClone())
+        .within(Duration.ofMinutes(20))
+        .succeed();
+    String version = ReleaseBuild.get().version();
+    Path folder = repository.resolve("dev/rediscover/rediscover-embedded").resolve(version);
+    assertThat(folder.resolve("rediscover-embedded-" + version + ".pom"))
+        .content(StandardCharsets.UTF_8)
+        .contains("<artifactId>rediscover-embedded<")
+        .doesNotContain("<parent>", "<dependency>");
   }
 
   @Test
