@@ -3,6 +3,7 @@ package dev.rediscover.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.rediscover.config.ConfigWords;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -52,8 +53,8 @@ class ConfigFileTest {
               "redis.conf",
               "port " + real.getLocalPort(),
               "replicaof 127.0.0.1 " + real.getLocalPort(),
-              "dir '" + data + "'",
-              "logfile '" + data.resolve("log") + "'",
+              "dir " + ConfigWords.word(data.toString()),
+              "logfile " + ConfigWords.word(data + "/log"),
               "daemonize yes",
               "appendonly yes");
 

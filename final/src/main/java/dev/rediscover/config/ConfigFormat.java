@@ -1,14 +1,11 @@
 package dev.rediscover.config;
 
-import dev.rediscover.bytes.Slice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// The two forms that a file of settings can have. Its name or its content says which.
 enum ConfigFormat {
@@ -26,13 +23,13 @@ enum ConfigFormat {
     }
 
     private static String quoted(String text) {
-      return escaped(text.chars(), "\\u%04x");
+      return ConfigWords.escaped(text.chars(), "\\u%04x");
     }
 
     @Override
     List<String> directives(String name, List<List<String>> all) {
       List<String> lines = new ArrayList<>(List.of(name + ":"));
-      all.forEach(words -> lines.add("  - " + quoted(asWords(words))));
+      all.forEach(words -> lines.add("  - " + quoted(ConfigWords.join(words))));
       return lines;
     }
   },
@@ -51,12 +48,12 @@ enum ConfigFormat {
       boolean isPlain =
           !text.isEmpty()
               && text.chars().allMatch(c -> c >= least && c <= '~' && "\"'\\".indexOf(c) < 0);
-      return name + " " + (isPlain ? text : inQuotes(text));
+      return name + " " + (isPlain ? text : ConfigWords.inQuotes(text));
     }
 
     @Override
     List<String> directives(String name, List<List<String>> all) {
-      return all.stream().map(words -> name + " " + asWords(words)).toList();
+      return all.stream().map(words -> name + " " + ConfigWords.join(words)).toList();
     }
   };
 
@@ -64,41 +61,10 @@ enum ConfigFormat {
   private static final Pattern PLAIN =
       Pattern.compile("(?!(on|off|true|false|null|y|n)$)[a-z][a-z0-9-]*|0|-?[1-9][0-9]{0,17}");
 
-  /// What a word of `redis.conf` has in quotes only.
-  private static final Pattern ODD = Pattern.compile("[^!-~]|[\"'\\\\]");
-
   private final Pattern named;
 
   ConfigFormat(String named) {
     this.named = Pattern.compile(named, Pattern.DOTALL);
-  }
-
-  /// As `redis.conf` has it.
-  private static String inQuotes(String text) {
-    Slice bytes = Slice.of(text);
-    return escaped(IntStream.range(0, bytes.length()).map(i -> bytes.at(i) & 0xff), "\\x%02x");
-  }
-
-  /// Puts characters in double quotes, and writes the unprintable ones in this format.
-  private static String escaped(IntStream characters, String format) {
-    StringBuilder quoted = new StringBuilder("\"");
-    for (int next : characters.toArray()) {
-      if (next == '"' || next == '\\') {
-        quoted.append('\\').append((char) next);
-      } else if (next >= ' ' && next <= '~') {
-        quoted.append((char) next);
-      } else {
-        quoted.append(String.format(Locale.ROOT, format, next));
-      }
-    }
-    return quoted.append('"').toString();
-  }
-
-  /// A directive's arguments, with odd words in quotes.
-  private static String asWords(List<String> words) {
-    return words.stream()
-        .map(word -> word.isEmpty() || ODD.matcher(word).find() ? inQuotes(word) : word)
-        .collect(Collectors.joining(" "));
   }
 
   static ConfigFormat of(Path file, byte[] content) {

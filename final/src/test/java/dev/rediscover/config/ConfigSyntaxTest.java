@@ -185,7 +185,8 @@ final class ConfigSyntaxTest {
   @Test
   void relativeIncludeIsFoundInTheDataDirectory() throws IOException {
     Files.writeString(folder.resolve("only-here.conf"), "hz 7\n");
-    Config config = read("a.conf", "dir '" + folder + "'\ninclude only-here.conf\n");
+    Config config =
+        read("a.conf", "dir " + ConfigWords.word(folder.toString()) + "\ninclude only-here.conf\n");
     assertThat(config.general.hz.get()).isEqualTo(7);
   }
 }

@@ -2,6 +2,7 @@ package dev.rediscover.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.server.plugin.PluginJars;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +30,7 @@ class ReleasedDataFormat2Test extends ReleasedDataTest {
 
   @Override
   Stream<String> pluginSettings() {
-    return Stream.of("loadmodule", "'" + PluginJars.bloom() + "'");
+    return Stream.of("loadmodule", ConfigWords.word(PluginJars.bloom()));
   }
 
   /// Shows that [#raftFolders] cannot pass without reassembling a command from several entries.

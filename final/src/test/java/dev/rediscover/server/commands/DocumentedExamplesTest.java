@@ -2,6 +2,7 @@ package dev.rediscover.server.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.ConfiguredServer;
 import java.io.IOException;
@@ -106,7 +107,7 @@ final class DocumentedExamplesTest {
             .filter(block -> block.contains("redis-cli "))
             .collect(Collectors.joining())
             .replaceAll("redis-cli -p \\d+", "redis-cli")
-            .replace("/var/lib/rediscover", "'" + folder.resolve("moved") + "'");
+            .replace("/var/lib/rediscover", CourseCommand.quoted(folder + "/moved"));
     assertThat(examples)
         .as("the examples under '%s' must use only the test's server", heading)
         .contains("redis-cli ")

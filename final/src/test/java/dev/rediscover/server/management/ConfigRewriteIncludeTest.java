@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ConfigRewrite;
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.server.testing.ConfiguredServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ final class ConfigRewriteIncludeTest {
 
   private String mainFile(String before, String included) throws IOException {
     Files.writeString(folder.resolve("included.conf"), included);
-    String include = "include '" + folder.resolve("included.conf") + "'\n";
+    String include = "include " + ConfigWords.word(folder + "/included.conf") + "\n";
     return Files.writeString(folder.resolve("redis.conf"), before + include).toString();
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.plugin.KeyHandle;
 import dev.rediscover.server.plugin.fixture.NotesPlugin;
 import dev.rediscover.server.plugin.fixture.TextPlugin;
@@ -181,7 +182,8 @@ class ModuleCommandTest {
     Path included =
         Files.writeString(folder.resolve("a.conf"), "loadmodule " + load(PluginJars.TEXT));
     Path file = folder.resolve("redis.conf");
-    Files.writeString(file, "include '" + included + "'\nenable-module-command yes\n");
+    Files.writeString(
+        file, "include " + ConfigWords.word(included.toString()) + "\nenable-module-command yes\n");
     try (var server = ConfiguredServer.start(folder, file.toString())) {
       assertThat(server.ask("CONFIG", "REWRITE")).isEqualTo(OK);
       assertThat(Files.readString(file)).doesNotContain("loadmodule");

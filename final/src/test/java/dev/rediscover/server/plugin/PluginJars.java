@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Builds the jars of the test plugins and of `examples/bloom`, once per JVM.
 public final class PluginJars {
-  private static final Path FOLDER = Path.of("target", "plugins " + ProcessHandle.current().pid());
+  private static final Path FOLDER = Path.of("target", "plugin's " + ProcessHandle.current().pid());
 
   static final String NOTES = fixture("notes", NotesPlugin.class.getName());
   static final String TEXT = fixture("text", TextPlugin.class.getName());
@@ -51,7 +51,9 @@ public final class PluginJars {
         Path classes = Files.createTempDirectory(FOLDER, "bloom");
         String api = location(Plugin.class) + File.pathSeparator + location(NullMarked.class);
         List<String> arguments =
-            new ArrayList<>(List.of("-Xlint:all", "-Werror", "-cp", api, "-d", classes.toString()));
+            new ArrayList<>(
+                List.of(
+                    "--release=25", "-Xlint:all", "-Werror", "-cp", api, "-d", classes.toString()));
         Fingerprint.files(main.resolve("java")).forEach(file -> arguments.add(file.toString()));
         var compiler = ToolProvider.getSystemJavaCompiler();
         assertThat(compiler.run(null, null, null, arguments.toArray(String[]::new))).isZero();

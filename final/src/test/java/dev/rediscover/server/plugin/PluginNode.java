@@ -2,6 +2,7 @@ package dev.rediscover.server.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.plugin.fixture.NotesPlugin;
@@ -32,7 +33,7 @@ final class PluginNode implements AutoCloseable {
 
   /// Returns the value of a `loadmodule` setting.
   static String load(String jar, String... arguments) {
-    return "'" + jar + "' " + String.join(" ", arguments);
+    return ConfigWords.word(jar) + " " + String.join(" ", arguments);
   }
 
   /// Starts a server with [NotesPlugin] and [TextPlugin].

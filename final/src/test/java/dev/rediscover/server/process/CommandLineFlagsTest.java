@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.config.ModuleDirective;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -203,9 +204,9 @@ final class CommandLineFlagsTest {
                   maxmemory 1gb
                 client-output-buffer-limit replica 1mb 512kb 10
                 activedefrag yes
-                include %s/*.conf
+                include %s
                 """,
-                more));
+                ConfigWords.word(more + "/*.conf")));
     assertThat(apply(file.toString(), "--port", "7001", "--replicaof", "127.0.0.1", "7000"))
         .isTrue();
     assertThat(config.network.port.get()).isEqualTo(7001);
@@ -373,7 +374,7 @@ final class CommandLineFlagsTest {
   @Test
   void fileThatIncludesItself_isOneSentence(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("redis.conf");
-    Files.writeString(file, "include " + file + "\n");
+    Files.writeString(file, "include " + ConfigWords.word(file.toString()) + "\n");
     assertThatThrownBy(() -> apply(file.toString()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageEndingWith("recursive include");
