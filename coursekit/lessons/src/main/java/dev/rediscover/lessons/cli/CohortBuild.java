@@ -2,6 +2,7 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.source.JavaRelease;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ final class CohortBuild {
                     null,
                     null,
                     null,
+                    "--release=" + JavaRelease.FEATURE,
                     "-g",
                     "-parameters",
                     "-proc:none",

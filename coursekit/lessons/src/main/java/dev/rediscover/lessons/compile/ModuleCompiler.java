@@ -8,6 +8,7 @@ import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.project.ServerConfig;
 import dev.rediscover.lessons.project.ServerError;
+import dev.rediscover.lessons.source.JavaRelease;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ public final class ModuleCompiler {
   }
 
   private static String context(List<Path> classPath, Map<Path, String> stamps) {
-    var context = new StringBuilder(Runtime.version().toString());
+    var context = new StringBuilder(JavaRelease.stamp());
     for (Path entry : classPath) {
       context.append(entry).append(stamps.computeIfAbsent(entry, CompileState::stamp));
     }

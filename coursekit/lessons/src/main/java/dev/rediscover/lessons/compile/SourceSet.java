@@ -6,6 +6,7 @@ import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.build.CompileError;
 import dev.rediscover.lessons.build.CompileScreen;
 import dev.rediscover.lessons.compile.CompileState.Output;
+import dev.rediscover.lessons.source.JavaRelease;
 import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.lessons.source.SourceEncoding;
 import java.io.File;
@@ -145,8 +146,8 @@ public final class SourceSet {
       // With Maven's options, the state still describes the folder after Maven has compiled it.
       var options = new ArrayList<>(List.of("-g", "-Xpkginfo:always"));
       if (isTests) {
-        // This only renames parameters of anonymous classes, and would slow down every save.
-        options.addAll(List.of("--release", String.valueOf(Runtime.version().feature())));
+        // On JDK 25, this only renames parameters of anonymous classes, and slows down a save.
+        options.addAll(JavaRelease.options());
       }
       compiler = new MemoryCompiler(options);
     }

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.compile;
 
+import dev.rediscover.lessons.source.JavaRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ public class WeekStack {
   public WeekStack(Path root, List<Path> libraries) {
     this.root = root;
     classPath = new ArrayList<>(libraries);
-    context = Runtime.version() + libraries.stream().map(CompileState::stamp).toList().toString();
+    context = JavaRelease.stamp() + libraries.stream().map(CompileState::stamp).toList();
   }
 
   /// Compiles the next week.

@@ -50,6 +50,7 @@ public final class MemoryCompiler {
   /// @param more options of `javac` beside the usual ones
   public MemoryCompiler(List<String> more) {
     options.addAll(List.of("-proc:none", "-nowarn", "-implicit:none", "-parameters"));
+    options.addAll(JavaRelease.optionsIfNeeded());
     options.addAll(more);
   }
 

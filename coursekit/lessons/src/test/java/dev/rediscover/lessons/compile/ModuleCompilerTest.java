@@ -10,6 +10,7 @@ import dev.rediscover.lessons.workspace.ToyRepository;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.File;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,6 +97,20 @@ class ModuleCompilerTest {
     Files.writeString(week.module().resolve("target/course/test.state"), "damaged\n\t\t\n");
     assertThat(compile(week)).isEmpty();
     assertThat(others.getFirst()).doesNotExist();
+  }
+
+  /// Only a newer JDK has that method, and writes newer class files.
+  @Test
+  void compile_onAnyJdk_isForRelease25() throws IOException {
+    Workspace week = workspace("week01-toy");
+    source("week01-toy/src/main:A", "class A {}");
+    assertThat(compile(week)).isEmpty();
+    assertThat(ClassFile.of().parse(week.classes().resolve("toy/A.class")).majorVersion())
+        .isEqualTo(ClassFile.JAVA_25_VERSION);
+
+    String call = "java.util.Comparator.<String>naturalOrder().max(\"a\", \"b\")";
+    source("week01-toy/src/main:A", "class A { String s = " + call + "; }");
+    assertThat(compile(week)).first().asString().startsWith("week01-toy does not compile: A.java");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.lint;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.source.JavaRelease;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.JavaStyle;
@@ -133,6 +134,7 @@ public final class Lint {
                 String.join(File.pathSeparator, classPath),
                 "-d",
                 output.toString()));
+    arguments.addAll(JavaRelease.optionsIfNeeded());
     // With -Werror, the compiler would stop after the first class that has a warning.
     var diagnostics = new DiagnosticCollector<JavaFileObject>();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
