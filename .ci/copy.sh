@@ -6,11 +6,18 @@
 copy_inputs() {
   local build=$scratch/build-$tree
   if [ ! -d "$build" ]; then
-    with_index checkout-index --all --prefix="$1/" &&
+    { mv "$scratch/verified-$tree" "$1" 2>/dev/null || with_index checkout-index --all --prefix="$1/"; } &&
       build "$1" -T2 test-compile && mv "$1" "$build" || return
   fi
   mkdir "$1" &&
     (cd "$build" && { cut -f2 "$scratch/inputs" && compiled_inputs; } | xargs -d '\n' cp -a --parents -t "$1")
+}
+
+# Lets the shared build start from the one in the current folder, by rewriting the recorded paths.
+share_build() {
+  cp -a . "$scratch/verified-$tree" &&
+    find "$scratch/verified-$tree" -path '*/target/maven-status/*.lst' \
+      -exec sed -i "s|$PWD/|$scratch/copy/|" {} +
 }
 
 # Clones the indexed working tree into the new folder $1, with a binary .DS_Store in every folder.

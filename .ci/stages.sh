@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The stages of run, and the commands behind the steps that steps.sh assigns to them.
 
-default_stages=(lint test server course journeys project proofs)
+default_stages=(test lint server course journeys project proofs)
 release_stages=(long acceptance grading mutants compatibility publishing)
 stages=("${default_stages[@]}" "${release_stages[@]}")
 
@@ -35,7 +35,11 @@ verify_as_on_a_laptop() {
   # The JVM decodes file names in the locale's encoding.
   if [ "$(locale charmap)" != UTF-8 ]; then local -x LC_ALL=C.UTF-8; fi
   index_working_tree
-  run_in_copy 'José Silva' copy_with_finder_files mvn -B verify
+  run_in_copy "José's fresh" copy_with_finder_files verify_and_share_build
+}
+
+verify_and_share_build() {
+  mvn -B verify && share_build
 }
 
 # Runs the functions, the tests and the proofs of step $1.

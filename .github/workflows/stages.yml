@@ -20,8 +20,8 @@ jobs:
       matrix:
         # WorkflowsTest keeps this list equal to the one in .ci/stages.sh.
         stage:
-          - lint
           - test
+          - lint
           - server
           - course
           - journeys

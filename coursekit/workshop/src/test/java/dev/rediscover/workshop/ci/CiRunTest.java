@@ -50,7 +50,7 @@ class CiRunTest {
   void firstRunDoesEverything_andTheSecondOnlyTheReadmeCommand() throws Exception {
     assertThat(String.join(", ", table(checkout.succeed(".ci/run"))))
         .isEqualTo(
-            "setup passed, lint passed, test passed, server passed, course passed,"
+            "setup passed, test passed, lint passed, server passed, course passed,"
                 + " journeys passed, project passed, proofs passed, total passed");
     assertThat(checkout.testsRun())
         .containsExactlyInAnyOrderElementsOf(ToyCheckout.DEFAULT_TESTS.keySet());
@@ -58,7 +58,7 @@ class CiRunTest {
 
     assertThat(String.join(", ", table(checkout.succeed(".ci/run"))))
         .isEqualTo(
-            "setup passed, lint skipped, test passed, server skipped, course skipped,"
+            "setup passed, test passed, lint skipped, server skipped, course skipped,"
                 + " journeys skipped, project skipped, proofs skipped, total passed");
   }
 
@@ -66,7 +66,7 @@ class CiRunTest {
   void readmeCommandRunsInAnAwkwardFolder() throws Exception {
     checkout.write("final/src/New.java", "");
     assertThat(checkout.succeed("DURING='find \"$PWD/final\"' .ci/run test"))
-        .contains("/José Silva/final/src/.DS_Store", "/José Silva/final/src/New.java")
+        .contains("/José's fresh/final/src/.DS_Store", "/José's fresh/final/src/New.java")
         .doesNotContain("checkout/final/src/.DS_Store");
   }
 
@@ -111,7 +111,7 @@ class CiRunTest {
     checkout.commit();
 
     assertThat(ran(checkout.succeed(".ci/run --since HEAD~1")))
-        .containsExactly("lint", "mvn verify", "pages");
+        .containsExactly("mvn verify", "lint", "pages");
     assertThat(skipped(checkout.succeed(".ci/run lint journeys proofs")))
         .containsExactly("lint", "pages");
   }
@@ -195,6 +195,22 @@ class CiRunTest {
     assertThat(output)
         .containsOnlyOnce("mvn -q -T2 test-compile\n")
         .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01");
+  }
+
+  @Test
+  void copiesStartFromTheBuildOfTheReadmeCommand() throws Exception {
+    checkout.write(
+        "during",
+        """
+        status=final/target/maven-status
+        if [ -e $status/inputs.lst ]; then
+          [ "$(cat $status/inputs.lst)" != "$PWD/A.java" ] || echo "reused in ${PWD##*/}"
+        else
+          mkdir -p $status && echo "$PWD/A.java" >$status/inputs.lst
+        fi
+        """);
+    assertThat(checkout.succeed("DURING=$(cat during) .ci/run test project"))
+        .containsOnlyOnce("reused in copy");
   }
 
   @Test
