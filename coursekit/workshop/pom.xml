@@ -389,7 +389,8 @@
                 <configuration>
                   <inheritIo>false</inheritIo>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>${test.jvm} ${formatter.jvm}
+                  <!-- It runs for minutes, so it needs the optimizing compiler and a large heap. -->
+                  <commandlineArgs>-XX:+UseParallelGC -Xms2g -Xmx4g ${formatter.jvm}
                     --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
                     --add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED
                     --add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED
