@@ -90,6 +90,8 @@
     <!-- Exactly 1.9.3: the last release before its usage terms changed. -->
     <jqwik.version>1.9.3</jqwik.version>
     <lincheck.version>3.7</lincheck.version>
+    <!-- Lincheck reads the JDK's classes with it, so keep it at the newest release. -->
+    <asm.version>9.11.1</asm.version>
     <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
     <caffeine.version>3.3.1</caffeine.version>
@@ -110,6 +112,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-bom</artifactId>
+        <version>${asm.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -213,7 +213,7 @@ step upgrades compatibility
   tests SplitStarterTest AllReleasesGradingTest
 
 step platforms compatibility
-  paths "${accepted[@]}" START-HERE.md docs/{install,containers}.md
+  paths "${accepted[@]}" START-HERE.md docs/{install,containers,embedding}.md
   in_checkout
   tests acceptance/{containers,ide,maven} {ReproducibleBuild,BundledRuntime,SystemdUnit}Test
 

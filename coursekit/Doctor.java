@@ -1,5 +1,6 @@
 import java.io.File;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -13,8 +14,10 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -371,6 +374,7 @@ public final class Doctor {
     Result build = execute(mavenOn(jdk, mavenOptions, arguments.split(" ")), BUILD_MINUTES);
     if (build.succeeded()) {
       fine("build", "the course's tools are built");
+      lincheck();
     } else if (build.status == Result.TIMED_OUT || FAILED_DOWNLOAD.matcher(build.output).find()) {
       problem("build", explain(build));
     } else {
@@ -380,6 +384,37 @@ public final class Doctor {
           excerpt(build.output),
           "If it names a course file, undo your changes to that file.",
           "If it names a library in ~/.m2, delete that file so that Maven downloads it again.");
+    }
+  }
+
+  /// Asks week 1's libraries about both JDKs that may run its tests: the launchers' and Maven's.
+  private void lincheck() throws IOException {
+    // The name of the build's record depends on the chosen layers.
+    File[] records =
+        root.resolve("week01-cache/target")
+            .toFile()
+            .listFiles((folder, name) -> name.matches("course\\w*\\.properties"));
+    File newest = Stream.of(records).max(Comparator.comparing(File::lastModified)).orElseThrow();
+    Properties build = new Properties();
+    build.load(new StringReader(read(newest.toPath())));
+    for (String home : new LinkedHashSet<>(List.of(jdk, runtimeOfMaven("")))) {
+      Path release = Paths.get(home, "release");
+      Matcher version =
+          Pattern.compile("JAVA_VERSION=\"(\\d+)")
+              .matcher(Files.exists(release) ? read(release) : "");
+      // Maven on an older JDK runs the tests on the launchers' JDK.
+      if (version.find() && Integer.parseInt(version.group(1)) >= 25) {
+        String java = Paths.get(home, "bin", "java").toString();
+        String check = "dev.rediscover.lessons.JdkSupport";
+        ProcessBuilder program =
+            new ProcessBuilder(java, "-cp", build.getProperty("test.path"), check);
+        Result result = execute(program, MAVEN_MINUTES);
+        if (!result.succeeded()) {
+          String said = result.output.isBlank() ? result.errors : result.output;
+          problem("JDK", home + " cannot run the tests of week 1:", excerpt(said));
+          return;
+        }
+      }
     }
   }
 

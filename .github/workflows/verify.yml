@@ -57,6 +57,9 @@ jobs:
           CI: "false"
       - if: ${{ !cancelled() && runner.os == 'Linux' && matrix.java == '25' }}
         run: .ci/run lint
+      - if: ${{ !cancelled() && matrix.java == 'latest' }}
+        name: Run the slow tests of the weeks, the drills and the designs
+        run: .ci/run proofs
       - if: ${{ !cancelled() }}
         name: Follow START-HERE.md with ./serve and ./course
         run: |

@@ -1,5 +1,6 @@
 package dev.rediscover.store;
 
+import dev.rediscover.lessons.JdkSupport;
 import java.time.Duration;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 
@@ -10,6 +11,7 @@ final class ModelChecking {
   /// Lincheck's own limit is 30 s of wall-clock time, which a busy machine can exceed. The test's
   /// limit ends a hanging run instead, and Lincheck finds deadlocks without any limit.
   static ModelCheckingOptions options() {
+    JdkSupport.requireReadable();
     var options = new ModelCheckingOptions().minimizeFailedScenario(false);
     // Lincheck has no public setter for it.
     return options.invocationTimeout$lincheck(Duration.ofHours(1).toMillis());

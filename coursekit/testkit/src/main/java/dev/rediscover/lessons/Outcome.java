@@ -21,7 +21,7 @@ public enum Outcome {
   /// It never began: its class failed before it, or an earlier check of its exercise did not end in
   /// time.
   NOT_RUN("not run"),
-  /// The machine was too busy for it to judge.
+  /// The machine was too busy for it to judge, or its JDK too new.
   NOT_JUDGED("not judged");
 
   private final String word;

@@ -289,12 +289,12 @@ public final class Board {
   }
 
   private List<String> reference() {
-    var lines = new ArrayList<String>();
+    var lines = new ArrayList<>(NotJudgedNotes.of(run));
     for (ExerciseResult exercise : run.exercises()) {
       for (CheckResult check : exercise.checks()) {
         switch (check.outcome()) {
-          case PASSED -> {}
-          case SKIPPED, NOT_RUN, NOT_JUDGED ->
+          case PASSED, NOT_JUDGED -> {}
+          case SKIPPED, NOT_RUN ->
               lines.add("- skipped " + check.testName() + ": " + check.reason());
           default -> lines.addAll(story.lines(exercise, check));
         }

@@ -24,7 +24,16 @@ import org.jspecify.annotations.NullMarked;
 /// The last lines of the board: the progress so far, and the exercise to work on next.
 @NullMarked
 record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings around) {
+  /// No edit helps a check that was not judged, so only a failure adds to its remedy.
   List<String> lines() {
+    var lines = new ArrayList<>(NotJudgedNotes.of(run));
+    if (lines.isEmpty() || failure().isPresent()) {
+      lines.addAll(suggestion());
+    }
+    return lines;
+  }
+
+  private List<String> suggestion() {
     Optional<String> unfinished = unfinished();
     if (unfinished.isPresent()) {
       return suggest(unfinished.get(), "");

@@ -3,7 +3,6 @@ package dev.rediscover.lessons.board;
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.board.ExerciseResult.State;
 import dev.rediscover.lessons.page.LessonPage;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The board of the project track: every stage under its week, and the stage to work on next.
@@ -137,7 +135,7 @@ final class ProjectBoard {
 
   /// The stage to work on, with its page and its command.
   List<String> next() {
-    var lines = new ArrayList<>(notJudged());
+    var lines = new ArrayList<>(NotJudgedNotes.of(run));
     lines.addAll(ProgressNotes.stale(around.progress()));
     int stale = around.earlier().size();
     if (stale > 0 && serverFlags.isEmpty()) {
@@ -158,18 +156,6 @@ final class ProjectBoard {
       lines.add(Layout.row("read", CoursePath.FINAL_PROJECTS));
     }
     return lines;
-  }
-
-  private List<String> notJudged() {
-    return run.checks()
-        .filter(check -> check.outcome() == Outcome.NOT_JUDGED)
-        .flatMap(check ->
-            Stream.of(
-                "? not judged: " + check.testName(),
-                Layout.row("why", check.reason()),
-                Layout.row("fix", "this is not a failure; test again when the machine is idle"),
-                ""))
-        .toList();
   }
 
   private Optional<String> unfinishedInRun() {

@@ -224,7 +224,8 @@ public final class Court implements AutoCloseable {
   private void requireWorkingMachine(Map<String, TestResult> results) {
     for (TestResult result : results.values()) {
       if (result.isUnjudged()) {
-        throw new GraderFailure("the machine was too busy to judge " + result.shortName());
+        throw new GraderFailure(
+            "cannot judge " + result.shortName() + " here: " + result.message());
       }
     }
     // A submission may write more than the reference does.
