@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.config.Setting;
 import dev.rediscover.embedded.direct.HostedServer;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class ConfinementTest {
   void includedFile_namesOnlyExternalFiles() throws IOException {
     List<String> lines =
         List.of("aclfile", "logfile", "pidfile", "unixsocket", "cluster-config-file").stream()
-            .map(name -> name + " '" + users + "'")
+            .map(name -> name + " " + ConfigWords.word(users.toString()))
             .toList();
     Files.write(own.resolve("files.conf"), lines);
     Path file = Files.writeString(own.resolve("redis.conf"), "include files.conf");

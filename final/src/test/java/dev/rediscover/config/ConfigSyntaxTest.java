@@ -115,7 +115,8 @@ final class ConfigSyntaxTest {
   void byteOrderMarkIsSkipped(String encoding) throws IOException {
     Charset charset = Charset.forName(encoding);
     Path included = Files.writeString(folder.resolve("b.conf"), "\uFEFFhz 7\r\n", charset);
-    String text = "\uFEFFrequirepass pä\r\ninclude '" + included + "'\r\n";
+    String text =
+        "\uFEFFrequirepass pä\r\ninclude " + ConfigWords.word(included.toString()) + "\r\n";
     Config config = read("a.conf", text, charset);
     assertThat(config.security.requirepass.get()).isEqualTo("pä");
     assertThat(config.general.hz.get()).isEqualTo(7);

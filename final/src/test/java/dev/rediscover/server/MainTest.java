@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.rediscover.config.ConfigWords;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.ServerProcess;
@@ -114,7 +115,7 @@ final class MainTest {
         String.format(
             Locale.ROOT,
             "port 0\ndir %s\nlogfile server.log\npidfile server.pid\nsave ''\nactivedefrag yes\n",
-            folder));
+            ConfigWords.word(folder.toString())));
     try (ServerProcess server = ServerProcess.startOn(conf)) {
       Poll.until("the PID file is written", () -> pid.toFile().length() > 0);
       assertThat(Files.readString(pid).strip()).isEqualTo("" + server.pid());
