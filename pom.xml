@@ -82,8 +82,9 @@
     <!-- What exec:exec starts: this JDK 25, or the one that find-jdk-25 selects. -->
     <java.program>${java.home}/bin/java</java.program>
     <!-- Learners' runs are short: the quick compiler and the small collector halve their CPU. The
-         heap is bounded so that a table that grows for ever says so in seconds. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g</test.jvm>
+         heap is bounded so that a table that grows for ever says so in seconds. Some tests replace a
+         final field, which needs an option since JDK 26. JDK 25 must ignore that option. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+IgnoreUnrecognizedVMOptions --enable-final-field-mutation=ALL-UNNAMED</test.jvm>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>

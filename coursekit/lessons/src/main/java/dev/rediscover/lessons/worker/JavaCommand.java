@@ -28,6 +28,12 @@ public final class JavaCommand {
   public static final String PROGRAM =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
+  /// Some tests replace a final field of the code under test, which needs an option since JDK 26.
+  public static final List<String> FINAL_FIELD_OPTIONS =
+      Runtime.version().feature() >= 26
+          ? List.of("--enable-final-field-mutation=ALL-UNNAMED")
+          : List.of();
+
   private static final int ARGUMENT_MAX = 24_000;
 
   private JavaCommand() {}
@@ -41,6 +47,7 @@ public final class JavaCommand {
     var command = new ArrayList<String>();
     command.add(PROGRAM);
     command.addAll(flags);
+    command.addAll(FINAL_FIELD_OPTIONS);
     command.add("-cp");
     String joined = join(classPath);
     command.add(fits(joined) ? joined : argument(manifestJar(classPath, scratch), folder));

@@ -83,6 +83,7 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
       // Lincheck takes the agent that is there, and needs no other process to load one.
       kit.agent().ifPresent(agent -> command.add("-javaagent:" + agent));
     }
+    command.addAll(JavaCommand.FINAL_FIELD_OPTIONS);
     command.add("-Djava.awt.headless=true");
     command.add("-Dslf4j.internal.verbosity=ERROR");
     command.add("-Djava.io.tmpdir=" + temporary);
