@@ -71,7 +71,7 @@ final class LearnerSection implements Section {
       throws IOException, InterruptedException {
     double before = watch.cpuSeconds();
     edit(clone);
-    watch.awaitOutput("1 of 1 exercises");
+    watch.awaitOutput("so far:");
     watch.awaitOutput(WATCHING);
     watch.awaitIdle();
     return watch.cpuSeconds() - before;

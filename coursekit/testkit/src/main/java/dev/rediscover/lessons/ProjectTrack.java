@@ -15,7 +15,7 @@ public final class ProjectTrack {
   /// The ID of a stage, as a regular expression without a group.
   public static final String STAGE = "p\\d\\.\\d";
 
-  /// The system property that is true while watch mode tests the current stage.
+  /// The system property that is true while watch mode tests the current stage or exercise.
   public static final String WATCHED = "rediscover.watched";
 
   private static final int RAFT_WEEK = 7;

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.runner.ModuleTests;
 import dev.rediscover.lessons.runner.SelectedTests;
@@ -72,12 +73,17 @@ final class TestCommand implements Callable<Integer> {
       }
       run.requireEffect(workspaces.stream().map(SelectedTests::new).toList());
     }
+    boolean mayLookAhead = !isReference && words.stream().noneMatch(Target::isTestPattern);
+    List<String> ahead = mayLookAhead ? untouched(options) : List.of();
+    // These rows follow the board: the note on looking ahead, or the number of the failed run.
+    int below = (ahead.isEmpty() ? 0 : 2) + (run.runs() == 1 ? 0 : 1);
+    String screen = TerminalSize.read().minus(below).asProperty();
     boolean isGreen = true;
     for (Map.Entry<Path, Map<String, String>> module : plan.entrySet()) {
-      isGreen &= test(workspace(module));
+      isGreen &= test(workspace(module).withDefault(ScreenSize.PROPERTY, screen));
     }
-    if (!isGreen && !isReference && words.stream().noneMatch(Target::isTestPattern)) {
-      explainLookingAhead(options);
+    if (!isGreen && !ahead.isEmpty()) {
+      explainLookingAhead(ahead, options);
     }
     return isGreen ? 0 : 1;
   }
@@ -92,8 +98,8 @@ final class TestCommand implements Callable<Integer> {
         : RepeatedRuns.run(workspace, run.runs(), ModuleTests::run, System.out::println);
   }
 
-  /// The board's `next:` refers to the run, which differs from the position after looking ahead.
-  private void explainLookingAhead(Map<String, String> options) {
+  /// The selected exercises, or none if the learner has written code in one of them.
+  private List<String> untouched(Map<String, String> options) {
     Catalog catalog = context.catalog();
     var tested = new ArrayList<String>();
     for (Target target : targets("")) {
@@ -102,10 +108,16 @@ final class TestCommand implements Callable<Integer> {
               ? catalog.ids(target.module()).stream().filter(target::includes).toList()
               : List.of(ExerciseId.exercise(target.exercise()));
       if (!ids.stream().allMatch(CurrentCode.of(target.module(), options)::isUntouched)) {
-        return;
+        return List.of();
       }
       tested.addAll(ids);
     }
+    return tested;
+  }
+
+  /// The board's `next:` refers to the run, which differs from the position after looking ahead.
+  private void explainLookingAhead(List<String> tested, Map<String, String> options) {
+    Catalog catalog = context.catalog();
     NextExercise.path(catalog, "", options)
         .next()
         .map(stop -> NextExercise.firstOpenStep(catalog, stop).exercise())

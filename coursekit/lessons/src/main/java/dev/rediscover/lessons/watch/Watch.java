@@ -5,6 +5,7 @@ import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerFiles;
@@ -172,7 +173,12 @@ public class Watch implements WatchedWeek.Hands {
   }
 
   @Override
-  public void test(String exercise) {
+  public ScreenSize size() {
+    return terminal.size();
+  }
+
+  @Override
+  public void test(String exercise, ScreenSize screen) {
     stop(running);
     running = null;
     BoardRun.forgetBoard(workspace);
@@ -181,18 +187,18 @@ public class Watch implements WatchedWeek.Hands {
         builder,
         main -> {
           List<String> error = compiler.compile();
-          main.execute(() -> compiled(exercise, error));
+          main.execute(() -> compiled(exercise, screen, error));
         });
   }
 
-  private void compiled(String exercise, List<String> error) {
+  private void compiled(String exercise, ScreenSize screen, List<String> error) {
     if (!error.isEmpty()) {
-      error.forEach(this::say);
-      week.notCompiled();
+      week.notCompiled(error);
       return;
     }
     var selection = new HashMap<>(selection(exercise));
     selection.put(ProjectTrack.WATCHED, "true");
+    selection.put(ScreenSize.PROPERTY, screen.asProperty());
     start((jvm, main) -> {
       boolean isGreen = jvm.run(selection, line -> main.execute(() -> week.printed(line)));
       main.execute(() -> ended(() -> week.ended(isGreen)));

@@ -1,12 +1,14 @@
 package dev.rediscover.lessons.watch;
 
 import dev.rediscover.lessons.TerminalText;
+import dev.rediscover.lessons.board.ScreenSize;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import org.jline.terminal.Attributes;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.InfoCmp;
@@ -154,6 +156,16 @@ public final class WatchTerminal implements AutoCloseable {
   /// Returns true once after each suspension.
   boolean takeResume() {
     return !isEnding && !isSuspended && hasResumed.getAndSet(false);
+  }
+
+  /// The current size, which changes when the learner resizes the window.
+  ScreenSize size() {
+    try {
+      Size size = terminal.getSize();
+      return ScreenSize.of(size.getColumns(), size.getRows());
+    } catch (IllegalStateException | IOError closed) {
+      return ScreenSize.DEFAULT;
+    }
   }
 
   void clear() {

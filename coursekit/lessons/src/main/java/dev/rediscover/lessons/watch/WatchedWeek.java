@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.watch;
 
 import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Hints;
@@ -12,6 +11,7 @@ import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.board.CoursePath;
+import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.runner.EarlierStages;
@@ -19,7 +19,6 @@ import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +40,14 @@ final class WatchedWeek {
     /// A line on the screen.
     void say(String line);
 
+    /// The terminal's current size.
+    ScreenSize size();
+
     /// Compiles, then runs the tests of an exercise; whatever runs still is ended first. Afterwards
-    /// [WatchedWeek#ended(boolean)] or [WatchedWeek#notCompiled()] is called.
-    void test(String exercise);
+    /// [WatchedWeek#ended(boolean)] or [WatchedWeek#notCompiled] is called.
+    ///
+    /// @param screen the part of the terminal that the run may fill
+    void test(String exercise, ScreenSize screen);
 
     /// Runs stages in the background and prints a summary, unless [#test] ends the run first.
     void retest(List<String> stages);
@@ -52,8 +56,13 @@ final class WatchedWeek {
   private static final String KEYS =
       "Save a file to test again.  h hint   n next exercise   b board   q quit";
 
+  /// The rows below the keys that report on the earlier stages, whose replay command wraps.
+  private static final int RETEST_ROWS = 4;
+
   private static final Pattern HINT_COMMAND =
       Pattern.compile(".*course hint (\\S+)(?: (\\d{1,4}))?");
+
+  private static final Pattern COMMAND = Pattern.compile("\\./course( [^`\n]+)");
 
   private final Workspace workspace;
   private final Path module;
@@ -108,31 +117,46 @@ final class WatchedWeek {
 
   /// Tests the exercise: at the beginning, and whenever a file was saved.
   void test() {
-    hands.clear();
-    hands.say(title(id));
-    begin();
+    begin(List.of());
   }
 
-  /// Names the page and the files of the exercise, and runs its tests.
-  private void begin() {
-    Lesson.Section section = lesson.of(id);
-    hands.say(Layout.row("read", moduleName() + "/" + section.place()));
-    linkedSources().forEach(file -> hands.say(Layout.row("edit", file)));
-    hands.say("");
+  /// Runs the tests on an empty screen. The run names the page and the methods to edit.
+  ///
+  /// @param news the lines about the step that was just finished, which stay in view
+  private void begin(List<String> news) {
+    hands.clear();
+    var kept = new ArrayList<>(news);
+    String title = (news.isEmpty() ? "" : "Next is ") + title(id);
     if (ExerciseId.isLevel(id)) {
+      // The requirements fill the screen by themselves, so the news follows them.
+      hands.say(title);
       showRequirements();
+    } else if (news.isEmpty()) {
+      hands.say(title);
+    } else {
+      kept.add(title);
     }
+    kept.forEach(hands::say);
+    if (ProjectTrack.isModule(module)) {
+      kept.add(Layout.row("edit", SourcePaths.pathIn(workspace.root(), workspace.server().directory())));
+      hands.say(kept.getLast());
+    }
+    ScreenSize size = hands.size();
+    // A run begins with a blank row.
+    int above = news.isEmpty() ? 0 : size.height(kept) + 1;
+    int below = size.height(KEYS) + (EarlierStages.of(id, ids).isEmpty() ? 0 : RETEST_ROWS);
     hintsNamed.clear();
     // The finished steps run again, so that a later step cannot break them unnoticed.
     Stream<String> finished =
         steps().stream()
             .filter(isDone.or(workspace.progress()::isStale))
             .filter(step -> !step.equals(id));
-    hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")));
+    hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")), size.minus(above + below));
   }
 
   /// The page folds a level's requirements, so that the learner does not see them early.
   private void showRequirements() {
+    hands.say("");
     page().steps().stream()
         .filter(level -> level.number() == ExerciseId.step(id))
         .forEach(level -> Markdown.plainLines(level.requirements()).forEach(this::sayWrapped));
@@ -164,21 +188,6 @@ final class WatchedWeek {
                   .stream()
                   .toList());
     }
-  }
-
-  /// The files to edit, each at its first method to write. A stage has none.
-  private List<String> linkedSources() {
-    var links = new LinkedHashMap<String, String>();
-    EditTarget.of(module, lesson, id).stream()
-        .filter(target -> !target.file().isEmpty())
-        .forEach(target -> links.putIfAbsent(target.file(), target.link(moduleName())));
-    return links.isEmpty() ? List.of(sourceFolder()) : List.copyOf(links.values());
-  }
-
-  private String sourceFolder() {
-    return ProjectTrack.isModule(module)
-        ? SourcePaths.pathIn(workspace.root(), workspace.server().directory())
-        : moduleName() + "/src/main/java";
   }
 
   private String moduleName() {
@@ -228,6 +237,7 @@ final class WatchedWeek {
       // The run's board names those pages, so it stays on the screen.
       hands.say("");
       hands.say(message);
+      lab().forEach(hands::say);
       hands.say(
           next.map(exercise -> "Press n to continue with " + exercise + ".")
               .orElseGet(() -> endOfModule(path)));
@@ -263,24 +273,45 @@ final class WatchedWeek {
 
   /// @param optional the exercises to offer beside the next one
   private void advance(String next, String message, List<String> optional) {
-    hands.clear();
-    hands.say(message);
-    if (ExerciseId.isStep(id) && !ExerciseId.isLevel(id)) {
-      hands.say(
-          Layout.row("try it", "See it run, in " + moduleName() + "/" + lesson.of(id).place()));
-    }
+    var news = new ArrayList<>(List.of(message));
+    news.addAll(lab());
     if (!optional.isEmpty()) {
       String command = CourseCommand.of("watch", optional.getFirst()) + layers();
-      hands.say(Layout.row("optional", String.join(", ", optional) + "\n" + command));
+      news.add(Layout.row("optional", String.join(", ", optional) + "\n" + command));
     }
     go(next);
-    hands.say("");
-    hands.say("Next is " + title(id));
-    begin();
+    begin(news);
   }
 
-  /// The compiler's errors are on the screen, and no test ran.
-  void notCompiled() {
+  /// The row for the lab at the end of the current step. Empty if it has none.
+  private List<String> lab() {
+    String where = "under \"See it run\" in step " + ExerciseId.step(id) + " of " + ExerciseId.exercise(id);
+    return page().steps().stream()
+        .filter(step -> ExerciseId.isStep(id) && step.number() == ExerciseId.step(id))
+        .filter(step -> !step.lab().isEmpty())
+        .map(step -> Layout.row("lab", labCommand(step.lab()) + where))
+        .toList();
+  }
+
+  /// A lab of several commands needs its page, so none of them is shown.
+  private static String labCommand(String lab) {
+    List<String> commands = COMMAND.matcher(lab).results().map(each -> each.group(1)).distinct().toList();
+    return commands.size() == 1 ? CourseCommand.PROGRAM + commands.getFirst() + "\n" : "";
+  }
+
+  /// No test ran. The first error comes first, so the end of a long message gives way.
+  void notCompiled(List<String> error) {
+    ScreenSize size = hands.size();
+    var lines = new ArrayList<>(error.stream().flatMap(String::lines).toList());
+    int room = size.room() - size.height(KEYS);
+    if (size.height(lines) > room) {
+      String note = "… for the rest, run: " + CourseCommand.of("test", id) + layers();
+      while (lines.size() > 1 && size.height(lines) + size.height(note) > room) {
+        lines.removeLast();
+      }
+      lines.add(note);
+    }
+    lines.forEach(hands::say);
     hands.say(KEYS);
   }
 

@@ -80,6 +80,13 @@ public record Workspace(
     return Progress.read(module, properties);
   }
 
+  /// The same workspace with a property, unless it already has that one.
+  public Workspace withDefault(String name, String value) {
+    var all = new HashMap<>(properties);
+    all.putIfAbsent(name, value);
+    return new Workspace(root, module, libraries, all);
+  }
+
   /// A property, or the empty string.
   public String property(String name) {
     return properties.getOrDefault(name, "");

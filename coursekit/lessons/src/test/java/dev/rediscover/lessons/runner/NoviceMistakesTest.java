@@ -118,7 +118,7 @@ class NoviceMistakesTest {
     String screen = screen("", "System.out.println(\"debug\\n\".repeat(9));", "return at(0);");
     List<String> rows = screen.replaceAll("(.{80})(?=.)", "$1\n").lines().toList();
     assertThat(screen).contains(" 1.39 ");
-    assertThat(String.join("\n", rows.subList(rows.size() - 29, rows.size())))
+    assertThat(String.join("\n", rows.subList(rows.size() - 23, rows.size())))
         .containsSubsequence("get returns the value", "expected  7", "next: 1.1");
   }
 

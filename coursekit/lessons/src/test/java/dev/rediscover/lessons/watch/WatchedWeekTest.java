@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.board.StepPages;
 import dev.rediscover.lessons.runner.EarlierStages;
 import dev.rediscover.lessons.workspace.ToyRepository;
@@ -27,6 +28,7 @@ class WatchedWeekTest {
   private static final class Screen implements WatchedWeek.Hands {
     final List<String> lines = new ArrayList<>();
     final List<String> runs = new ArrayList<>();
+    ScreenSize room;
 
     @Override
     public void clear() {
@@ -39,7 +41,13 @@ class WatchedWeekTest {
     }
 
     @Override
-    public void test(String exercise) {
+    public ScreenSize size() {
+      return ScreenSize.DEFAULT;
+    }
+
+    @Override
+    public void test(String exercise, ScreenSize screen) {
+      room = screen;
       runs.add(exercise);
     }
 
@@ -96,7 +104,7 @@ class WatchedWeekTest {
   void earlierStages_rerunAfterTheCurrentOne_butNotAfterACompileError() {
     writeStages("p1.1", "p1.2", "p7.1", "p8.1", "p9.1");
     WatchedWeek week = watched("p8.1");
-    week.notCompiled();
+    week.notCompiled(List.of("error"));
     assertThat(screen.runs).containsExactly("p8.1");
     week.ended(false);
     assertThat(screen.runs).containsExactly("p8.1", "again [p1.1, p1.2]");
@@ -111,15 +119,22 @@ class WatchedWeekTest {
   @Test
   void steps_areWatchedInTurn_togetherWithTheFinishedOnes() throws IOException {
     module = StepPages.writeTo(root);
+    Path page = module.resolve("week7/7.2-replication.md");
+    String lab = "See it run: `./course lab send 3` sends.\n\n### Step 2";
+    Files.writeString(page, Files.readString(page).replace("### Step 2", lab));
     WatchedWeek week = watched("7.2");
-    assertThat(String.join("\n", screen.lines))
-        .contains("7.2.1 Send", "#step-1-send", "week07-raft/Leader.java")
-        .doesNotContain("Commit.java");
+    assertThat(screen.lines).containsExactly("7.2.1 Send");
+    assertThat(screen.room).isEqualTo(new ScreenSize(80, 23));
 
     done.add("7.2.1");
     week.ended(true);
-    assertThat(String.join("\n", screen.lines))
-        .containsSubsequence("✓ 7.2.1 Send is done.", "Next is 7.2.2 Commit", "Commit.java");
+    assertThat(String.join("\n", screen.lines).lines())
+        .containsExactly(
+            "✓ 7.2.1 Send is done.",
+            "  lab       " + CourseCommand.PROGRAM + " lab send 3",
+            "            under \"See it run\" in step 1 of 7.2",
+            "Next is 7.2.2 Commit");
+    assertThat(screen.room).as("the rows that leave these in view").isEqualTo(new ScreenSize(80, 18));
 
     done.addAll(List.of("7.2.2", "7.2"));
     week.ended(true);
@@ -160,7 +175,7 @@ class WatchedWeekTest {
     done.add("toy-store.1");
     week.ended(true);
     assertThat(screen.lines)
-        .containsSubsequence("✓ toy-store.1 Level 1 is done.", "Expire them.")
+        .containsSubsequence("Expire them.", "✓ toy-store.1 Level 1 is done.")
         .noneMatch(line -> line.contains("See it run"));
     assertThat(screen.runs).containsExactly("toy-store.1", "toy-store.1,toy-store.2");
   }
@@ -308,12 +323,11 @@ class WatchedWeekTest {
   }
 
   @Test
-  void test_namesThePageAndTheFile() {
-    watched("1.1");
-    assertThat(screen.lines)
-        .contains(
-            "  read      week01-toy/README.md#11-count-a-word",
-            "  edit      week01-toy/src/main/java/toy/Counter.java:14");
+  void longBuildError_keepsItsBeginningInView() {
+    watched("1.1").notCompiled(List.of("first error", ("x".repeat(100) + "\n").repeat(40)));
+    List<String> lines = screen.lines.subList(1, screen.lines.size());
+    assertThat(lines).startsWith("first error").anyMatch(line -> line.contains("for the rest"));
+    assertThat(ScreenSize.DEFAULT.height(lines)).isLessThan(24);
   }
 
   @Test

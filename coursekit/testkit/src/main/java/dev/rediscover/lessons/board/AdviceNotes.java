@@ -12,7 +12,9 @@ final class AdviceNotes {
   private AdviceNotes() {}
 
   /// The report of the first such check is left out while a required one fails.
-  static List<String> of(RunResult run, Story story) {
+  ///
+  /// @param rowsMax the rows for that report
+  static List<String> of(RunResult run, Story story, int rowsMax) {
     List<ExerciseResult> advised =
         run.numbered().stream().filter(ExerciseResult::hasAdvice).toList();
     if (advised.isEmpty()) {
@@ -32,7 +34,7 @@ final class AdviceNotes {
           .firstFailure()
           .ifPresent(check -> {
             lines.add("");
-            lines.addAll(story.lines(first, check));
+            lines.addAll(story.lines(first, check, rowsMax));
           });
     }
     return List.copyOf(lines);

@@ -24,14 +24,12 @@ public final class Board {
   private static final int TITLE_AND_ID = 50;
   private static final String OPTIONAL = " *";
 
-  /// Watch mode reports on the earlier stages below the project's board.
-  private static final int RETEST_ROWS = 3;
-
   private final RunResult run;
   private final Lesson lesson;
   private final Surroundings around;
   private final Story story;
   private final Syllabus syllabus;
+  private final ScreenSize screen = ScreenSize.ofThisRun();
 
   Board(RunResult run, Lesson lesson) {
     this(run, lesson, Surroundings.NONE);
@@ -59,30 +57,70 @@ public final class Board {
     if (!run.learners()) {
       return String.join("\n", reference()) + "\n";
     }
-    List<String> lines =
-        ProjectTrack.isModule(run.folder())
-            ? new FailureScreens(run, story, printed, true, rowsBelow + RETEST_ROWS)
-                .between(List.of(""), project())
-            : guided(printed, rowsBelow);
-    return String.join("\n", lines) + "\n";
+    return "\n" + String.join("\n", lines(printed, rowsBelow)) + "\n";
   }
 
-  private List<String> guided(CheckResult printed, int rowsBelow) {
-    var lines = new ArrayList<>(List.of(""));
-    if (!around.warnings().isEmpty()) {
-      lines.addAll(around.warnings());
-      lines.add("");
+  private List<String> lines(CheckResult printed, int rowsBelow) {
+    var guided = new NextStep(run, lesson, syllabus, around);
+    List<String> next = isProject() ? project().next() : guided.lines();
+    List<String> brief = new BriefBoard(run, lesson, around).lines(next);
+    List<String> warnings = isProject() ? List.of() : around.warnings();
+    if (run.checks().noneMatch(check -> check.outcome().isFailure())) {
+      return run.isWatched()
+          ? concat(warnings, notRun(), notes(concat(retired(), brief)))
+          : board(warnings, next);
     }
-    var next = new NextStep(run, lesson, syllabus, around);
-    var board = new ArrayList<>(learners());
     if (run.isFocused()) {
-      board.addAll(next.lines());
-      return new FailureScreens(run, story, printed, true, rowsBelow).between(lines, board);
+      return new FailureScreens(run, story, screen, printed, true, rowsBelow)
+          .above(board(warnings, next), concat(warnings, codeWarnings()), brief);
     }
     // The board of a week or module fills the screen by itself, so the reports follow it.
-    lines.addAll(board);
-    var screens = new FailureScreens(run, story, next.failure().orElse(null), false, 0);
-    lines.addAll(screens.between(List.of(), next.lines()));
+    CheckResult lead = isProject() ? printed : guided.failure().orElse(null);
+    var screens = new FailureScreens(run, story, screen, lead, false, 0);
+    return concat(
+        board(warnings, List.of()), screens.above(next, List.of(), BriefBoard.withoutTest(next)));
+  }
+
+  /// The whole board, which ends with `next`.
+  private List<String> board(List<String> warnings, List<String> next) {
+    List<String> gap = List.of("");
+    if (isProject()) {
+      // The checks after a stage's first failure never run, so they are not mentioned.
+      return concat(project().rows(), notes(concat(gap, next)));
+    }
+    List<String> end = concat(gap, ProgressNotes.stale(around.progress()), retired(), next);
+    return concat(warnings, warnings.isEmpty() ? List.of() : gap, learners(), notes(end));
+  }
+
+  /// The notes on the run, and then `end`, which shares the screen with a report of advice.
+  private List<String> notes(List<String> end) {
+    int room = screen.room() - screen.height(end);
+    return concat(codeWarnings(), skipped(), AdviceNotes.of(run, story, room), end);
+  }
+
+  private List<String> codeWarnings() {
+    return concat(editedTests(), around.graderNotes());
+  }
+
+  private List<String> retired() {
+    List<String> ids = run.numbered().stream().map(ExerciseResult::id).toList();
+    return isProject() ? List.of() : ProgressNotes.retired(run.folder(), ids::contains);
+  }
+
+  private boolean isProject() {
+    return ProjectTrack.isModule(run.folder());
+  }
+
+  private ProjectBoard project() {
+    return new ProjectBoard(run, lesson, around, ProjectTrack.serverFlags());
+  }
+
+  @SafeVarargs
+  private static List<String> concat(List<String>... parts) {
+    var lines = new ArrayList<String>();
+    for (List<String> part : parts) {
+      lines.addAll(part);
+    }
     return lines;
   }
 
@@ -114,28 +152,6 @@ public final class Board {
     if (!around.layers().mine().isEmpty()) {
       lines.add("  built on your own " + around.layers().named() + ", not on the reference");
     }
-    lines.addAll(editedTests());
-    lines.addAll(around.graderNotes());
-    lines.addAll(skipped());
-    lines.addAll(AdviceNotes.of(run, story));
-    lines.add("");
-    lines.addAll(ProgressNotes.stale(around.progress()));
-    List<String> ids = run.numbered().stream().map(ExerciseResult::id).toList();
-    lines.addAll(ProgressNotes.retired(run.folder(), ids::contains));
-    return lines;
-  }
-
-  /// The checks after a stage's first failure never run, so they are not mentioned.
-  private List<String> project() {
-    var board = new ProjectBoard(run, lesson, around, ProjectTrack.serverFlags());
-    var lines = new ArrayList<String>();
-    lines.addAll(board.rows());
-    lines.addAll(editedTests());
-    lines.addAll(around.graderNotes());
-    lines.addAll(skipped());
-    lines.addAll(AdviceNotes.of(run, story));
-    lines.add("");
-    lines.addAll(board.next());
     return lines;
   }
 
@@ -207,7 +223,7 @@ public final class Board {
 
   private String row(ExerciseResult exercise) {
     var state = exercise.state();
-    String word = word(exercise);
+    String word = word(exercise, around);
     String checks = exercise.passed() + "/" + exercise.counted();
     if (run.namesSteps() && !around.module().isWhole(exercise)) {
       List<String> steps = lesson.stepsOf(exercise.id());
@@ -237,12 +253,12 @@ public final class Board {
     String mark = step.map(ExerciseResult::state).orElse(known).mark;
     return columns(
             "  " + mark + " " + id + " " + lesson.of(id).title(),
-            step.map(this::word).orElse(around.progress().isStale(id) ? "stale" : known.word),
+            step.map(each -> word(each, around)).orElse(around.progress().isStale(id) ? "stale" : known.word),
             step.map(each -> each.passed() + "/" + each.counted()).orElse(""))
         .stripTrailing();
   }
 
-  private String word(ExerciseResult result) {
+  static String word(ExerciseResult result, Surroundings around) {
     var state = result.state();
     if (state == ExerciseResult.State.DONE && !around.module().isWhole(result)) {
       return "passes";
@@ -253,7 +269,7 @@ public final class Board {
     return state == ExerciseResult.State.WAITS ? state.word + " " + result.waitsFor() : state.word;
   }
 
-  private static String columns(String left, String word, String checks) {
+  static String columns(String left, String word, String checks) {
     return Layout.padded(left, 55) + Layout.padded(word, 14) + Layout.padded(checks, 6);
   }
 

@@ -1,7 +1,5 @@
 package dev.rediscover.lessons.board;
 
-import static dev.rediscover.lessons.board.ShortReport.rows;
-
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Difference;
 import dev.rediscover.lessons.Layout;
@@ -21,93 +19,77 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lead the check to report first, or null for the simplest of the earliest exercise
 /// @param isInView whether the report of `lead` is already on the screen
-/// @param otherRows the rows that the tests' output and watch mode take
+/// @param rowsBelow the rows of other output below that report
 @NullMarked
 record FailureScreens(
-    RunResult run, Story story, @Nullable CheckResult lead, boolean isInView, int otherRows) {
-  private static final int TERMINAL_ROWS = 30;
-
-  /// The rows for the reports and the lines below them, which leave room for watch mode's
-  /// keys and the cursor.
-  private static final int SCREEN_ROWS = TERMINAL_ROWS - 2;
-
-  /// The rows for the reports alone, above the long board of the project track.
-  private static final int REPORT_ROWS = 40;
-
-  /// The rows of the board that give way to a long report, in order: blank lines, the project's
-  /// weeks, the steps and stages that do not fail, what the report repeats, notes on other
-  /// exercises, the headings, and the failing steps.
-  private static final List<String> DISPENSABLE =
-      List.of(
-          "",
-          "(Week|Optional) .* stages",
-          "(  · |· p\\d).*",
-          "(  ✓ |✓ p\\d).*",
-          "(?s)  (read|test) .*",
-          "(?s)(stale:|  retest) .*",
-          "Week \\d: .*|  \\* optional",
-          "\\S+  +(\\d+ of \\d+ exercises, .*|selected steps only)",
-          "  ✗ .*");
-
-  /// What else gives way, in order, if the screen is still too tall: blank lines, notes on
-  /// untested code and on checks that did not run, and the pointers to the next step.
-  private static final List<String> LAST_RESORT =
-      List.of(
-          "",
-          "! Your code for .*|  test it .*",
-          "\\d+ checks? (was|were) not run: .*",
-          "(?s)  edit .*",
-          "next: .*");
-
+    RunResult run,
+    Story story,
+    ScreenSize screen,
+    @Nullable CheckResult lead,
+    boolean isInView,
+    int rowsBelow) {
   private static final int NAMES_MAX = 3;
 
   private record Failure(ExerciseResult exercise, CheckResult check) {}
 
-  /// The warnings, the reports that have yet to be printed, and then the board.
-  List<String> between(List<String> warnings, List<String> board) {
-    var lines = new ArrayList<>(warnings);
+  /// The reports that have yet to be printed and then the board, so that all fit the screen. The
+  /// run has a failure.
+  ///
+  /// @param warnings what to keep if `brief` has to replace the board
+  List<String> above(List<String> board, List<String> warnings, List<String> brief) {
     List<List<Failure>> faults = List.copyOf(byFault());
-    if (faults.isEmpty()) {
-      lines.addAll(board);
-      return lines;
-    }
-    boolean isOneScreen = run.isFocused() || story.mustFitScreen();
-    int room = isOneScreen ? SCREEN_ROWS - otherRows - rows(warnings) - rows(board) : REPORT_ROWS;
-    List<String> reports = reports(faults, room);
     Failure first = faults.getFirst().getFirst();
-    int inView = isInView && first.check().equals(lead) ? report(first).size() : 0;
-    lines.addAll(reports.subList(inView, reports.size()));
-    lines.addAll(shortened(board, isOneScreen ? rows(reports) - room : 0));
-    int height = rows(reports.subList(0, inView)) + otherRows + rows(lines);
-    return story.mustFitScreen() ? without(LAST_RESORT, lines, height - TERMINAL_ROWS) : lines;
-  }
-
-  /// Makes room for a long report.
-  private static List<String> shortened(List<String> board, int excess) {
-    List<String> lines = without(DISPENSABLE, board, excess);
-    if (rows(board) - rows(lines) < excess) {
-      lines.replaceAll(line -> line.replaceFirst("(?s)^(  edit .*?\\)),.*\n.*", "$1, …"));
+    List<String> report = report(first);
+    boolean isPrinted = isInView && first.check().equals(lead);
+    int room = screen.room() - (isPrinted ? rowsBelow : 0);
+    List<String> counted = summary(faults.getFirst().size() - 1, rest(faults), 0);
+    var end = new ArrayList<>(board);
+    if (run.isWatched() || rows(report) + rows(counted) + rows(board) > room) {
+      end = new ArrayList<>(warnings);
+      end.addAll(withoutRepeats(brief, report));
     }
-    return lines;
-  }
-
-  /// Removes the lines that match one pattern after another, until `excess` rows are gone.
-  private static List<String> without(List<String> patterns, List<String> all, int excess) {
-    var lines = new ArrayList<>(all);
-    for (String pattern : patterns) {
-      if (rows(all) - rows(lines) < excess) {
-        lines.removeIf(line -> line.matches(pattern));
+    if (rows(report) + rows(end) > room && story.mustFitScreen()) {
+      List<String> again = shortened(first, warnings, withoutRepeats(brief, report));
+      // A screen that is too small for the essential rows gains nothing from a second copy.
+      if (!isPrinted || rows(again) < rows(report) + rowsBelow + rows(end)) {
+        return again;
       }
     }
+    List<String> reports = run.isWatched() ? report : reports(faults, room - rows(end));
+    var lines = new ArrayList<>(reports.subList(isPrinted ? report.size() : 0, reports.size()));
+    lines.addAll(end);
     return lines;
   }
 
-  /// The first report, as many others as fit, and a count of the remaining failures.
+  /// Makes room for the warnings, which scroll off first if they take half of the screen.
+  private List<String> shortened(Failure failure, List<String> warnings, List<String> brief) {
+    int room = screen.room() - rows(brief) - 1;
+    room -= rows(warnings) < room / 2 ? rows(warnings) : 0;
+    var lines = new ArrayList<>(warnings);
+    lines.addAll(story.lines(failure.exercise(), failure.check(), room));
+    lines.add("");
+    lines.addAll(brief);
+    return lines;
+  }
+
+  private static List<String> withoutRepeats(List<String> lines, List<String> report) {
+    return lines.stream().filter(line -> !report.contains(line)).toList();
+  }
+
+  private static List<List<Failure>> rest(List<List<Failure>> faults) {
+    return faults.subList(1, faults.size());
+  }
+
+  private int rows(List<String> lines) {
+    return screen.height(lines);
+  }
+
+  /// The first report, as many others as fit, and a count of the rest if that fits.
   private List<String> reports(List<List<Failure>> faults, int rowsMax) {
     Failure first = faults.getFirst().getFirst();
     var lines = new ArrayList<>(report(first));
     var exercises = new HashSet<>(Set.of(first.exercise().id()));
-    var hidden = new ArrayList<>(faults.subList(1, faults.size()));
+    var hidden = new ArrayList<>(rest(faults));
     int repeats = faults.getFirst().size() - 1;
     for (List<Failure> same : List.copyOf(hidden)) {
       List<String> report = report(same.getFirst());
@@ -120,11 +102,13 @@ record FailureScreens(
         hidden.remove(same);
       }
     }
-    int names = NAMES_MAX;
-    while (names > 0 && rows(lines) + rows(summary(repeats, hidden, names)) > rowsMax) {
-      names--;
+    for (int names = NAMES_MAX; names >= 0; names--) {
+      List<String> summary = summary(repeats, hidden, names);
+      if (rows(lines) + rows(summary) <= rowsMax) {
+        lines.addAll(summary);
+        break;
+      }
     }
-    lines.addAll(summary(repeats, hidden, names));
     return lines;
   }
 

@@ -14,6 +14,7 @@ import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -187,7 +188,10 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
             .map(Signpost::own)
             .orElseGet(() -> lesson.firstOpenStep(exercise, around.progress()::isDone));
     Optional<String> owner = failure.flatMap(Signpost::owner);
-    String why = owner.map(other -> ", but look at " + other + " first").orElse(note);
+    Optional<String> suspect =
+        failure.flatMap(
+            _ -> Prerequisites.of(run, lesson, around.layers(), id).suspects().stream().findFirst());
+    String why = suspect.or(() -> owner).map(other -> ", but look at " + other + " first").orElse(note);
     return suggest(id, why, run.module(), lesson, owner.orElse(id));
   }
 
@@ -242,15 +246,17 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
         .orElse(Story.frame(placeholders.getFirst()) + ", which is not written yet");
   }
 
-  /// Below a failure report, there is no room for one path per method.
+  /// Below a failure report, there is no room for one path per method. Watch mode gives one per file.
   private String describe(List<EditTarget> targets, String module) {
     if (run.checks().anyMatch(check -> check.outcome().isFailure())) {
       return String.join(", ", targets.stream().map(EditTarget::asFrame).toList());
     }
     var lines = new ArrayList<String>();
     lines.add(String.join(", ", targets.stream().map(EditTarget::name).toList()));
+    var files = new HashSet<String>();
     targets.stream()
         .filter(target -> !target.file().isEmpty())
+        .filter(target -> files.add(target.file()) || !run.isWatched())
         .forEach(target -> lines.add(target.link(module)));
     return String.join("\n", lines);
   }

@@ -55,6 +55,11 @@ public record RunResult(
     return partial && selection.weeks().isEmpty();
   }
 
+  /// Whether watch mode started the run.
+  boolean isWatched() {
+    return Boolean.getBoolean(ProjectTrack.WATCHED);
+  }
+
   /// The module's name as `-pl` takes it.
   String module() {
     if (ProjectTrack.isModule(folder)) {

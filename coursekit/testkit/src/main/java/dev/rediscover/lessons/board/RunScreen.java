@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RunScreen {
   private final PrintStream out;
+  private final ScreenSize size = ScreenSize.ofThisRun();
   private final AtomicInteger rowsBelowReport = new AtomicInteger();
   private final AtomicBoolean hasProgressBelowReport = new AtomicBoolean();
   private @Nullable TestOutput output;
@@ -39,10 +40,12 @@ public final class RunScreen {
     }
   }
 
-  /// Says that a check is still running. Only one such line follows a report.
+  /// Says that a check is still running. Only one such row follows a report.
   public void progress(String line) {
-    if (!hasReport() || !hasProgressBelowReport.getAndSet(true)) {
+    if (!hasReport()) {
       println(line);
+    } else if (!hasProgressBelowReport.getAndSet(true)) {
+      println(line.substring(0, Math.min(line.length(), size.columns())));
     }
   }
 
@@ -81,7 +84,7 @@ public final class RunScreen {
 
   private void println(String line) {
     if (hasReport()) {
-      rowsBelowReport.addAndGet(ShortReport.rows(line));
+      rowsBelowReport.addAndGet(size.height(line));
     }
     out.println(line);
   }

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.board;
 
+import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.Layout;
@@ -13,81 +14,96 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Shortens the rows of a failure report, tallest first, until they fit.
+///
+/// @param method the learner's method that was running, whose stack frame stays
 @NullMarked
-final class ShortReport {
+record ShortReport(ScreenSize screen, String method) {
   /// The rows whose last lines are closest to the failure.
   private static final Set<String> HISTORY = Set.of("did", "after");
 
-  private static final int LINES_MIN = 2;
+  /// The rows that stay even if the report is too tall.
+  private static final Set<String> ESSENTIAL =
+      Set.of("rule", "testing", "expected", "got", "says", Check.LOOK_AT);
+
   private static final int DRAWING_LINES_MIN = 3;
-  private static final int COLUMNS = 80;
-  private static final int TEXT_COLUMNS = COLUMNS - Layout.row("", "").length();
+  private static final int TEXT_COLUMNS = ScreenSize.DEFAULT.columns() - Layout.row("", "").length();
 
-  private ShortReport() {}
-
-  /// The result is taller than `room` if every row is already at its minimum, and then it has no
-  /// drawing.
-  ///
-  /// @param method the learner's method that was running, whose stack frame stays
-  static List<CheckFailed.Row> fit(List<CheckFailed.Row> whole, int room, String method) {
+  /// Shortens the rows, then removes the drawing, then shortens the rows to one line, and at last
+  /// removes the tallest ones that are not essential.
+  List<CheckFailed.Row> fit(List<CheckFailed.Row> whole, int room) {
     if (height(whole) <= room) {
       return whole;
     }
-    List<CheckFailed.Row> rows = whole.stream().map(ShortReport::withShortLines).toList();
+    List<CheckFailed.Row> shown = shortened(whole, room, 2);
+    var rows = new ArrayList<>(whole);
+    if (height(shown) > room && rows.removeIf(ShortReport::isDrawing)) {
+      return fit(rows, room);
+    }
+    if (height(shown) > room) {
+      shown = shortened(rows, room, 1);
+    }
+    while (height(shown) > room) {
+      Optional<CheckFailed.Row> tallest =
+          shown.reversed().stream()
+              .filter(row -> !ESSENTIAL.contains(row.label()))
+              .max(Comparator.comparingInt(row -> height(List.of(row))));
+      if (tallest.isEmpty()) {
+        break;
+      }
+      rows.remove(shown.indexOf(tallest.get()));
+      shown = shortened(rows, room, 1);
+    }
+    return shown;
+  }
+
+  /// The result is taller than `room` if every row is down to `linesMin` lines.
+  private List<CheckFailed.Row> shortened(List<CheckFailed.Row> whole, int room, int linesMin) {
+    List<CheckFailed.Row> rows = whole.stream().map(row -> withShortLines(row, linesMin)).toList();
     var shown = new ArrayList<>(rows);
     int[] kept = rows.stream().mapToInt(row -> lines(row).size()).toArray();
     while (height(shown) > room) {
       int tallest = -1;
       for (int i = 0; i < kept.length; i++) {
-        boolean canShrink = kept[i] > (isDrawing(rows.get(i)) ? DRAWING_LINES_MIN : LINES_MIN);
+        boolean canShrink = kept[i] > (isDrawing(rows.get(i)) ? DRAWING_LINES_MIN : linesMin);
         tallest = canShrink && (tallest < 0 || kept[i] > kept[tallest]) ? i : tallest;
       }
       if (tallest < 0) {
-        List<CheckFailed.Row> text = whole.stream().filter(row -> !isDrawing(row)).toList();
-        return text.size() < whole.size() ? fit(text, room, method) : shown;
+        break;
       }
       CheckFailed.Row row = rows.get(tallest);
       // The note about the omission takes a line itself.
       if (--kept[tallest] < lines(row).size() - 1) {
-        shown.set(tallest, cut(row, kept[tallest], method));
+        shown.set(tallest, cut(row, kept[tallest]));
       }
     }
     return shown;
   }
 
-  /// The rows that text takes in a terminal that wraps long lines.
-  static int rows(String text) {
-    return (text + "\n").lines().mapToInt(line -> 1 + (line.length() - 1) / COLUMNS).sum();
-  }
-
-  static int rows(List<String> lines) {
-    return lines.stream().mapToInt(ShortReport::rows).sum();
-  }
-
-  private static int height(List<CheckFailed.Row> rows) {
-    return rows(rows.stream().map(Layout::row).toList());
+  private int height(List<CheckFailed.Row> rows) {
+    return screen.height(rows.stream().map(Layout::row).toList());
   }
 
   private static List<String> lines(CheckFailed.Row row) {
     return Show.withoutControls(row.text()).lines().toList();
   }
 
-  private static CheckFailed.Row withShortLines(CheckFailed.Row row) {
-    List<String> lines = lines(row).stream().map(ShortReport::withoutMiddle).toList();
+  private static CheckFailed.Row withShortLines(CheckFailed.Row row, int linesMin) {
+    List<String> lines = lines(row).stream().map(line -> withoutMiddle(line, linesMin + 1)).toList();
     return new CheckFailed.Row(row.label(), String.join("\n", lines));
   }
 
-  /// Keeps both ends of a line that takes more than three rows, except in a table.
-  private static String withoutMiddle(String line) {
-    if (line.length() <= 3 * TEXT_COLUMNS || line.startsWith("| ")) {
+  /// Keeps both ends of a line that takes more than `rowsMax` rows, except in a table.
+  private static String withoutMiddle(String line, int rowsMax) {
+    if (line.length() <= rowsMax * TEXT_COLUMNS || line.startsWith("| ")) {
       return line;
     }
+    int head = (rowsMax - 1) * TEXT_COLUMNS / 2;
     int end = line.length() - TEXT_COLUMNS / 2;
-    String note = note(end - TEXT_COLUMNS, "characters");
-    return line.substring(0, TEXT_COLUMNS) + " " + note + " … " + line.substring(end);
+    String note = note(end - head, "characters");
+    return line.substring(0, head) + " " + note + " … " + line.substring(end);
   }
 
-  private static CheckFailed.Row cut(CheckFailed.Row row, int kept, String method) {
+  private CheckFailed.Row cut(CheckFailed.Row row, int kept) {
     var lines = new ArrayList<>(lines(row));
     int total = lines.size();
     Optional<Interleaving> interleaving = Interleaving.in(lines);

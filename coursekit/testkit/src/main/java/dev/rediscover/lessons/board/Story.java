@@ -23,12 +23,13 @@ import java.util.function.Predicate;
 public final class Story {
   private static final int FRAMES_MAX = 8;
 
-  /// Leaves room for the shortest board on a screen of 30 rows.
-  private static final int ROWS_MAX = 20;
+  /// A blank row, the status and the methods to edit, and one row that says which check is running.
+  private static final int ROWS_BELOW = 4;
 
   private final RunResult run;
   private final Lesson lesson;
   private final Layers layers;
+  private final ScreenSize screen = ScreenSize.ofThisRun();
 
   public Story(RunResult run, Lesson lesson, Layers layers) {
     this.run = run;
@@ -38,6 +39,12 @@ public final class Story {
 
   /// The block of `check`, which is the `number`-th of its exercise.
   public List<String> lines(ExerciseResult exercise, CheckResult check) {
+    // The row `next` follows as well, except in watch mode.
+    return lines(exercise, check, screen.room() - ROWS_BELOW - (run.isWatched() ? 0 : 1));
+  }
+
+  /// The same in at most `rowsMax` rows, unless it is a replay or its essential rows need more.
+  List<String> lines(ExerciseResult exercise, CheckResult check, int rowsMax) {
     var lines = new ArrayList<String>();
     int number = exercise.checks().indexOf(check) + 1;
     var signpost = new Signpost(run, lesson, exercise.id(), check);
@@ -72,10 +79,10 @@ public final class Story {
       // The crash came before the rule was judged, and may have nothing to do with it.
       details.replaceAll(row -> isRule(row) ? new CheckFailed.Row("testing", row.text()) : row);
     }
-    lines.add(Layout.row("check", place(thrown, check)));
     if (check.isRetired) {
       lines.add(Layout.row("read", RetiredExercises.GUIDE));
     } else if (run.learners() && !exercise.id().isEmpty()) {
+      lines.addAll(Prerequisites.of(run, lesson, layers, signpost.own()).row(layers));
       lines.addAll(signpost.ownerRow());
       lines.add(Layout.row("read", run.module() + "/" + lesson.of(signpost.target()).place()));
       if (checklist.isPresent()) {
@@ -92,14 +99,24 @@ public final class Story {
     String flags = layers.flags() + own(thrown);
     String replay = CourseCommand.replay(run.module(), signpost.own(), check.testName(), flags);
     lines.add(Layout.row("replay", replay));
-    int room = mustFitScreen() ? ROWS_MAX - ShortReport.rows(lines) : Integer.MAX_VALUE;
-    lines.addAll(1, ShortReport.fit(details, room, method).stream().map(Layout::row).toList());
+    List<String> whole = new ArrayList<>(lines);
+    whole.add(1, Layout.row("check", place(thrown, check)));
+    whole.addAll(1, details.stream().map(Layout::row).toList());
+    if (!mustFitScreen() || screen.height(whole) <= rowsMax) {
+      return whole;
+    }
+    // The row `check` goes first, because `replay` names the test too.
+    List<CheckFailed.Row> fitted =
+        new ShortReport(screen, method).fit(details, rowsMax - screen.height(lines));
+    lines.addAll(1, fitted.stream().map(Layout::row).toList());
     return lines;
   }
 
-  /// A replay names its test, and so shows the whole report. A stage sizes its own rows.
+  /// A replay names its test, and so shows the whole report.
   boolean mustFitScreen() {
-    return run.learners() && !run.namesTests() && !ProjectTrack.isModule(run.folder());
+    // The project's options also leave out tests, without naming any.
+    boolean isStages = ProjectTrack.isModule(run.folder()) && System.getProperty("test", "").isEmpty();
+    return run.learners() && (isStages || !run.namesTests());
   }
 
   /// What was done, then `rows`, then the rule, unless `rows` has its own steps or rule.

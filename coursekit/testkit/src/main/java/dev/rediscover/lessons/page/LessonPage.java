@@ -51,6 +51,12 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
       return title.endsWith(GIVEN);
     }
 
+    /// The source from `See it run` to the end of the step, or an empty string.
+    public String lab() {
+      int line = content.lineOf("See it run");
+      return line == 0 ? "" : new LessonPage(content.markdown, title, line, content.last).text();
+    }
+
     /// The folded requirements of a drill's level, or an empty string.
     public String requirements() {
       return content.folds().stream()

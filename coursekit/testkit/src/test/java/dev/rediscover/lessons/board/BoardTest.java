@@ -352,18 +352,23 @@ class BoardTest {
     RunResult run = run(WEEK, true, Toys.Repeating.class);
     var focused = new RunResult(WEEK, true, true, run.exercises(), 3, 3, 0, TestSelection.ALL);
 
-    assertThat(new Board(focused, LESSON).text())
-        .containsSubsequence("rule one", "rule three", "1 more check fails in the same way.")
-        .doesNotContain("rule two");
+    System.setProperty(ScreenSize.PROPERTY, "80x40");
+    try {
+      assertThat(new Board(focused, LESSON).text())
+          .containsSubsequence("rule one", "rule three", "1 more check fails in the same way.")
+          .doesNotContain("rule two");
+    } finally {
+      System.clearProperty(ScreenSize.PROPERTY);
+    }
   }
 
   @Test
-  void board_keepsTheFirstReportWithinThirtyRows() {
+  void board_keepsTheFirstReportOnTheScreen() {
     RunResult run = run(WEEK, true, Toys.Repeating.class, Toys.Wordy.class, Toys.Talking.class);
     var focused = new RunResult(WEEK, true, true, run.exercises(), 7, 5, 0, TestSelection.ALL);
 
     String text = new Board(focused, LESSON).text();
-    assertThat(text.lines()).hasSizeLessThan(30);
+    assertThat(text.lines()).hasSizeLessThan(24);
     assertThat(text).containsSubsequence("replay", "more checks fail", "next: 1.2");
   }
 
@@ -373,7 +378,7 @@ class BoardTest {
     var replay = new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.ALL);
 
     String text = new Board(replay.selectedBy(TestSelection.parse("", "1.2")), LESSON).text();
-    assertThat(ShortReport.rows(text.stripTrailing())).isLessThanOrEqualTo(28);
+    assertThat(ScreenSize.DEFAULT.height(text.strip())).isLessThan(24);
     assertThat(text)
         .containsSubsequence("a long history", "replay shows", "step 12 ", "first line")
         .containsSubsequence("last line", "Tall#history", "✗ 1.2", "next: 1.2")
@@ -382,18 +387,16 @@ class BoardTest {
   }
 
   @Test
-  void tallReport_staysInView_aboveTheOutputOfLaterTests() {
+  void tallReport_isRepeated_onlyIfOtherOutputPushesItOutOfView() {
     RunResult run = run(WEEK, true, Toys.Tall.class);
     var focused =
         new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.parse("", "1.2"));
-    ExerciseResult exercise = run.exercises().getFirst();
-    CheckResult check = exercise.checks().getFirst();
-    int report =
-        ShortReport.rows(new Story(focused, LESSON, Layers.REFERENCE).lines(exercise, check));
+    CheckResult check = run.exercises().getFirst().checks().getFirst();
+    var board = new Board(focused, LESSON);
 
-    String board = new Board(focused, LESSON).text(check, 7);
-    assertThat(report + 7 + ShortReport.rows(board.stripTrailing())).isLessThan(30);
-    assertThat(board).contains("✗ 1.2");
+    assertThat(board.text(check, 1)).contains("✗ 1.2", "next: 1.2").doesNotContain("replay");
+    assertThat(board.text(check, 7)).containsSubsequence("a long history", "replay", "next: 1.2");
+    assertThat(ScreenSize.DEFAULT.height(board.text(check, 7).strip())).isLessThan(24);
   }
 
   @Test

@@ -63,7 +63,7 @@ class FirstFailureTest {
   @Test
   void firstFailure_staysInViewDuringAFlood() throws IOException {
     String text = printed(5000, "mine-week01-toy");
-    assertThat(text.lines()).hasSizeLessThan(30);
+    assertThat(text.lines()).hasSizeLessThan(24);
     assertThat(text)
         .containsOnlyOnce(RULE)
         .containsSubsequence("4,999 lines omitted; see week01-toy/target/output.txt", HEADING);

@@ -123,6 +123,24 @@ class ProjectBoardTest {
   }
 
   @Test
+  void reasonForNotJudging_staysInView_belowATallReport_andInWatchMode() {
+    ExerciseResult busy = ended("p1.1", new NotJudged("the machine was busy"));
+    ExerciseResult wrong = ended("p1.2", new AssertionError("a long message\n".repeat(14)));
+    System.setProperty(ProjectTrack.WATCHED, "true");
+    try {
+      for (List<ExerciseResult> results : List.of(List.of(busy), List.of(busy, wrong))) {
+        var selection = TestSelection.parse("", "p1.1,p1.2");
+        var run = new RunResult(module, true, true, results, 0, 0, 0, selection);
+        String text = new Board(run, Lesson.read(module)).text();
+        assertThat(text).contains("the machine was busy").doesNotContain("Week 1");
+        assertThat(ScreenSize.DEFAULT.height(text.strip())).isLessThan(24);
+      }
+    } finally {
+      System.clearProperty(ProjectTrack.WATCHED);
+    }
+  }
+
+  @Test
   void failure_collapsesTheOtherWeeks_andKeepsTheirProgress() {
     board(passed("p1.1"), passed("p1.2"), passed("p2.1"));
     assertThat(board(ended("p1.1", new AssertionError("no PONG")), notRun("p2.1")))

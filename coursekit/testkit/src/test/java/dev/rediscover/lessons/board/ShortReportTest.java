@@ -7,9 +7,11 @@ import dev.rediscover.lessons.Layout;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ShortReportTest {
+  private static final ScreenSize SCREEN = ScreenSize.DEFAULT;
   private static final String LINCHECK =
       """
       = Invalid execution results =
@@ -38,8 +40,8 @@ class ShortReportTest {
 
   private static String fit(String text, int room) {
     CheckFailed.Row row =
-        ShortReport.fit(List.of(new CheckFailed.Row("says", text)), room, "").getFirst();
-    assertThat(ShortReport.rows(Layout.row(row))).isLessThanOrEqualTo(room);
+        new ShortReport(SCREEN, "").fit(List.of(new CheckFailed.Row("says", text)), room).getFirst();
+    assertThat(SCREEN.height(Layout.row(row))).isLessThanOrEqualTo(room);
     return row.text();
   }
 
@@ -49,9 +51,9 @@ class ShortReportTest {
     var rows =
         List.of(got, new CheckFailed.Row("state", "size\n  a\n  b\n  c\n! d\n  e\n  f\n  g"));
 
-    assertThat(ShortReport.fit(rows, 6, "").getLast().text())
+    assertThat(new ShortReport(SCREEN, "").fit(rows, 6).getLast().text())
         .isEqualTo("size\n  c\n! d\n  e\n… replay shows 4 more lines");
-    assertThat(ShortReport.fit(rows, 3, "")).containsExactly(got);
+    assertThat(new ShortReport(SCREEN, "").fit(rows, 3)).containsExactly(got);
   }
 
   @Test
@@ -92,9 +94,24 @@ class ShortReportTest {
   void stackTrace_keepsTheFrameOfTheLearnersMethod() {
     String frames = "Log.check\nLog.get\nLog.termAt\nRaft.has (Raft.java:7)\nRaft.on\nNode.step";
 
-    assertThat(ShortReport.fit(List.of(new CheckFailed.Row("in", frames)), 3, "Raft.has"))
+    assertThat(new ShortReport(SCREEN, "Raft.has").fit(List.of(new CheckFailed.Row("in", frames)), 3))
         .extracting(CheckFailed.Row::text)
         .containsExactly("Log.termAt\nRaft.has (Raft.java:7)\n… replay shows 4 more lines");
+  }
+
+  @Test
+  void expectedAndGot_outlastEveryOtherRow() {
+    String text = ("word ".repeat(40) + "\n").repeat(9);
+    List<CheckFailed.Row> rows =
+        Stream.of("did", "expected", "got", "in", "state")
+            .map(label -> new CheckFailed.Row(label, text))
+            .toList();
+
+    for (int room = 6; room < 40; room++) {
+      List<CheckFailed.Row> shown = new ShortReport(SCREEN, "").fit(rows, room);
+      assertThat(shown).extracting(CheckFailed.Row::label).contains("expected", "got");
+      assertThat(SCREEN.height(shown.stream().map(Layout::row).toList())).isLessThanOrEqualTo(room);
+    }
   }
 
   @Test

@@ -1,0 +1,87 @@
+package dev.rediscover.lessons.board;
+
+import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.page.LessonPage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The earlier work that a failed exercise or step depends on, and that may be the real cause.
+///
+/// @param changed the IDs that passed with code that has changed since
+/// @param failing the IDs whose latest result is not a pass
+@NullMarked
+record Prerequisites(List<String> changed, List<String> failing) {
+  /// Searches the `Needs:` lines transitively, the exercise's earlier steps and the own layers.
+  static Prerequisites of(RunResult run, Lesson lesson, Layers layers, String id) {
+    var changed = new ArrayList<String>();
+    var failing = new ArrayList<String>();
+    for (String layer : layers.mine()) {
+      Progress.read(run.folder().resolveSibling(layer)).stale().stream()
+          .map(ExerciseId::exercise)
+          .filter(exercise -> !ExerciseId.isQuestion(exercise))
+          .distinct()
+          .sorted(ExerciseId.IN_ORDER)
+          .forEach(changed::add);
+    }
+    var needed = new TreeSet<String>(ExerciseId.IN_ORDER);
+    addNeeds(run, lesson, ExerciseId.exercise(id), needed);
+    lesson.stepsOf(ExerciseId.exercise(id)).stream()
+        .filter(step -> ExerciseId.step(step) < ExerciseId.step(id))
+        .forEach(needed::add);
+    Progress progress = Progress.read(run.folder());
+    for (String each : needed) {
+      // The recorded progress is older than this run.
+      List<ExerciseResult> now =
+          run.withSteps().stream().filter(result -> result.id().equals(each)).toList();
+      if (now.stream().anyMatch(result -> result.state().isFailure())) {
+        failing.add(each);
+      } else if (now.isEmpty() && progress.isStale(each)) {
+        changed.add(each);
+      } else if (now.isEmpty() && progress.results().containsKey(each) && !progress.isDone(each)) {
+        failing.add(each);
+      }
+    }
+    return new Prerequisites(changed, failing);
+  }
+
+  private static void addNeeds(RunResult run, Lesson lesson, String exercise, Set<String> needed) {
+    String page = lesson.of(exercise).place();
+    // Exercises that share a README have no `Needs:` line.
+    if (!page.contains("#")) {
+      for (String each : LessonPage.readOrEmpty(run.folder().resolve(page)).needs()) {
+        if (needed.add(each)) {
+          addNeeds(run, lesson, each, needed);
+        }
+      }
+    }
+  }
+
+  /// The IDs to test first.
+  List<String> suspects() {
+    return failing.isEmpty() ? changed : failing;
+  }
+
+  /// The row that names the suspects and the command that tests them. Empty if there are none.
+  List<String> row(Layers layers) {
+    if (suspects().isEmpty()) {
+      return List.of();
+    }
+    boolean isOne = suspects().size() == 1;
+    String stale = isOne ? "has changed since it passed" : "have changed since they passed";
+    String open = isOne ? "does not pass its own tests" : "do not pass their own tests";
+    String command =
+        CourseCommand.of(
+            Stream.concat(Stream.of("test"), suspects().stream()).toArray(String[]::new));
+    String text = ProgressNotes.list(suspects()) + ", which " + (failing.isEmpty() ? stale : open);
+    return List.of(
+        Layout.row("needs", text + "\n" + command + CourseCommand.options(layers.flags())));
+  }
+}
