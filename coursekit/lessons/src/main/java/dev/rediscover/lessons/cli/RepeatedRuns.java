@@ -3,7 +3,6 @@ package dev.rediscover.lessons.cli;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -15,9 +14,7 @@ final class RepeatedRuns {
 
   /// Returns whether `test` passed every time.
   static boolean run(Workspace stages, int count, Predicate<Workspace> test, Consumer<String> out) {
-    var properties = new HashMap<>(stages.properties());
-    properties.put("rediscover.failures.prefix", unusedPrefix(stages.module()));
-    var workspace = new Workspace(stages.root(), stages.module(), stages.libraries(), properties);
+    Workspace workspace = stages.with("rediscover.failures.prefix", unusedPrefix(stages.module()));
     for (int done = 0; done < count; done++) {
       String run = "Run " + (done + 1) + " of " + count;
       out.accept(run);

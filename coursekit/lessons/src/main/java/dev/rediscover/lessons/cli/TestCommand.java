@@ -6,6 +6,7 @@ import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.runner.ModuleTests;
 import dev.rediscover.lessons.runner.SelectedTests;
+import dev.rediscover.lessons.watch.TerminalSize;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class TestCommand implements Callable<Integer> {
     String screen = TerminalSize.read().minus(below).asProperty();
     boolean isGreen = true;
     for (Map.Entry<Path, Map<String, String>> module : plan.entrySet()) {
-      isGreen &= test(workspace(module).withDefault(ScreenSize.PROPERTY, screen));
+      isGreen &= test(workspace(module).with(ScreenSize.PROPERTY, screen));
     }
     if (!isGreen && !ahead.isEmpty()) {
       explainLookingAhead(ahead, options);

@@ -178,7 +178,7 @@ public class Watch implements WatchedWeek.Hands {
   }
 
   @Override
-  public void test(String exercise, ScreenSize screen) {
+  public void test(String exercise) {
     stop(running);
     running = null;
     BoardRun.forgetBoard(workspace);
@@ -187,18 +187,18 @@ public class Watch implements WatchedWeek.Hands {
         builder,
         main -> {
           List<String> error = compiler.compile();
-          main.execute(() -> compiled(exercise, screen, error));
+          main.execute(() -> compiled(exercise, error));
         });
   }
 
-  private void compiled(String exercise, ScreenSize screen, List<String> error) {
+  private void compiled(String exercise, List<String> error) {
     if (!error.isEmpty()) {
       week.notCompiled(error);
       return;
     }
     var selection = new HashMap<>(selection(exercise));
     selection.put(ProjectTrack.WATCHED, "true");
-    selection.put(ScreenSize.PROPERTY, screen.asProperty());
+    selection.put(ScreenSize.PROPERTY, week.screen().asProperty());
     start((jvm, main) -> {
       boolean isGreen = jvm.run(selection, line -> main.execute(() -> week.printed(line)));
       main.execute(() -> ended(() -> week.ended(isGreen)));

@@ -45,9 +45,7 @@ final class WatchedWeek {
 
     /// Compiles, then runs the tests of an exercise; whatever runs still is ended first. Afterwards
     /// [WatchedWeek#ended(boolean)] or [WatchedWeek#notCompiled] is called.
-    ///
-    /// @param screen the part of the terminal that the run may fill
-    void test(String exercise, ScreenSize screen);
+    void test(String exercise);
 
     /// Runs stages in the background and prints a summary, unless [#test] ends the run first.
     void retest(List<String> stages);
@@ -79,6 +77,9 @@ final class WatchedWeek {
 
   /// It was done when the learner came to it: who works on it once more wants to stay.
   private boolean stays;
+
+  /// The lines above the run that must not scroll off.
+  private List<String> inView = List.of();
 
   private boolean over;
 
@@ -141,17 +142,23 @@ final class WatchedWeek {
       kept.add(Layout.row("edit", SourcePaths.pathIn(workspace.root(), workspace.server().directory())));
       hands.say(kept.getLast());
     }
-    ScreenSize size = hands.size();
-    // A run begins with a blank row.
-    int above = news.isEmpty() ? 0 : size.height(kept) + 1;
-    int below = size.height(KEYS) + (EarlierStages.of(id, ids).isEmpty() ? 0 : RETEST_ROWS);
+    inView = news.isEmpty() ? List.of() : kept;
     hintsNamed.clear();
     // The finished steps run again, so that a later step cannot break them unnoticed.
     Stream<String> finished =
         steps().stream()
             .filter(isDone.or(workspace.progress()::isStale))
             .filter(step -> !step.equals(id));
-    hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")), size.minus(above + below));
+    hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")));
+  }
+
+  /// The part of the terminal that a run may fill.
+  ScreenSize screen() {
+    ScreenSize size = hands.size();
+    // A run begins with a blank row.
+    int above = inView.isEmpty() ? 0 : size.height(inView) + 1;
+    int below = size.height(KEYS) + (EarlierStages.of(id, ids).isEmpty() ? 0 : RETEST_ROWS);
+    return size.minus(above + below);
   }
 
   /// The page folds a level's requirements, so that the learner does not see them early.

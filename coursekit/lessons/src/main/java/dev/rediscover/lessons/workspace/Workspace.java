@@ -80,10 +80,10 @@ public record Workspace(
     return Progress.read(module, properties);
   }
 
-  /// The same workspace with a property, unless it already has that one.
-  public Workspace withDefault(String name, String value) {
+  /// The same workspace with a property set.
+  public Workspace with(String name, String value) {
     var all = new HashMap<>(properties);
-    all.putIfAbsent(name, value);
+    all.put(name, value);
     return new Workspace(root, module, libraries, all);
   }
 

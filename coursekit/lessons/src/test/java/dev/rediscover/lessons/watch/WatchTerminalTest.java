@@ -42,6 +42,7 @@ class WatchTerminalTest {
         @org.junit.jupiter.api.Test
         @org.junit.jupiter.api.Timeout(600)
         void serves() throws Exception {
+          System.out.println("screen " + System.getProperty("rediscover.screen"));
           if (System.getenv("PHASE").equals("TESTING")) {
             var server = java.util.List.of("sh", "-c", "echo serving >/dev/tty; exec sleep 600");
             new ProcessTree(server, java.nio.file.Path.of("."));
@@ -95,7 +96,22 @@ class WatchTerminalTest {
         "[ $PHASE != BUILDING ] || sh -c 'echo building >/dev/tty; exec sleep 600' | cat");
   }
 
+  /// Prints the size that `./course test` finds.
+  static final class Measure {
+    private Measure() {}
+
+    public static void main(String[] args) {
+      System.out.println(TerminalSize.read().asProperty());
+    }
+  }
+
   private void start(Phase phase) throws IOException {
+    open(phase);
+    watch();
+    await(phase);
+  }
+
+  private void open(Phase phase) throws IOException {
     String classPath =
         JavaCommand.join(MemoryCompiler.ownClasspath().stream().map(File::toPath).toList());
     String jdk = System.getProperty("java.home");
@@ -103,11 +119,13 @@ class WatchTerminalTest {
         new PseudoTerminal(
             root, Map.of("PHASE", phase.name(), "CLASSPATH", classPath, "JDK", jdk, "JVM", JVM));
     settings = terminal.run("stty -g");
+  }
+
+  private void watch() throws IOException {
     terminal.type(
         "\"$JDK/bin/java\" $JVM --enable-native-access=ALL-UNNAMED -Drediscover.module=mine-toy "
             + Watch.class.getName()
             + " . exercises/project p1.1 \"$JVM\"\n");
-    await(phase);
   }
 
   /// Also checks that a key works without Enter in this phase.
@@ -148,6 +166,16 @@ class WatchTerminalTest {
     List<ProcessHandle> children = children();
     terminal.job().destroy();
     assertCleanPrompt(children, 143);
+  }
+
+  @Test
+  void testRun_getsTheSizeOfTheTerminal() throws IOException {
+    open(Phase.IDLE);
+    String measure = "\"$JDK/bin/java\" $JVM '" + Measure.class.getName() + "'";
+    assertThat(terminal.run("stty rows 0 cols 0; " + measure)).contains("80x24");
+    assertThat(terminal.run("stty rows 50 cols 100; " + measure)).contains("100x50");
+    watch();
+    assertThat(terminal.await("q quit")).as("without the row of keys").contains("screen 100x49");
   }
 
   @Test

@@ -28,7 +28,6 @@ class WatchedWeekTest {
   private static final class Screen implements WatchedWeek.Hands {
     final List<String> lines = new ArrayList<>();
     final List<String> runs = new ArrayList<>();
-    ScreenSize room;
 
     @Override
     public void clear() {
@@ -46,8 +45,7 @@ class WatchedWeekTest {
     }
 
     @Override
-    public void test(String exercise, ScreenSize screen) {
-      room = screen;
+    public void test(String exercise) {
       runs.add(exercise);
     }
 
@@ -124,7 +122,7 @@ class WatchedWeekTest {
     Files.writeString(page, Files.readString(page).replace("### Step 2", lab));
     WatchedWeek week = watched("7.2");
     assertThat(screen.lines).containsExactly("7.2.1 Send");
-    assertThat(screen.room).isEqualTo(new ScreenSize(80, 23));
+    assertThat(week.screen()).isEqualTo(new ScreenSize(80, 23));
 
     done.add("7.2.1");
     week.ended(true);
@@ -134,7 +132,7 @@ class WatchedWeekTest {
             "  lab       " + CourseCommand.PROGRAM + " lab send 3",
             "            under \"See it run\" in step 1 of 7.2",
             "Next is 7.2.2 Commit");
-    assertThat(screen.room).as("the rows that leave these in view").isEqualTo(new ScreenSize(80, 18));
+    assertThat(week.screen()).as("the rows that leave these in view").isEqualTo(new ScreenSize(80, 18));
 
     done.addAll(List.of("7.2.2", "7.2"));
     week.ended(true);

@@ -13,8 +13,8 @@ final class AdviceNotes {
 
   /// The report of the first such check is left out while a required one fails.
   ///
-  /// @param rowsMax the rows for that report
-  static List<String> of(RunResult run, Story story, int rowsMax) {
+  /// @param screen the part of the screen for these lines
+  static List<String> of(RunResult run, Story story, ScreenSize screen) {
     List<ExerciseResult> advised =
         run.numbered().stream().filter(ExerciseResult::hasAdvice).toList();
     if (advised.isEmpty()) {
@@ -34,7 +34,7 @@ final class AdviceNotes {
           .firstFailure()
           .ifPresent(check -> {
             lines.add("");
-            lines.addAll(story.lines(first, check, rowsMax));
+            lines.addAll(story.lines(first, check, screen.room() - screen.height(lines)));
           });
     }
     return List.copyOf(lines);

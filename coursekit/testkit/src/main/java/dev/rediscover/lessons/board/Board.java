@@ -71,8 +71,9 @@ public final class Board {
           : board(warnings, next);
     }
     if (run.isFocused()) {
+      List<String> causes = concat(around.possibleCauses(), codeWarnings());
       return new FailureScreens(run, story, screen, printed, true, rowsBelow)
-          .above(board(warnings, next), concat(warnings, codeWarnings()), brief);
+          .above(board(warnings, next), causes, brief);
     }
     // The board of a week or module fills the screen by itself, so the reports follow it.
     CheckResult lead = isProject() ? printed : guided.failure().orElse(null);
@@ -94,8 +95,8 @@ public final class Board {
 
   /// The notes on the run, and then `end`, which shares the screen with a report of advice.
   private List<String> notes(List<String> end) {
-    int room = screen.room() - screen.height(end);
-    return concat(codeWarnings(), skipped(), AdviceNotes.of(run, story, room), end);
+    ScreenSize rest = screen.minus(screen.height(end));
+    return concat(codeWarnings(), skipped(), AdviceNotes.of(run, story, rest), end);
   }
 
   private List<String> codeWarnings() {

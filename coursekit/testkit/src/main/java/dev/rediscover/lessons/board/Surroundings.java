@@ -36,6 +36,8 @@ public record Surroundings(
     List<String> earlier,
     String position,
     List<String> graderNotes) {
+  private static final String UNTESTED = "! Your code for ";
+
   /// Nothing is known but the run.
   public static final Surroundings NONE =
       new Surroundings(
@@ -57,6 +59,11 @@ public record Surroundings(
       List<String> earlier,
       String position) {
     this(layers, warnings, editedTests, module, progress, earlier, position, List.of());
+  }
+
+  /// The warnings that may explain a failure. The one about untested code comes last and does not.
+  List<String> possibleCauses() {
+    return warnings.stream().takeWhile(line -> !line.startsWith(UNTESTED)).toList();
   }
 
   /// Looks around a run that has just ended, and keeps its results for the next.
@@ -88,7 +95,7 @@ public record Surroundings(
     }
     List<String> untested = ProgressNotes.untested(folder, Lesson.read(folder), options);
     if (!untested.isEmpty()) {
-      warnings.add("! Your code for " + ProgressNotes.list(untested) + " has no recorded result:");
+      warnings.add(UNTESTED + ProgressNotes.list(untested) + " has no recorded result:");
       warnings.add("  test it   " + CourseCommand.of("board"));
     }
     return new Surroundings(

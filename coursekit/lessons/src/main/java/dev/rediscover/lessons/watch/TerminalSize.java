@@ -1,4 +1,4 @@
-package dev.rediscover.lessons.cli;
+package dev.rediscover.lessons.watch;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -14,13 +14,13 @@ import org.jspecify.annotations.NullMarked;
 /// Measures the terminal for a command that only prints. It asks `stty`, because JLine sets the
 /// terminal's attributes, which would stop a job in the background.
 @NullMarked
-final class TerminalSize {
+public final class TerminalSize {
   private static final Pattern ROWS_AND_COLUMNS = Pattern.compile("(\\d{1,5}) (\\d{1,5})\\s*");
 
   private TerminalSize() {}
 
   /// The default size if the output is redirected or there is no `stty`, as on Windows.
-  static ScreenSize read() {
+  public static ScreenSize read() {
     Console console = System.console();
     if (console == null || !console.isTerminal()) {
       return ScreenSize.DEFAULT;
