@@ -139,7 +139,8 @@ final class WatchedWeek {
     }
     kept.forEach(hands::say);
     if (ProjectTrack.isModule(module)) {
-      kept.add(Layout.row("edit", SourcePaths.pathIn(workspace.root(), workspace.server().directory())));
+      kept.add(
+          Layout.row("edit", SourcePaths.pathIn(workspace.root(), workspace.server().directory())));
       hands.say(kept.getLast());
     }
     inView = news.isEmpty() ? List.of() : kept;
@@ -292,7 +293,8 @@ final class WatchedWeek {
 
   /// The row for the lab at the end of the current step. Empty if it has none.
   private List<String> lab() {
-    String where = "under \"See it run\" in step " + ExerciseId.step(id) + " of " + ExerciseId.exercise(id);
+    String where =
+        "under \"See it run\" in step " + ExerciseId.step(id) + " of " + ExerciseId.exercise(id);
     return page().steps().stream()
         .filter(step -> ExerciseId.isStep(id) && step.number() == ExerciseId.step(id))
         .filter(step -> !step.lab().isEmpty())
@@ -302,7 +304,8 @@ final class WatchedWeek {
 
   /// A lab of several commands needs its page, so none of them is shown.
   private static String labCommand(String lab) {
-    List<String> commands = COMMAND.matcher(lab).results().map(each -> each.group(1)).distinct().toList();
+    List<String> commands =
+        COMMAND.matcher(lab).results().map(each -> each.group(1)).distinct().toList();
     return commands.size() == 1 ? CourseCommand.PROGRAM + commands.getFirst() + "\n" : "";
   }
 

@@ -81,7 +81,9 @@ class ScreenFitTest {
   private String test(String exercises, int first, int last, Map<String, String> options) {
     write(
         module.resolve(FILE),
-        chain(List.of("return " + first + ";", "return m1();", "return m2();", "return " + last + ";")));
+        chain(
+            List.of(
+                "return " + first + ";", "return m1();", "return m2();", "return " + last + ";")));
     var properties = new HashMap<>(options);
     properties.putAll(Map.of("rediscover.module", "mine-week01-toy", "exercise", exercises));
     List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();

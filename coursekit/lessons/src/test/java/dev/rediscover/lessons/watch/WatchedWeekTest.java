@@ -132,7 +132,9 @@ class WatchedWeekTest {
             "  lab       " + CourseCommand.PROGRAM + " lab send 3",
             "            under \"See it run\" in step 1 of 7.2",
             "Next is 7.2.2 Commit");
-    assertThat(week.screen()).as("the rows that leave these in view").isEqualTo(new ScreenSize(80, 18));
+    assertThat(week.screen())
+        .as("the rows that leave these in view")
+        .isEqualTo(new ScreenSize(80, 18));
 
     done.addAll(List.of("7.2.2", "7.2"));
     week.ended(true);

@@ -254,7 +254,8 @@ public final class Board {
     String mark = step.map(ExerciseResult::state).orElse(known).mark;
     return columns(
             "  " + mark + " " + id + " " + lesson.of(id).title(),
-            step.map(each -> word(each, around)).orElse(around.progress().isStale(id) ? "stale" : known.word),
+            step.map(each -> word(each, around))
+                .orElse(around.progress().isStale(id) ? "stale" : known.word),
             step.map(each -> each.passed() + "/" + each.counted()).orElse(""))
         .stripTrailing();
   }

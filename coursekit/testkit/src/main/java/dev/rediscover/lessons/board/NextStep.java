@@ -189,9 +189,10 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
             .orElseGet(() -> lesson.firstOpenStep(exercise, around.progress()::isDone));
     Optional<String> owner = failure.flatMap(Signpost::owner);
     Optional<String> suspect =
-        failure.flatMap(
-            _ -> Prerequisites.of(run, lesson, around.layers(), id).suspects().stream().findFirst());
-    String why = suspect.or(() -> owner).map(other -> ", but look at " + other + " first").orElse(note);
+        failure.flatMap(_ ->
+            Prerequisites.of(run, lesson, around.layers(), id).suspects().stream().findFirst());
+    String why =
+        suspect.or(() -> owner).map(other -> ", but look at " + other + " first").orElse(note);
     return suggest(id, why, run.module(), lesson, owner.orElse(id));
   }
 
@@ -246,7 +247,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
         .orElse(Story.frame(placeholders.getFirst()) + ", which is not written yet");
   }
 
-  /// Below a failure report, there is no room for one path per method. Watch mode gives one per file.
+  /// One path per method, but per file in watch mode, and none below a failure report.
   private String describe(List<EditTarget> targets, String module) {
     if (run.checks().anyMatch(check -> check.outcome().isFailure())) {
       return String.join(", ", targets.stream().map(EditTarget::asFrame).toList());

@@ -26,7 +26,8 @@ record ShortReport(ScreenSize screen, String method) {
       Set.of("rule", "testing", "expected", "got", "says", Check.LOOK_AT);
 
   private static final int DRAWING_LINES_MIN = 3;
-  private static final int TEXT_COLUMNS = ScreenSize.DEFAULT.columns() - Layout.row("", "").length();
+  private static final int TEXT_COLUMNS =
+      ScreenSize.DEFAULT.columns() - Layout.row("", "").length();
 
   /// Shortens the rows, then removes the drawing, then shortens the rows to one line, and at last
   /// removes the tallest ones that are not essential.
@@ -88,7 +89,8 @@ record ShortReport(ScreenSize screen, String method) {
   }
 
   private static CheckFailed.Row withShortLines(CheckFailed.Row row, int linesMin) {
-    List<String> lines = lines(row).stream().map(line -> withoutMiddle(line, linesMin + 1)).toList();
+    List<String> lines =
+        lines(row).stream().map(line -> withoutMiddle(line, linesMin + 1)).toList();
     return new CheckFailed.Row(row.label(), String.join("\n", lines));
   }
 

@@ -115,7 +115,8 @@ public final class Story {
   /// A replay names its test, and so shows the whole report.
   boolean mustFitScreen() {
     // The project's options also leave out tests, without naming any.
-    boolean isStages = ProjectTrack.isModule(run.folder()) && System.getProperty("test", "").isEmpty();
+    boolean isStages =
+        ProjectTrack.isModule(run.folder()) && System.getProperty("test", "").isEmpty();
     return run.learners() && (isStages || !run.namesTests());
   }
 

@@ -40,7 +40,9 @@ class ShortReportTest {
 
   private static String fit(String text, int room) {
     CheckFailed.Row row =
-        new ShortReport(SCREEN, "").fit(List.of(new CheckFailed.Row("says", text)), room).getFirst();
+        new ShortReport(SCREEN, "")
+            .fit(List.of(new CheckFailed.Row("says", text)), room)
+            .getFirst();
     assertThat(SCREEN.height(Layout.row(row))).isLessThanOrEqualTo(room);
     return row.text();
   }
@@ -94,7 +96,8 @@ class ShortReportTest {
   void stackTrace_keepsTheFrameOfTheLearnersMethod() {
     String frames = "Log.check\nLog.get\nLog.termAt\nRaft.has (Raft.java:7)\nRaft.on\nNode.step";
 
-    assertThat(new ShortReport(SCREEN, "Raft.has").fit(List.of(new CheckFailed.Row("in", frames)), 3))
+    assertThat(
+            new ShortReport(SCREEN, "Raft.has").fit(List.of(new CheckFailed.Row("in", frames)), 3))
         .extracting(CheckFailed.Row::text)
         .containsExactly("Log.termAt\nRaft.has (Raft.java:7)\n… replay shows 4 more lines");
   }
