@@ -14,13 +14,41 @@ async function open(html, viewport = DESK) {
 
 const lostWrite = viewport => open(read('book/demos/lost-write.html'), viewport);
 
-/** Two nodes pass a message back and forth, and the last step violates an invariant. */
+/** Opens a trace whose last step violates an invariant. */
+const viewer = trace => open(`<style>{{page.css}}{{viewer.css}}</style>{{viewer.html}}
+  <script type="application/json" id="trace">${JSON.stringify({isViolated: true, faults: [], ...trace})}</script>
+  <script>{{sequence.js}}{{viewer.js}}</script>`);
+
+/** Two nodes pass a message back and forth. */
 function rally(length, text) {
   const steps = Array.from({length}, (_, at) => [at, at - 1, 0, [[at % 2, 0, 2], [at % 2, 1, 2]], [[at % 2, 2, 2, []]], 1, []]);
-  const trace = JSON.stringify({nodes: 2, isViolated: true, texts: ['arrival', 'sent', text], faults: [], cells: [], steps});
-  return open(`<style>{{page.css}}{{viewer.css}}</style>{{viewer.html}}
-    <script type="application/json" id="trace">${trace}</script><script>{{sequence.js}}{{viewer.js}}</script>`);
+  return viewer({nodes: 2, texts: ['arrival', 'sent', text], cells: [], steps});
 }
+
+/** What the violating row says when a node's log changes. A log is its terms, and `[3]` is a snapshot up to index 3. */
+async function changeOf(before, after, {role = 'follower', isLogInferred = false} = {}) {
+  const cells = [];
+  const ids = log => log.map((term, at) => {
+    const index = at + (log[0][0] ?? 1);
+    return cells.push(Array.isArray(term) ? [1, index, '1', 'snapshot', -1, 1] : [index, index, `${term}`, 'x', term, 0]) - 1;
+  });
+  const steps = [[1, before], [2, after]].map(([text, log], at) => [at, -1, 0, [[0, 0, 0]], [[0, text, 3, ids(log)]], -1, []]);
+  const page = await viewer({nodes: 1, isLog: true, isLogInferred, texts: ['arrival', 'follower', role, ''], cells, steps});
+  return (await page.locator('#rows .violation .change').allTextContents()).join();
+}
+
+test('a row names the entries that its node deletes', async () => {
+  assert.equal(await changeOf([1, 1, 2], [1]), '→ deleted [index 2, term 1: x], [index 3, term 2: x]');
+  assert.equal(await changeOf([1, 1], [1, 2]), '→ [index 2, term 2: x], deleted [index 2, term 1: x]');
+  assert.equal(await changeOf([1, 1, 1, 1], []), '→ deleted [index 1, term 1: x], …, [index 4, term 1: x]');
+  assert.equal(await changeOf([1, 1, 1], [[2]]), '→ [1 snapshot], deleted [index 3, term 1: x]');
+});
+
+test('entries that are compacted, inferred or unreadable do not count as deleted', async () => {
+  assert.equal(await changeOf([1, 1, 1], [[2], 1]), '→ [1 snapshot]');
+  assert.equal(await changeOf([1, 1], [1], {isLogInferred: true}), '');
+  assert.equal(await changeOf([1, 1], [], {role: 'unreadable'}), '→ unreadable');
+});
 
 test('a click on an arrow goes to its delivery, and highlights the messages that led there', async () => {
   const page = await open(read('book/demos/election.html'));

@@ -88,6 +88,12 @@ final class ClusterDisplay implements Display {
     };
   }
 
+  /// A vote changes no view unless it completes a majority.
+  @Override
+  public boolean isNotable(Object message) {
+    return message instanceof BusMessage(_, BusMessage.Vote _);
+  }
+
   /// The failure reports in a message's gossip section.
   private String reports(BusMessage.Hello hello) {
     return hello.gossip().stream()

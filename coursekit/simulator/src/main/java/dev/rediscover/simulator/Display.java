@@ -24,6 +24,12 @@ public interface Display {
     return false;
   }
 
+  /// Whether the logs are inferred from messages, so that an entry can leave a view although its
+  /// node has not deleted it.
+  default boolean isLogInferred() {
+    return false;
+  }
+
   /// The log index at which the invariant was violated, or 0.
   default long violatedIndex() {
     return 0;
@@ -32,5 +38,10 @@ public interface Display {
   /// The text of a message whose class cannot implement [Shown], or null for the default text.
   default @Nullable String text(Object message) {
     return null;
+  }
+
+  /// Whether the steps that send and receive a message are shown even if they change no view.
+  default boolean isNotable(Object message) {
+    return false;
   }
 }

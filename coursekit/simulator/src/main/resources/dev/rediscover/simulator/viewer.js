@@ -150,21 +150,35 @@ function neighbor(from, direction) {
   return Math.max(0, Math.min(last, at));
 }
 
+const isEntry = cell => data.isLog && cell.label === `${cell.color}`;
+const cellText = cell =>
+  (isEntry(cell) ? `[index ${cell.to}, term ${cell.label}: ${cell.note}]` : `[${cell.label} ${cell.note}]`);
+const abridged = parts => (parts.length > 3 ? [parts[0], "…", parts.at(-1)] : parts);
+
+// The entries that a node has truncated or overwritten. Those in its snapshot are only compacted.
+function deletedEntries(before, after) {
+  if (data.isLogInferred || after.role === "unreadable") {
+    return [];
+  }
+  const kept = new Set(after.cells.map(cellText));
+  const compacted = Math.max(0, ...after.cells.filter(cell => !isEntry(cell)).map(cell => cell.to));
+  return before.cells.filter(cell => isEntry(cell) && cell.to > compacted).map(cellText)
+    .filter(text => !kept.has(text));
+}
+
 // What a step has changed on its node, in a few words.
 function changes({rows: [{node}], before, after}) {
   if (node < 0 || after[node].role === "down") {
     return [];
   }
-  const isEntry = cell => data.isLog && cell.label === `${cell.color}`;
-  const boxes = view => view.cells.map(cell =>
-    (isEntry(cell) ? `[index ${cell.to}, term ${cell.label}: ${cell.note}]` : `[${cell.label} ${cell.note}]`));
   const variables = view => [view.role, ...view.detail.split(", ")].filter(Boolean);
   const added = parts => {
     const old = new Set(parts(before[node]));
     return parts(after[node]).filter(part => !old.has(part));
   };
-  const newBoxes = added(boxes);
-  return [...added(variables), ...(newBoxes.length > 3 ? [newBoxes[0], "…", newBoxes.at(-1)] : newBoxes)];
+  const deleted = abridged(deletedEntries(before[node], after[node]));
+  return [...added(variables), ...abridged(added(view => view.cells.map(cellText))),
+    ...(deleted.length > 0 ? [`deleted ${deleted.join(", ")}`] : [])];
 }
 
 const activeFaults = ({time}) => faults.filter(({from, until}) => from <= time && time < until);

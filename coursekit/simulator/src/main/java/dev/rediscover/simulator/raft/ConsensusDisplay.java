@@ -86,4 +86,9 @@ public final class ConsensusDisplay implements Display {
   public boolean isLog() {
     return true;
   }
+
+  @Override
+  public boolean isLogInferred() {
+    return !isSaved && !(nodes.apply(0).module() instanceof Inspectable);
+  }
 }

@@ -92,11 +92,11 @@ public final class Trace {
     switch (event) {
       case Event.Started() -> row(node, Kind.START, "starts");
       case Event.Message(int from, Object content) ->
-          arrived(arrow, node, Kind.ARRIVAL, "receives " + text(content));
+          arrived(arrow, node, Kind.ARRIVAL, "receives " + message(content));
       case Event.Opened(int id, int peer, boolean isMine) ->
           row(node, Kind.ARRIVAL, (isMine ? "is connected to node " : "accepts node ") + peer);
       case Event.Received(int id, Object content) ->
-          arrived(arrow, node, Kind.ARRIVAL, "receives " + text(content));
+          arrived(arrow, node, Kind.ARRIVAL, "receives " + message(content));
       case Event.Closed(int id) -> arrived(arrow, node, Kind.ARRIVAL, "gets a disconnect");
       case Event.Timer(int id) -> row(node, Kind.TIMER, "wakes up: " + machine.timerName(id));
       case Event.Request(long _, FastForward fault) -> row(node, Kind.FAULT, fault.shown());
@@ -114,7 +114,7 @@ public final class Trace {
   ///
   /// @return the number of its arrow
   public int sent(int from, int to, Object content) {
-    String what = content == null ? "closes its connection" : "sends " + text(content);
+    String what = content == null ? "closes its connection" : "sends " + message(content);
     var message = new TraceStep.Message(step.rows.size(), to);
     step.messages.add(message);
     row(from, Kind.SENT, what + " to node " + to);
@@ -144,7 +144,7 @@ public final class Trace {
 
   /// A message arrives at a node that is down.
   public void missed(int arrow, int node, Object content) {
-    arrived(arrow, node, Kind.LOST, "is down and misses " + text(content));
+    arrived(arrow, node, Kind.LOST, "is down and misses " + message(content));
   }
 
   private void arrived(int arrow, int node, Kind kind, String text) {
@@ -159,6 +159,12 @@ public final class Trace {
       step.causeRow = origin.message().row;
     }
     row(node, kind, text + " from node " + origin.from());
+  }
+
+  /// Notes that the current step sends or receives a message, and returns the message's text.
+  private String message(Object content) {
+    step.hasNotableMessage |= content != null && display.isNotable(content);
+    return text(content);
   }
 
   private String text(Object content) {

@@ -28,11 +28,12 @@ public final class TraceJson {
     String steps = array(trace.steps(), json::step);
     return String.format(
         Locale.ROOT,
-        "{\"nodes\":%d,\"isViolated\":%b,\"isLog\":%b,\"violatedIndex\":%d,\n"
-            + "\"faults\":%s,\n\"steps\":%s,\n\"cells\":%s,\n\"texts\":%s}",
+        "{\"nodes\":%d,\"isViolated\":%b,\"isLog\":%b,\"isLogInferred\":%b,\n"
+            + "\"violatedIndex\":%d,\"faults\":%s,\n\"steps\":%s,\n\"cells\":%s,\n\"texts\":%s}",
         nodes,
         isViolated,
         trace.display().isLog(),
+        trace.display().isLogInferred(),
         trace.display().violatedIndex(),
         array(
             trace.periods(),

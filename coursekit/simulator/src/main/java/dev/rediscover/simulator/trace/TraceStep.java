@@ -56,12 +56,17 @@ final class TraceStep {
   /// The row of that step that describes the message, or -1.
   int causeRow = -1;
 
+  /// Whether the step sends or receives a message that the display always shows.
+  boolean hasNotableMessage;
+
   TraceStep(int id) {
     this.id = id;
   }
 
-  /// Whether the step involves no visible change, fault or client, like most heartbeats.
+  /// Whether the step involves no visible change, fault, client or notable message.
   boolean isRoutine() {
-    return views.isEmpty() && rows.stream().noneMatch(row -> row.kind().isLandmark());
+    return views.isEmpty()
+        && !hasNotableMessage
+        && rows.stream().noneMatch(row -> row.kind().isLandmark());
   }
 }

@@ -169,6 +169,32 @@ class TraceViewerTest {
   }
 
   @Test
+  void notableMessage_isNeverRoutine_andOutlastsALongRun() {
+    Trace trace =
+        trace(
+            new Rally(10_000, 10_000) {
+              @Override
+              public Display display() {
+                return new Display() {
+                  @Override
+                  public boolean isNotable(Object message) {
+                    return message.equals(new Count(7));
+                  }
+                };
+              }
+            });
+
+    assertThat(trace.steps())
+        .filteredOn(step -> !step.isRoutine())
+        .extracting(step -> step.rows.getFirst().sentence())
+        .containsExactlyInAnyOrder(
+            "node 0 starts",
+            "node 1 starts",
+            "node 0 receives Count(value 6) from node 1",
+            "node 1 receives Count(value 7) from node 0");
+  }
+
+  @Test
   void shortestFailure_isReported() {
     long[] events =
         LongStream.rangeClosed(1, 20)
