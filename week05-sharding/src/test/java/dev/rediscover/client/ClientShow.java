@@ -5,6 +5,7 @@ import dev.rediscover.lessons.RealRedis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -64,11 +65,15 @@ public final class ClientShow {
       deletions.add(Request.of("DEL", "show:" + i));
     }
     redis.callAll(deletions).forEach(Reply::number);
+    // The table, and with it the kill, waits for the first acknowledged write.
+    redis.call("INCR", "show:0");
+    writes.increment();
+    var workers = new ArrayList<CompletableFuture<Void>>();
     System.out.println("seconds    writes     reads   unknown   failed   longest wait");
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int thread = 0; thread < THREADS; thread++) {
         int number = thread;
-        threads.submit(() -> work(number));
+        workers.add(CompletableFuture.runAsync(() -> work(number), threads));
       }
       for (int row = 1; row <= ROWS; row++) {
         Thread.sleep(ROW_MILLIS);
@@ -87,6 +92,7 @@ public final class ClientShow {
       }
       isOver.set(true);
     }
+    workers.forEach(CompletableFuture::join);
     tellTheSum();
   }
 
@@ -119,7 +125,8 @@ public final class ClientShow {
       try (ClusterClient redis = ClusterClient.connect(ClientSettings.of(arguments))) {
         new ClientShow(redis).run(() -> System.out.println("        now kill a node, if you like"));
       } catch (UnavailableException e) {
-        System.out.println("Is it running? " + e.getMessage());
+        System.err.println("Is it running? " + e.getMessage());
+        System.exit(1);
       }
       return;
     }

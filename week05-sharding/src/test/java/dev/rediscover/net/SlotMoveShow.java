@@ -2,8 +2,11 @@ package dev.rediscover.net;
 
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
+import dev.rediscover.lessons.Poll;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,8 +28,7 @@ public final class SlotMoveShow {
 
   public static void main(String... arguments) throws IOException, InterruptedException {
     try (SlotCluster cluster = new SlotCluster(0);
-        ClusterClient redis =
-            ClusterClient.connect(ClientSettings.of("127.0.0.1:" + cluster.port(0)))) {
+        ClusterClient redis = ClusterClient.connect(settings(cluster))) {
       for (int i = 0; i < KEYS; i++) {
         redis.call("SET", key(i), "0");
       }
@@ -46,6 +48,13 @@ public final class SlotMoveShow {
     }
   }
 
+  /// No node fails here, so a late reply only means that the machine is busy.
+  private static ClientSettings settings(SlotCluster cluster) {
+    return ClientSettings.of("127.0.0.1:" + cluster.port(0))
+        .replyTimeout(Poll.limit(1))
+        .timeout(Poll.limit(1));
+  }
+
   private static String key(int i) {
     return "{grape}" + i;
   }
@@ -54,15 +63,18 @@ public final class SlotMoveShow {
       throws InterruptedException {
     LongAdder counted = new LongAdder();
     AtomicBoolean isOver = new AtomicBoolean();
+    var writers = new ArrayList<CompletableFuture<Void>>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int thread = 0; thread < THREADS; thread++) {
         int first = thread;
-        threads.submit(() -> {
-          for (int i = first; !isOver.get(); i += THREADS) {
-            redis.call("INCR", key(i % KEYS));
-            counted.increment();
-          }
-        });
+        Runnable writer =
+            () -> {
+              for (int i = first; !isOver.get(); i += THREADS) {
+                redis.call("INCR", key(i % KEYS));
+                counted.increment();
+              }
+            };
+        writers.add(CompletableFuture.runAsync(writer, threads));
       }
       for (int move = 1; move <= MOVES; move++) {
         Thread.sleep(REST_MILLIS);
@@ -79,6 +91,7 @@ public final class SlotMoveShow {
       }
       isOver.set(true);
     }
+    writers.forEach(CompletableFuture::join);
     return counted.sum();
   }
 }

@@ -4,7 +4,6 @@ import dev.rediscover.client.ClientException;
 import dev.rediscover.client.GroupClient;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.ReservedPorts;
-import dev.rediscover.resp.RespValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,8 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ExecutionException;
 
 /// Three nodes of yours agree, and a client counts. Kill the leader, and watch what the client sees of it:
 ///
@@ -35,17 +33,10 @@ public final class AgreedShow {
   private static final String KILL =
       System.getProperty("os.name").startsWith("Windows") ? "taskkill /F /PID " : "kill -9 ";
 
-  private static final int ROWS = 40;
-  private static final int KILL_AT = 8;
   private static final long ROW_MILLIS = 500;
-  private static final String NOBODY = "none";
-  private static final long MILLION = 1_000_000;
 
   private final List<Process> nodes = new ArrayList<>();
   private final String[] members = new String[NODES];
-  private final AtomicLong counted = new AtomicLong();
-  private final AtomicLong longestNanos = new AtomicLong();
-  private final AtomicBoolean isOver = new AtomicBoolean();
 
   private final int basePort;
 
@@ -80,10 +71,11 @@ public final class AgreedShow {
     this.basePort = basePort;
   }
 
-  /// Runs for twenty seconds.
+  /// Runs for twenty seconds from the first acknowledgement, and fails if the client gives up.
   ///
   /// @param arguments a base port, `kill` to kill the leader after four seconds, or both
-  public static void main(String... arguments) throws IOException, InterruptedException {
+  public static void main(String... arguments)
+      throws IOException, InterruptedException, ExecutionException {
     Options options;
     try {
       options = Options.parse(arguments);
@@ -138,53 +130,14 @@ public final class AgreedShow {
     }
   }
 
-  /// Counts in one key until it's over.
-  private void count() {
+  private void run(boolean kills) throws InterruptedException, ExecutionException {
     try (GroupClient client = GroupClient.of(members)) {
-      while (!isOver.get()) {
-        long begin = System.nanoTime();
-        if (client.call("INCR", "hits") instanceof RespValue.Int) {
-          counted.incrementAndGet();
-        }
-        longestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
-      }
-    } catch (ClientException given) {
-      System.out.println("The client gave up:" + given.getMessage());
-    }
-  }
-
-  private void run(boolean kills) throws InterruptedException {
-    while (leader().equals(NOBODY)) {
-      Thread.sleep(ROW_MILLIS);
-    }
-    Thread client = Thread.startVirtualThread(this::count);
-    System.out.println("seconds   counted   longest wait   leader");
-    for (int row = 1; row <= ROWS && client.isAlive(); row++) {
-      Thread.sleep(ROW_MILLIS);
-      String leader = leader();
-      System.out.printf(
-          Locale.ROOT,
-          "%7.1f %,9d %,11d ms   %s%n",
-          row * ROW_MILLIS / 1e3,
-          counted.get(),
-          longestNanos.getAndSet(0) / MILLION,
-          leader);
-      if (row == KILL_AT && kills) {
-        kill(leader);
-      } else if (row == KILL_AT) {
-        System.out.println("        now kill the leader");
-      }
-    }
-    isOver.set(true);
-    client.join();
-    try (GroupClient last = GroupClient.of(members)) {
-      String hits =
-          last.call("GET", "hits") instanceof RespValue.Bulk(var bytes) ? "" + bytes : "?";
-      System.out.printf(
-          Locale.ROOT,
-          "%nThe client got %d acknowledgements, and the counter is %s.%n",
-          counted.get(),
-          hits);
+      new CountingShow(client::call, this::leader, System.out)
+          .run(
+              ROW_MILLIS,
+              kills ? this::kill : _ -> System.out.println("        now kill the leader"));
+    } catch (ClientException e) {
+      throw Terminal.refuse("The client gave up: " + e.getMessage());
     }
   }
 
@@ -207,6 +160,6 @@ public final class AgreedShow {
         }
       }
     }
-    return NOBODY;
+    return "";
   }
 }

@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +73,15 @@ public final class PriceLab {
   ///
   /// @param arguments how many clients write at once
   public static void main(String... arguments) throws IOException, InterruptedException {
+    try {
+      compare(arguments);
+    } catch (CompletionException e) {
+      // The nodes' threads would keep the process alive.
+      throw Terminal.refuse("A client gave up: " + e.getCause());
+    }
+  }
+
+  private static void compare(String... arguments) throws IOException, InterruptedException {
     Quiet.please();
     int clients = arguments.length > 0 ? Integer.parseInt(arguments[0]) : CLIENTS;
     Path folder = Files.createTempDirectory("price");
@@ -161,16 +171,19 @@ public final class PriceLab {
 
   /// @return how long each write took
   private static long[] measure(Way way, int clients) throws InterruptedException {
-    var all = new ConcurrentLinkedQueue<List<Long>>();
+    var all = new ArrayList<CompletableFuture<List<Long>>>();
     var isOver = new AtomicBoolean();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < clients; i++) {
-        threads.submit(() -> all.add(write(way, isOver)));
+        all.add(CompletableFuture.supplyAsync(() -> write(way, isOver), threads));
       }
       TimeUnit.MILLISECONDS.sleep(TURN_MILLIS);
       isOver.set(true);
     }
-    return all.stream().flatMap(List::stream).mapToLong(Long::longValue).toArray();
+    return all.stream()
+        .flatMap(client -> client.join().stream())
+        .mapToLong(Long::longValue)
+        .toArray();
   }
 
   private static List<Long> write(Way way, AtomicBoolean isOver) {
