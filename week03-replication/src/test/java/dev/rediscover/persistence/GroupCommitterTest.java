@@ -456,6 +456,23 @@ class GroupCommitterTest {
     expectReleased(held, Long.MAX_VALUE);
   }
 
+  @Test
+  @Step(3)
+  @SeeHint(6)
+  void release_ofAWholeBatch_withholdsNoReply() {
+    for (int count : new int[] {2, 5, 1_000}) {
+      Queue<HeldReply<String>> held = new ArrayDeque<>();
+      String[] replies = new String[count];
+      for (int offset = 1; offset <= count; offset++) {
+        replies[offset - 1] = "reply " + offset;
+        held.add(new HeldReply<>(offset, replies[offset - 1]));
+      }
+      history.clear();
+      history.add(count + " replies wait for the offsets 1 to " + count);
+      expectReleased(held, count, replies);
+    }
+  }
+
   private void expectReleased(Queue<HeldReply<String>> held, long upTo, String... expected) {
     List<String> sent = new ArrayList<>();
     history.add("release up to " + upTo);

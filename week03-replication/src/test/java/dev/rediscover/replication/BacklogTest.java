@@ -115,6 +115,22 @@ class BacklogTest {
   }
 
   @Test
+  @SeeHint(1)
+  void entry_thatEndsJustAfterABlock_isKeptWhole() {
+    for (int blocks : new int[] {1, 2, 8}) {
+      var backlog = new Backlog(10L * BLOCK);
+      int bytes = blocks * BLOCK + 1;
+      write(backlog, bytes);
+      String did = "append " + bytes + " bytes, in blocks of " + BLOCK;
+      rule("append() advances end() by the number of bytes")
+          .did(did)
+          .expect((long) bytes)
+          .got(backlog.end());
+      readAll(backlog, 0, did);
+    }
+  }
+
+  @Test
   @SeeHint(2)
   void stream_atABlocksEdge_isReadOn() {
     var backlog = new Backlog(10L * BLOCK);

@@ -9,6 +9,7 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,6 +111,25 @@ class RequestTimeoutTest {
     a.expect("a read before its deadline stays pending", "reply 1: tea@1");
     a.ack("b", 2);
     a.expect("a write before its deadline stays pending", "reply 2: OK");
+  }
+
+  @Test
+  void oneTick_endsAllRequests_ifAllHaveExpired() {
+    var timeouts = new ArrayList<String>();
+    for (long id = 1; id <= 8; id++) {
+      if (id <= 4) {
+        a.get(id, "cart", ONE);
+      } else {
+        a.put(id, "cart", "milk@" + id, ONE);
+      }
+      timeouts.add("reply " + id + ": TIMEOUT");
+    }
+    a.tick(500);
+    a.check("one tick ends all the requests whose deadlines have come")
+        .expect(timeouts)
+        .got(a.effects().stream().filter(effect -> effect.startsWith("reply")).toList());
+    a.tick(600);
+    a.expect("a request that has ended is forgotten, so it times out only once");
   }
 
   @Test

@@ -135,6 +135,24 @@ class StoreSnapshotTest {
 
   @Test
   @SeeHint(4)
+  void snapshot_ofManyKeys_isRestoredToItsEnd() throws IOException {
+    int keys = 1_000;
+    for (int i = 0; i < keys; i++) {
+      store.apply(i, "SET k" + i + " " + i);
+    }
+    store.machine.takeSnapshot();
+    StoreFixture restarted = restart();
+    for (int i = 0; i < keys; i++) {
+      String reply = restarted.query("GET k" + i);
+      rule("a snapshot restores every key, however many there are")
+          .did("SET k0 0 to SET k999 999", "takeSnapshot", "restart", "GET k" + i)
+          .expect("+" + i)
+          .got(reply);
+    }
+  }
+
+  @Test
+  @SeeHint(4)
   void emptyStore_hasASnapshotToo() throws IOException {
     store.apply(1, "SET k 7");
     store.apply(2, "DEL k");

@@ -103,6 +103,14 @@ class AppendEntriesTest {
     expectRejection("a@1", 1, 4, 1, conflict);
   }
 
+  @Test
+  @Step(1)
+  @SeeHint(2)
+  void rejection_skipsALongConflictingTerm() {
+    String conflict = "a conflict suggests the follower's first index of the conflicting term";
+    expectRejection("a@1" + " b@2".repeat(11), 12, 3, 2, conflict);
+  }
+
   private static void expectRejection(String log, long index, long term, long next, String rule) {
     NodeProbe node = follower(log);
     AppendEntriesReply reply = node.append(1, 5, index + "@" + term, "x@5", 9);
