@@ -16,7 +16,8 @@ const lostWrite = viewport => open(read('book/demos/lost-write.html'), viewport)
 
 /** Opens a trace whose last step violates an invariant. */
 const viewer = trace => open(`<style>{{page.css}}{{viewer.css}}</style>{{viewer.html}}
-  <script type="application/json" id="trace">${JSON.stringify({isViolated: true, faults: [], ...trace})}</script>
+  <script type="application/json" id="trace">
+  ${JSON.stringify({isViolated: true, faults: [], ...trace})}</script>
   <script>{{sequence.js}}{{viewer.js}}</script>`);
 
 /** Two nodes pass a message back and forth. */
@@ -25,22 +26,26 @@ function rally(length, text) {
   return viewer({nodes: 2, texts: ['arrival', 'sent', text], cells: [], steps});
 }
 
-/** What the violating row says when a node's log changes. A log is its terms, and `[3]` is a snapshot up to index 3. */
+/** The change that the last row names. A log is its terms, and `[3]` a snapshot up to index 3. */
 async function changeOf(before, after, {role = 'follower', isLogInferred = false} = {}) {
   const cells = [];
-  const ids = log => log.map((term, at) => {
-    const index = at + (log[0][0] ?? 1);
-    return cells.push(Array.isArray(term) ? [1, index, '1', 'snapshot', -1, 1] : [index, index, `${term}`, 'x', term, 0]) - 1;
-  });
-  const steps = [[1, before], [2, after]].map(([text, log], at) => [at, -1, 0, [[0, 0, 0]], [[0, text, 3, ids(log)]], -1, []]);
-  const page = await viewer({nodes: 1, isLog: true, isLogInferred, texts: ['arrival', 'follower', role, ''], cells, steps});
+  const cell = (term, index) =>
+    (Array.isArray(term) ? [1, index, '1', 'snapshot', -1] : [index, index, `${term}`, 'x', term]);
+  const ids = log => log.map((term, at) => cells.push(cell(term, at + (log[0][0] ?? 1))) - 1);
+  const steps = [before, after].map((log, at) =>
+    [at, -1, 0, [[0, 0, 0]], [[0, at + 1, 3, ids(log)]], -1, []]);
+  const texts = ['arrival', 'follower', role, ''];
+  const page = await viewer({nodes: 1, isLog: true, isLogInferred, texts, cells, steps});
   return (await page.locator('#rows .violation .change').allTextContents()).join();
 }
 
 test('a row names the entries that its node deletes', async () => {
-  assert.equal(await changeOf([1, 1, 2], [1]), '→ deleted [index 2, term 1: x], [index 3, term 2: x]');
-  assert.equal(await changeOf([1, 1], [1, 2]), '→ [index 2, term 2: x], deleted [index 2, term 1: x]');
-  assert.equal(await changeOf([1, 1, 1, 1], []), '→ deleted [index 1, term 1: x], …, [index 4, term 1: x]');
+  assert.equal(await changeOf([1, 1, 2], [1]),
+    '→ deleted [index 2, term 1: x], [index 3, term 2: x]');
+  assert.equal(await changeOf([1, 1], [1, 2]),
+    '→ [index 2, term 2: x], deleted [index 2, term 1: x]');
+  assert.equal(await changeOf([1, 1, 1, 1], []),
+    '→ deleted [index 1, term 1: x], …, [index 4, term 1: x]');
   assert.equal(await changeOf([1, 1, 1], [[2]]), '→ [1 snapshot], deleted [index 3, term 1: x]');
 });
 

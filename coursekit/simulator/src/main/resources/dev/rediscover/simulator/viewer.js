@@ -151,8 +151,8 @@ function neighbor(from, direction) {
 }
 
 const isEntry = cell => data.isLog && cell.label === `${cell.color}`;
-const cellText = cell =>
-  (isEntry(cell) ? `[index ${cell.to}, term ${cell.label}: ${cell.note}]` : `[${cell.label} ${cell.note}]`);
+const cellText = cell => (isEntry(cell)
+  ? `[index ${cell.to}, term ${cell.label}: ${cell.note}]` : `[${cell.label} ${cell.note}]`);
 const abridged = parts => (parts.length > 3 ? [parts[0], "…", parts.at(-1)] : parts);
 
 // The entries that a node has truncated or overwritten. Those in its snapshot are only compacted.
