@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 /// Hears clients while a script runs for too long: they may end it, and are told that the server is busy.
 ///
 /// The engine is in the middle of a command then. So nothing goes the usual way: what clients send is cut and
-/// answered here, in memory of its own, and what concerns the client whose script runs, or a client that waits, or
-/// another node, is put off until the script has ended.
+/// answered here, in memory of its own, and what concerns the client whose script runs,
+/// a paused client or another node, is put off until the script has ended.
 ///
 /// Thread: engine.
 public final class BusyDoor {
@@ -71,11 +71,13 @@ public final class BusyDoor {
   }
 
   /// Whether a client has to wait with everything until the script has ended. A large request waits
-  /// because no key can be evicted for it now.
+  /// because no key can be evicted for it now. A blocked client's input is queued instead, so that
+  /// its disconnect is noticed before it pops an element that the script has pushed.
   boolean putsOff(Client client) {
+    boolean queuesInput = client.state().isWaiting() && !client.input().isRefused();
     return isOf(client)
         || client.peer() != Client.Peer.USER
-        || client.state().isHeld()
+        || (client.state().isHeld() && !queuesInput)
         || client.input().pendingBytes() > LargeRequests.BYTES_MAX;
   }
 

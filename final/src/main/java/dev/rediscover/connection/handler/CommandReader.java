@@ -34,10 +34,6 @@ public final class CommandReader {
   /// The same for strangers.
   private static final int STRANGER_BATCH_BYTES_MAX = 1 << 14;
 
-  /// Bytes that are kept of a client that waits for a key before its socket is left alone: that may
-  /// take for ever.
-  private static final int HELD_BYTES_MAX = 1 << 16;
-
   /// More of an unfinished command than this is not copied again with each read.
   private static final int REST_BYTES_MAX = LargeRequests.BYTES_MIN;
 
@@ -54,25 +50,20 @@ public final class CommandReader {
   private final TurnBuffers buffers;
   private final Commits commits;
   private final LargeRequests largeRequests;
-  private final boolean mayStopReading;
 
-  /// @param mayStopReading whether the transport reports a reset while reading is paused.
-  ///     Otherwise a blocked client that has disconnected would still pop an element.
   public CommandReader(
       Engine engine,
       CommandRunner runner,
       BlockedClients blockedClients,
       ClientMemory clientMemory,
       TurnBuffers buffers,
-      Commits commits,
-      boolean mayStopReading) {
+      Commits commits) {
     this.engine = engine;
     this.runner = runner;
     this.blockedClients = blockedClients;
     this.clientMemory = clientMemory;
     this.buffers = buffers;
     this.commits = commits;
-    this.mayStopReading = mayStopReading;
     largeRequests = new LargeRequests(clientMemory);
   }
 
@@ -186,7 +177,7 @@ public final class CommandReader {
     }
     if (client.state().isHeld()) {
       reader.release();
-      stopIfTooMuchWaits(client);
+      closeIfTooMuchWaits(client);
     } else {
       runAll(client, new HeldCommands());
       if (isLent) {
@@ -239,15 +230,13 @@ public final class CommandReader {
     }
   }
 
-  private void stopIfTooMuchWaits(Client client) {
+  /// A blocked client is read up to `client-query-buffer-limit`, as in Redis. Its FIN queues behind
+  /// its input, so with reading paused it would pop an element after it has disconnected.
+  private void closeIfTooMuchWaits(Client client) {
     RespReader reader = client.input().reader();
     if (reader.pendingBytes() > reader.limits().queryBufferMaxBytes()) {
       client.usage().setExceeded(ExceededLimit.QUERY_BUFFER);
       client.close();
-    } else if (mayStopReading
-        && client.state().isWaiting()
-        && reader.pendingBytes() > HELD_BYTES_MAX) {
-      client.channel().config().setAutoRead(false);
     }
   }
 

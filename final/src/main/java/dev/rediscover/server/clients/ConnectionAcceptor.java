@@ -12,7 +12,6 @@ import dev.rediscover.resp.RespLimits;
 import dev.rediscover.server.core.AccessControl;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
-import dev.rediscover.server.transport.Transport;
 import io.netty.channel.socket.DuplexChannel;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,13 +46,7 @@ final class ConnectionAcceptor {
     buffers = new TurnBuffers(io.limits().output(), context.engine().memory().loans());
     reader =
         new CommandReader(
-            context.engine(),
-            io.runner(),
-            blocked,
-            io.limits().memory(),
-            buffers,
-            io.commits(),
-            Transport.best() == Transport.EPOLL);
+            context.engine(), io.runner(), blocked, io.limits().memory(), buffers, io.commits());
   }
 
   void admit(DuplexChannel channel) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
-import dev.rediscover.server.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -85,17 +84,10 @@ final class IoThreadsTest {
         Wire other = server.connect()) {
       wire.send("BLPOP list 0\r\n" + "INCR n\r\n".repeat(20_000));
       server.await(
-          "enough is queued to pause reading",
+          "a long pipeline is queued",
           () ->
               server.node().clients.all().stream()
                   .anyMatch(client -> client.input().reader().pendingBytes() > 1 << 16));
-      if (Transport.best() == Transport.EPOLL) {
-        server.await(
-            "reading has paused",
-            () ->
-                server.node().clients.all().stream()
-                    .anyMatch(client -> !client.channel().config().isAutoRead()));
-      }
       assertThat(other.ask("EXISTS", "n")).isEqualTo(":0\r\n");
       other.ask("RPUSH", "list", "x");
       assertThat(wire.reply()).isEqualTo("*2\r\n$4\r\nlist\r\n$1\r\nx\r\n");

@@ -8,7 +8,6 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;
-import dev.rediscover.server.transport.Transport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -217,12 +216,6 @@ final class BlockingTest {
       }
       Thread sender = Thread.ofPlatform().start(() -> wire.send(Replies.frames(sent)));
       server.await("much is queued", () -> hasLongQueue(server));
-      if (Transport.best() == Transport.EPOLL) {
-        assertThat(server.onEngine(() -> waiting(server).channel().config().isAutoRead()))
-            .isFalse();
-        int kept = server.onEngine(() -> waiting(server).input().reader().pendingBytes());
-        assertThat(kept).isLessThanOrEqualTo(1 << 18);
-      }
       assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
       other.ask("RPUSH", "k", "v");
       assertThat(wire.next()).isEqualTo("*2\r\n$1\r\nk\r\n$1\r\nv\r\n");
@@ -264,6 +257,34 @@ final class BlockingTest {
       wire.reset();
       server.await("it is gone", () -> server.node().clients.size() == 0);
       assertThat((int) server.onEngine(() -> server.node().engine.waiters().size())).isZero();
+    }
+  }
+
+  /// The FIN queues behind the commands, so it arrives only if the server reads them all.
+  @Test
+  void blockedClient_thatClosesAfterALongPipeline_popsNothing() {
+    try (RunningServer server = RunningServer.started();
+        Wire other = server.connect()) {
+      try (Wire wire = server.connect()) {
+        wire.sendCommand("BLPOP", "jobs", "0");
+        awaitWaiting(server, 1);
+        wire.send("PING\r\n".repeat(100_000));
+      }
+      awaitWaiting(server, 0);
+      assertThat(other.ask("RPUSH", "jobs", "v")).isEqualTo(":1\r\n");
+      assertThat(other.ask("LLEN", "jobs")).isEqualTo(":1\r\n");
+    }
+  }
+
+  @Test
+  void blockedClient_aboveTheQueryBufferLimit_isDisconnected() {
+    try (RunningServer server = RunningServer.started("client-query-buffer-limit", "1mb");
+        Wire wire = server.connect()) {
+      wire.sendCommand("BLPOP", "jobs", "0");
+      awaitWaiting(server, 1);
+      wire.flood("PING\r\n".repeat(200_000));
+      awaitWaiting(server, 0);
+      assertThat(server.info("client_query_buffer_limit_disconnections")).isEqualTo("1");
     }
   }
 

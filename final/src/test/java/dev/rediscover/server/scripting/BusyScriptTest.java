@@ -153,6 +153,35 @@ final class BusyScriptTest {
   }
 
   @Test
+  void blockedClient_thatSendsAndClosesDuringAScript_popsNothing() {
+    try (Wire its = server.connect();
+        Wire other = server.connect();
+        Wire leaving = server.connect();
+        Wire staying = server.connect()) {
+      leaving.sendCommand("BLPOP", "jobs", "0");
+      server.await("one blocks", () -> server.node().engine.waiters().size() == 1);
+      staying.sendCommand("BLPOP", "jobs", "0");
+      server.await("both block", () -> server.node().engine.waiters().size() == 2);
+      other.ask("DEBUG", "SET-DISABLE-DENY-SCRIPTS", "1");
+      its.sendCommand(
+          "EVAL",
+          "while not string.find(redis.call('client','list'), 'name=stop') do end"
+              + " return redis.call('lpush','jobs','v')",
+          "0");
+      awaitBusy(other);
+      try {
+        staying.sendCommand("PING");
+        assertThat(leaving.send("PING\r\n".repeat(50_000)).halfClose().readToEnd()).isEmpty();
+      } finally {
+        other.ask("HELLO", "2", "SETNAME", "stop");
+      }
+      assertThat(its.reply()).isEqualTo(":1\r\n");
+      assertThat(staying.reply()).isEqualTo("*2\r\n$4\r\njobs\r\n$1\r\nv\r\n");
+      assertThat(staying.reply()).isEqualTo("+PONG\r\n");
+    }
+  }
+
+  @Test
   void clientThatLeavesItsScript_isGoneAfterwards() {
     try (Wire other = server.connect()) {
       try (Wire its = server.connect()) {
