@@ -40,6 +40,11 @@ public final class Addresses {
     };
   }
 
+  static boolean isUnixSocket(Channel channel) {
+    SocketAddress address = channel.localAddress();
+    return address instanceof DomainSocketAddress || address instanceof UnixDomainSocketAddress;
+  }
+
   /// Whether the peer is on this machine.
   public static boolean isLocal(Channel channel) {
     return !(channel.remoteAddress() instanceof InetSocketAddress inet)

@@ -85,7 +85,9 @@ public final class ClientLine {
   }
 
   /// `O`: a monitor; `S`: a replica; `M`: this node's primary; `P`: a subscriber; `x`: in a transaction; `b`: waits; `d`: a key that it watches has
-  /// changed; `c`: gets its last replies; `t`: keeps what it reads; `R`: the client is gone that gets its messages; `B`: is told of prefixes; `e`: kept from eviction; `T`: NO-TOUCH; `N`: none of these.
+  /// changed; `c`: gets its last replies; `t`: keeps what it reads; `R`: the client is
+  /// gone that gets its messages; `B`: is told of prefixes;
+  /// `U`: on a Unix socket; `e`: kept from eviction; `T`: NO-TOUCH; `N`: none of these.
   private static String flags(Client client, Tracker tracker, boolean isMonitor) {
     boolean isStale = client.transaction() != null && client.transaction().isStale();
     String flags =
@@ -100,6 +102,7 @@ public final class ClientLine {
             + (tracker == null ? "" : "t")
             + (tracker != null && tracker.hasLostRedirect() ? "R" : "")
             + (tracker != null && tracker.options().broadcasts() ? "B" : "")
+            + (Addresses.isUnixSocket(client.channel()) ? "U" : "")
             + client.featureStates().map(ClientSlot.State::flags).collect(Collectors.joining())
             + (client.options().isNoEvict() ? "e" : "")
             + (client.isNoTouch() ? "T" : "");

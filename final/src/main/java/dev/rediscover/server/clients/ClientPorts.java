@@ -5,6 +5,7 @@ import dev.rediscover.connection.handler.SharedReadBuffer;
 import dev.rediscover.server.tls.Encryption;
 import dev.rediscover.server.transport.Doors;
 import dev.rediscover.server.transport.EngineEventLoop;
+import dev.rediscover.server.transport.HalfClosure;
 import dev.rediscover.server.transport.IoThreads;
 import dev.rediscover.server.transport.Listeners;
 import dev.rediscover.server.transport.SocketFile;
@@ -53,6 +54,7 @@ final class ClientPorts {
   private ServerBootstrap overTcp(ServerBootstrap bootstrap) {
     return bootstrap
         .option(ChannelOption.SO_REUSEADDR, true)
+        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.SO_KEEPALIVE, config.network.tcpKeepalive.get() > 0);
   }
@@ -67,7 +69,6 @@ final class ClientPorts {
                 ? new ThreadedAcceptor(bootstrap, doors, ioThreads, prepare, acceptor)
                 : doors.atSocket())
         .option(ChannelOption.SO_BACKLOG, config.network.tcpBacklog.get().intValue())
-        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         // Netty's own default keeps what it has once used; of this one, what is free goes back.
         .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
         .childOption(Transport.READ_BUFFERS, new SharedReadBuffer())
@@ -90,7 +91,8 @@ final class ClientPorts {
       throw new IOException("'bind' is empty, so there is no address to listen on");
     }
     if (!config.network.unixsocket.get().isEmpty()) {
-      SocketFile.listen(bootstrap(_ -> {}).channel(Transport.best().fileListener()), config);
+      SocketFile.listen(
+          bootstrap(HalfClosure::allow).channel(Transport.best().fileListener()), config);
     }
     encryption.begin();
     open();

@@ -3,10 +3,13 @@ package dev.rediscover.server.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.NettyWarnings;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The server can be reached by a file.
 @Timeout(60)
@@ -43,6 +48,57 @@ final class SocketFileTest {
       assertThat(server.port()).isPositive();
     }
     assertThat(file).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "2"})
+  void clientInfo_hasTheFlagU_onlyOnTheFile(String ioThreads, @TempDir Path folder)
+      throws IOException {
+    Path file = folder.resolve("redis.sock");
+    try (var server =
+            RunningServer.started("unixsocket", file.toString(), "io-threads", ioThreads);
+        Wire tcp = server.connect()) {
+      assertThat(ask(file, "CLIENT INFO", "\n\r\n")).contains(" flags=U ");
+      assertThat(tcp.ask("CLIENT", "INFO")).contains(" flags=N ");
+    }
+  }
+
+  @Test
+  void connection_logsNoWarning(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("redis.sock");
+    try (var warnings = new NettyWarnings();
+        var _ = RunningServer.started("unixsocket", file.toString())) {
+      assertThat(ask(file, "PING", "\n")).isEqualTo("+PONG\r\n");
+      assertThat(warnings.all()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "2"})
+  void halfClosedClient_getsAllItsReplies(String ioThreads, @TempDir Path folder)
+      throws IOException {
+    Path file = folder.resolve("redis.sock");
+    int length = 1 << 22;
+    try (var server =
+            RunningServer.started("unixsocket", file.toString(), "io-threads", ioThreads);
+        var socket = SocketChannel.open(UnixDomainSocketAddress.of(file))) {
+      String commands = "SETRANGE k " + (length - 1) + " x\r\nGET k\r\n";
+      socket.write(StandardCharsets.UTF_8.encode(commands));
+      server.await("the reply fills the socket", () -> hasUnreadReply(server));
+      socket.shutdownOutput();
+      server.await(
+          "the end of the input arrives",
+          () -> server.node().clients.all().stream().allMatch(c -> c.state().isEnding()));
+
+      byte[] replies = Channels.newInputStream(socket).readAllBytes();
+
+      String framing = ":" + length + "\r\n$" + length + "\r\n\r\n";
+      assertThat(replies.length).isEqualTo(framing.length() + length);
+    }
+  }
+
+  private static boolean hasUnreadReply(RunningServer server) {
+    return server.node().clients.all().stream().anyMatch(client -> client.unreadBytes() > 0);
   }
 
   @Test
