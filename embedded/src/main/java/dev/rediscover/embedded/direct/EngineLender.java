@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// cost more than most commands.
 ///
 /// The engine thread holds a lock at all times, except while it sleeps, so one thread at a time
-/// touches the data. Netty waits for sockets and serves them in a single call, so the engine is not
-/// lent while the server has a socket, for example to a primary. Callers then use [#handOver].
+/// touches the data. Netty waits for sockets and reports them in a single call, so the engine is
+/// not lent while the server has a socket, for example to a primary. Callers then use [#handOver].
 ///
 /// Thread: the one that holds the engine, unless a method says otherwise.
 @NullMarked

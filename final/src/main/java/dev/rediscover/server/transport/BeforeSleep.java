@@ -8,6 +8,8 @@ import io.netty.channel.IoHandlerContext;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.SingleThreadIoEventLoop;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -19,8 +21,8 @@ import java.util.function.UnaryOperator;
 ///
 /// Thread: the event loop's.
 final class BeforeSleep implements IoHandler {
-  /// After a look that finds nothing, Java's selector has nothing left to tell of: it needs that.
-  static final int LOOKS_MAX = 1000;
+  /// As in Redis' `processEventsWhileBlocked`: enough to accept a client and read its command.
+  private static final int LOOKS_MAX = 4;
 
   private static final IoHandlerContext NOW =
       new IoHandlerContext() {
@@ -44,12 +46,13 @@ final class BeforeSleep implements IoHandler {
   private final Runnable work;
   private final Consumer<Throwable> onFailure;
 
-  private final CycleTimer timer;
-  private long polls;
+  private final Queue<QueuedHandle> ready = new ArrayDeque<>();
+  private final EventLoopStats stats;
+  private long pollEndNanos = System.nanoTime();
 
   private BeforeSleep(
       IoHandler transport, Runnable work, Consumer<Throwable> onFailure, EventLoopStats stats) {
-    this.timer = new CycleTimer(stats);
+    this.stats = stats;
     this.transport = transport;
     this.work = work;
     this.onFailure = onFailure;
@@ -77,15 +80,16 @@ final class BeforeSleep implements IoHandler {
   }
 
   /// Serves those who have sent something, in the middle of serving somebody: a long script does that.
-  ///
-  /// The sockets that the transport has still to tell of may be forgotten by it then. It finds them again at its next
-  /// look, since it's told of what is there and not of what has come.
   void lookNow() {
-    for (int i = 0; i < LOOKS_MAX; i++) {
-      polls++;
-      if (transport.run(NOW) <= 0) {
-        return;
-      }
+    serveReady();
+    for (int i = 0; i < LOOKS_MAX && transport.run(NOW) > 0; i++) {
+      serveReady();
+    }
+  }
+
+  private void serveReady() {
+    for (QueuedHandle socket = ready.poll(); socket != null; socket = ready.poll()) {
+      socket.serve();
     }
   }
 
@@ -98,8 +102,11 @@ final class BeforeSleep implements IoHandler {
   public int run(IoHandlerContext context) {
     try {
       work.run();
-      polls++;
-      return timer.poll(transport, context);
+      stats.countCycle(System.nanoTime() - pollEndNanos);
+      int events = transport.run(context);
+      pollEndNanos = System.nanoTime();
+      serveReady();
+      return events;
     } catch (RuntimeException | Error fault) {
       onFailure.accept(fault);
       throw fault;
@@ -119,8 +126,8 @@ final class BeforeSleep implements IoHandler {
   @Override
   public IoRegistration register(IoHandle handle) throws Exception {
     return Transport.best() == Transport.EPOLL
-        ? new LastingRegistration(transport.register(EpollEventFilter.wrap(handle, () -> polls)))
-        : transport.register(handle);
+        ? new LastingRegistration(transport.register(new QueuedEpollHandle(handle, ready)))
+        : transport.register(new QueuedNioHandle(handle, ready));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SelectStrategy;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.ThreadFactory;
@@ -53,18 +54,27 @@ final class Netty41Loop {
         });
   }
 
-  /// As [BeforeSleep#lookNow()]. Netty 4.1 has no public method for it.
+  /// As [BeforeSleep#lookNow()]. Netty 4.1 has no public method for it, and cannot queue events,
+  /// so the iteration that the script has interrupted must be able to continue afterwards.
   private static void pollSockets(EventLoop loop) {
     try {
-      Method selectNow = loop.getClass().getDeclaredMethod("selectNow");
-      Method process = loop.getClass().getDeclaredMethod("processSelectedKeys");
-      selectNow.setAccessible(true);
-      process.setAccessible(true);
-      for (int i = 0; i < BeforeSleep.LOOKS_MAX && (int) selectNow.invoke(loop) > 0; i++) {
-        process.invoke(loop);
+      Class<?> type = loop.getClass();
+      Method selectNow = open(type.getDeclaredMethod("selectNow"));
+      selectNow.invoke(loop);
+      open(type.getDeclaredMethod("processSelectedKeys")).invoke(loop);
+      // Without Unsafe it needs a new iterator, and with Unsafe an array without cleared slots.
+      boolean usesIterator = open(type.getDeclaredField("selectedKeys")).get(loop) == null;
+      open(type.getDeclaredField("needsToSelectAgain")).setBoolean(loop, usesIterator);
+      if (!usesIterator) {
+        selectNow.invoke(loop);
       }
     } catch (ReflectiveOperationException changed) {
       throw new IllegalStateException("unsupported version of Netty", changed);
     }
+  }
+
+  private static <T extends AccessibleObject> T open(T member) {
+    member.setAccessible(true);
+    return member;
   }
 }
