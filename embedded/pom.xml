@@ -16,7 +16,8 @@
     <internal>false</internal>
     <!-- The prefix of relocated packages. ApplicationLogging and NOTICE name it too. -->
     <shaded>dev.rediscover.shaded</shaded>
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
+    <!-- Exactly the options in docs/embedding.md. JvmOptionsTest compares them. -->
+    <test.jvm>--enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
 
   <dependencies>
