@@ -49,7 +49,7 @@ final class NestedPollTest {
         third.send("x");
         loop.pollSockets();
         // Far enough ahead that the loop has to wait for it.
-        var _ = loop.netty().schedule(() -> timer.complete(true), 50, TimeUnit.MILLISECONDS);
+        loop.netty().schedule(() -> timer.complete(true), 50, TimeUnit.MILLISECONDS);
       });
 
       loop.runAndWait(() ->
@@ -103,7 +103,7 @@ final class NestedPollTest {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       runIfSet(onRead.getAndSet(null));
-      var _ = context.writeAndFlush(message);
+      context.writeAndFlush(message);
     }
   }
 }
