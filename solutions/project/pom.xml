@@ -48,7 +48,7 @@
       <groupId>dev.rediscover</groupId>
       <artifactId>rediscover-raft</artifactId>
     </dependency>
-    <!-- The superclasses of Raft, which use no earlier week. -->
+    <!-- The superclasses of Raft and CommitGuard, which use no earlier week. -->
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>solution-week07-raft</artifactId>

@@ -202,6 +202,7 @@ public final class AgreedNode implements Leadership, AgreedCommands.Group, AutoC
     LabPorts.requireFree(self.port());
     LabPorts.requireFree(self.raftPort());
     AgreedNode node = start(self, members, Path.of(arguments[1]));
+    var _ = node.logs.conflict().thenAcceptAsync(Terminal::refuse);
     Terminal.greet(node.copy.node(), self.port());
     Terminal.tick(node::ageMillis);
   }

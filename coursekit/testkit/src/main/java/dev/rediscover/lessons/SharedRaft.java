@@ -17,6 +17,9 @@ public final class SharedRaft {
   private static final String REFERENCE_FILES =
       "dev/rediscover/raftnode/(AbstractRaft|BasicRaft|EntryLog|SnapshotRaft)[.$].*";
 
+  /// Given code, which a learner may copy, so it is not one of the [#referenceSources].
+  private static final String GUARD_FILES = "dev/rediscover/consensus/CommitGuard[.$].*";
+
   private static final String HARNESS =
       "coursekit/simulator/src/main/java/dev/rediscover/simulator/raft";
 
@@ -30,13 +33,13 @@ public final class SharedRaft {
   /// The sources that the project's reference takes from [#REFERENCE_MODULE].
   public static Map<String, Path> referenceSources(Path root) {
     Map<String, Path> files = sources(root.resolve(REFERENCE_MODULE));
-    files.keySet().removeIf(path -> !isReference(path));
+    files.keySet().removeIf(path -> !path.matches(REFERENCE_FILES));
     return files;
   }
 
-  /// Whether a path names one of the [#referenceSources], or a class file compiled from it.
+  /// Whether the project's reference needs this source or class file of [#REFERENCE_MODULE].
   public static boolean isReference(String path) {
-    return path.matches(REFERENCE_FILES);
+    return path.matches(REFERENCE_FILES) || path.matches(GUARD_FILES);
   }
 
   /// The shared examples and simulations, if the tests of the learner's module use them.

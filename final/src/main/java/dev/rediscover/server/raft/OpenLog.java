@@ -81,12 +81,14 @@ final class OpenLog {
   /// @param customizer the caller's own changes to Ratis' configuration and state machine
   /// @param opened hears of the last entry that it has
   /// @param failed hears why it can't be opened
+  /// @param conflict receives instructions if this member's data contradicts the leader's log
   void open(
       Member self,
       AgreedLogs.Part part,
       AgreedLogs.Customizer customizer,
       Consumer<Long> opened,
-      Consumer<String> failed) {
+      Consumer<String> failed,
+      Consumer<String> conflict) {
     Path folder = config.general.dir.get().resolve("raft");
     var settings =
         new LogSettings(
@@ -144,6 +146,7 @@ final class OpenLog {
           log = joined;
           openTransport = transport;
           opened.accept(last);
+          var _ = all.conflict().thenAcceptAsync(conflict, loop::execute);
         });
       } catch (IOException | RuntimeException | OutOfMemoryError cannot) {
         close(started);

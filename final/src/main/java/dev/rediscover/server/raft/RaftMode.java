@@ -201,7 +201,8 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
           next.session().close();
           reportFullDisk(RaftDisk.isOutOfSpace(why));
           onFailure.accept(why);
-        });
+        },
+        this::fatal);
   }
 
   /// The code is CLUSTERDOWN and not MISCONF, so that cluster clients look for the new leader.

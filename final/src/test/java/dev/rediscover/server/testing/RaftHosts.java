@@ -6,6 +6,7 @@ import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ import org.apache.ratis.util.FileUtils;
 ///
 /// Thread: the test's.
 public final class RaftHosts implements AutoCloseable {
+  /// The names of snapshot files.
+  public static final String SNAPSHOT = "snapshot\\.\\d+_\\d+";
+
   private final Path folder;
   private final List<Member> members;
   private final RunningServer[] servers;
@@ -134,6 +138,21 @@ public final class RaftHosts implements AutoCloseable {
     try (Stream<Path> all = Files.walk(raftFolder(i))) {
       return all.filter(file -> file.getFileName().toString().matches(regex)).sorted().toList();
     }
+  }
+
+  /// Whether a member's Raft folder has a file whose name matches a pattern.
+  public boolean has(int i, String regex) {
+    try {
+      return !files(i, regex).isEmpty();
+    } catch (IOException | UncheckedIOException renamedMeanwhile) {
+      return false;
+    }
+  }
+
+  /// Requests a snapshot, and waits until the member has one.
+  public void snapshot(int i) {
+    Poll.until("a snapshot", () -> ask(i, "RAFT", "SNAPSHOT").equals("+OK\r\n"));
+    Poll.until("its file", () -> has(i, SNAPSHOT));
   }
 
   public void stopAll() {

@@ -73,8 +73,11 @@ public final class AgreedLogs implements AutoCloseable {
   private final ClientId client = ClientId.randomId();
   private final LogSettings settings;
   private final List<Customizer> customizers;
+  private final CompletableFuture<String> conflict;
 
-  private AgreedLogs(RaftServer server, LogSettings settings, List<Customizer> customizers) {
+  private AgreedLogs(
+      RaftServer server, LogSettings settings, List<Customizer> customizers, CommitGuard guard) {
+    this.conflict = guard.watch(server);
     this.customizers = customizers;
     this.server = server;
     this.settings = settings;
@@ -110,8 +113,10 @@ public final class AgreedLogs implements AutoCloseable {
       IntFunction<Part> parts,
       List<Customizer> customizers)
       throws IOException {
-    Parameters parameters = new Parameters();
-    GrpcConfigKeys.Server.setServicesCustomizer(parameters, cuts);
+    var guard = new CommitGuard();
+    Parameters parameters = guard.parameters();
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters, (builder, types) -> cuts.customize(guard.customize(builder, types), types));
     if (settings.identity() != null) {
       GrpcConfigKeys.TLS.setConf(parameters, settings.identity().forRatis());
     }
@@ -142,7 +147,7 @@ public final class AgreedLogs implements AutoCloseable {
       stopOrphanedEviction(self, earlier);
       throw failed;
     }
-    return new AgreedLogs(server, settings, List.copyOf(customizers));
+    return new AgreedLogs(server, settings, List.copyOf(customizers), guard);
   }
 
   /// Ratis 3.3.0 does not close a log that failed to open. Its eviction thread would then keep the
@@ -226,6 +231,11 @@ public final class AgreedLogs implements AutoCloseable {
         customizers.stream()
             .map(customizer -> customizer.beforeRead(division))
             .toArray(CompletableFuture[]::new));
+  }
+
+  /// Completes with instructions if this server cannot follow a leader: see [CommitGuard#watch].
+  public CompletableFuture<String> conflict() {
+    return conflict;
   }
 
   /// Whether this server belongs to a group.

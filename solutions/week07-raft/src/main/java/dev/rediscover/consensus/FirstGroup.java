@@ -96,6 +96,7 @@ public final class FirstGroup {
             .setGroup(group)
             .setOption(RaftStorage.StartupOption.FORMAT)
             .setProperties(properties)
+            .setParameters(new CommitGuard().parameters())
             .setStateMachine(sum)
             .build();
     server.start();

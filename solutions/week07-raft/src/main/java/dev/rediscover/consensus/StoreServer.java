@@ -71,6 +71,7 @@ final class StoreServer {
         .setServerId(id)
         .setGroup(group)
         .setProperties(properties(group.getPeer(id), directory))
+        .setParameters(new CommitGuard().parameters())
         .setStateMachine(machine)
         .setOption(RaftStorage.StartupOption.RECOVER)
         .build();

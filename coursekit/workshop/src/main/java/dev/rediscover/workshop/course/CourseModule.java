@@ -156,7 +156,7 @@ public record CourseModule(
     return solutionHome().resolve("target/classes");
   }
 
-  /// The files of [#classes] by their path. The project's include the superclasses of its Raft.
+  /// The files of [#classes] by their path. The project's include those that it takes from week 7.
   public Map<String, Path> referenceClasses() {
     var all = new TreeMap<String, Path>();
     if (isProject()) {

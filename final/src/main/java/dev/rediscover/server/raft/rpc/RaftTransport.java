@@ -1,6 +1,7 @@
 package dev.rediscover.server.raft.rpc;
 
 import dev.rediscover.consensus.AgreedLogs;
+import dev.rediscover.consensus.CommitGuard;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.server.raft.storage.CommitMark;
@@ -172,7 +173,8 @@ public final class RaftTransport implements AgreedLogs.Customizer {
           parameters,
           (builder, types) ->
               cuts.customize(
-                  builder
+                  CommitGuard.of(parameters)
+                      .customize(builder, types)
                       .callExecutor(executors)
                       .intercept(new InboundRaftCalls(policy, () -> isAccepting)),
                   types));

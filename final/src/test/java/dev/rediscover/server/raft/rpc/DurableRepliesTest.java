@@ -9,24 +9,19 @@ import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.ScriptedLeader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -35,17 +30,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The test plays the leader of one real follower, whose disk it can stall. Each request travels on
-/// a new stream, as it does after a broken connection.
+/// The test plays the leader of one real follower, whose disk it can stall.
 @Timeout(120)
 class DurableRepliesTest {
   /// The follower must not start an election.
@@ -53,12 +43,9 @@ class DurableRepliesTest {
 
   private final Member leader = new Member("127.0.0.1", FreePorts.next());
   private final Member follower = new Member("127.0.0.1", FreePorts.next());
-  private final ManagedChannel channel =
-      NettyChannelBuilder.forAddress(follower.host(), follower.raftPort()).usePlaintext().build();
-  private final RaftServerProtocolServiceStub stub = RaftServerProtocolServiceGrpc.newStub(channel);
+  private final ScriptedLeader script = new ScriptedLeader(leader, follower);
   private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
   private volatile Runnable whileOpening = () -> {};
-  private volatile RaftGroupId group;
   private AgreedLogs logs;
   private RaftLog log;
 
@@ -67,7 +54,7 @@ class DurableRepliesTest {
   @AfterEach
   void close() throws IOException {
     disk.complete(null);
-    channel.shutdownNow();
+    script.close();
     logs.close();
   }
 
@@ -135,12 +122,8 @@ class DurableRepliesTest {
         () -> {
           var chunk = SnapshotChunkProto.newBuilder().setTermIndex(entry(1, 9).toProto());
           var request =
-              InstallSnapshotRequestProto.newBuilder()
-                  .setServerRequest(header())
-                  .setLeaderTerm(1)
-                  .setSnapshotChunk(chunk);
-          outcome.complete(
-              call(stub::installSnapshot, request.build()).handle((_, failure) -> failure).join());
+              InstallSnapshotRequestProto.newBuilder().setLeaderTerm(1).setSnapshotChunk(chunk);
+          outcome.complete(script.send(request).handle((_, failure) -> failure).join());
         };
     start();
 
@@ -179,7 +162,6 @@ class DurableRepliesTest {
     public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage)
         throws IOException {
       super.initialize(server, id, storage);
-      group = id;
       whileOpening.run();
     }
 
@@ -199,7 +181,8 @@ class DurableRepliesTest {
     var content =
         StateMachineLogEntryProto.newBuilder().setClientId(ClientId.randomId().toByteString());
     var request =
-        request(term)
+        script
+            .request(term)
             .addEntries(
                 LogEntryProto.newBuilder()
                     .setTerm(term)
@@ -208,32 +191,11 @@ class DurableRepliesTest {
     if (index > 0) {
       request.setPreviousLog(entry(1, index - 1).toProto());
     }
-    return call(stub::appendEntries, request.build());
+    return script.send(request);
   }
 
   private AppendEntriesReplyProto heartbeat(long term, long previousIndex) {
-    var request = request(term).setPreviousLog(entry(term, previousIndex).toProto());
-    return call(stub::appendEntries, request.build()).join();
-  }
-
-  private AppendEntriesRequestProto.Builder request(long term) {
-    return AppendEntriesRequestProto.newBuilder()
-        .setServerRequest(header())
-        .setLeaderTerm(term)
-        .setLeaderCommit(-1);
-  }
-
-  private RaftRpcRequestProto.Builder header() {
-    return RaftRpcRequestProto.newBuilder()
-        .setRequestorId(ByteString.copyFromUtf8("127.0.0.1_" + leader.port()))
-        .setReplyId(ByteString.copyFromUtf8("127.0.0.1_" + follower.port()))
-        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()));
-  }
-
-  private static <Q, A> CompletableFuture<A> call(
-      Function<StreamObserver<A>, StreamObserver<Q>> method, Q request) {
-    var reply = new CompletableFuture<A>();
-    method.apply(Streams.observer(reply::complete, reply::completeExceptionally)).onNext(request);
-    return reply;
+    var request = script.request(term).setPreviousLog(entry(term, previousIndex).toProto());
+    return script.send(request).join();
   }
 }

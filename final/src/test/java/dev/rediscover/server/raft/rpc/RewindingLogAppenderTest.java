@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
+import dev.rediscover.server.testing.Streams;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

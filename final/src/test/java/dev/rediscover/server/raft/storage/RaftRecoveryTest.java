@@ -1,5 +1,6 @@
 package dev.rediscover.server.raft.storage;
 
+import static dev.rediscover.server.testing.RaftHosts.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Poll;
@@ -8,7 +9,6 @@ import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(180)
 class RaftRecoveryTest {
   private static final String OPEN_SEGMENT = "log_inprogress_\\d+";
-  private static final String SNAPSHOT = "snapshot\\.\\d+_\\d+";
   private static final String VALUE = "v".repeat(4_000);
 
   /// A stopped group of one: two keys in a snapshot, two in the log after it.
@@ -44,23 +43,10 @@ class RaftRecoveryTest {
       group.start(0);
       group.set("a", VALUE);
       group.set("b", VALUE);
-      snapshot(group, 0);
+      group.snapshot(0);
       group.set("c", VALUE);
       group.set("d", VALUE);
       original = group;
-    }
-  }
-
-  private static void snapshot(RaftHosts group, int i) {
-    Poll.until("a snapshot", () -> group.ask(i, "RAFT", "SNAPSHOT").equals("+OK\r\n"));
-    Poll.until("its file", () -> has(group, i, SNAPSHOT));
-  }
-
-  private static boolean has(RaftHosts group, int i, String regex) {
-    try {
-      return !group.files(i, regex).isEmpty();
-    } catch (IOException | UncheckedIOException renamedMeanwhile) {
-      return false;
     }
   }
 
@@ -145,7 +131,7 @@ class RaftRecoveryTest {
       group.set("new", "1");
       assertThat(group.ask(0, "DBSIZE")).isEqualTo(":" + (keysLeft + 1) + "\r\n");
       assertThat(group.ask(0, "GET", "b")).contains(VALUE);
-      assertThat(has(group, 0, "torn-segment")).isTrue();
+      assertThat(group.has(0, "torn-segment")).isTrue();
       assertThat(earlier.resolveSibling("torn-segment.1")).hasContent("an earlier repair");
       Path snapshot = group.files(0, SNAPSHOT).getFirst();
       assertThat(RaftSnapshotCheck.storedMd5(snapshot)).isEqualTo(RaftSnapshotCheck.md5(snapshot));
@@ -243,8 +229,8 @@ class RaftRecoveryTest {
       for (int i = 0; i < 3; i++) {
         int member = i;
         group.awaitCaughtUp(member, 3);
-        snapshot(group, member);
-        Poll.until("the log is compacted", () -> !has(group, member, "log_0-.*"));
+        group.snapshot(member);
+        Poll.until("the log is compacted", () -> !group.has(member, "log_0-.*"));
       }
       group.wipe(follower);
       group.start(follower, secret);

@@ -2,6 +2,7 @@ package dev.rediscover.project.consensus;
 
 import module java.base;
 
+import dev.rediscover.consensus.CommitGuard;
 import dev.rediscover.project.command.CommandError;
 import dev.rediscover.project.config.ServerFlags;
 import dev.rediscover.project.protocol.RespFrame;
@@ -40,6 +41,7 @@ final class RaftService implements RaftEngine {
     List<RaftPeer> peers = flags.list("raft-peers").stream().map(RaftService::parsePeer).toList();
     RaftGroup group = RaftGroup.valueOf(GROUP, peers);
     boolean isRestart = Files.exists(flags.directory().resolve(GROUP.getUuid().toString()));
+    var guard = new CommitGuard();
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(id)
@@ -48,9 +50,11 @@ final class RaftService implements RaftEngine {
             .setOption(
                 isRestart ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
             .setProperties(properties(flags))
+            .setParameters(guard.parameters())
             .setStateMachine(new DatabaseStateMachine(database))
             .build();
     server.start();
+    var _ = guard.watch(server).thenAcceptAsync(RaftService::exit);
     node = server.getDivision(GROUP);
     client =
         RaftClient.newBuilder()
@@ -58,6 +62,11 @@ final class RaftService implements RaftEngine {
             .setProperties(new RaftProperties())
             .setRetryPolicy(RaftService::retryUnlessWrite)
             .build();
+  }
+
+  private static void exit(String reason) {
+    System.err.println(reason);
+    System.exit(1);
   }
 
   /// A leader recognizes a repeated write by its retry cache, which is not part of a snapshot. One

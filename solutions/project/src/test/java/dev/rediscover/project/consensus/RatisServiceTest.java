@@ -14,9 +14,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,6 +103,33 @@ class RatisServiceTest {
     } finally {
       stop(leader);
       stop(added);
+    }
+  }
+
+  /// The test plays n2, as the leader of term 1 and then of term 2.
+  @Test
+  void heartbeatThatNamesNoEntry_commitsNone() throws Exception {
+    String peers = "n1=127.0.0.1:" + firstPort + ",n2=127.0.0.1:" + secondPort;
+    RaftService follower = start("n1", firstPort, peers);
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", firstPort).usePlaintext().build();
+    try {
+      var request = AppendEntriesRequestProto.newBuilder().setLeaderTerm(1).setLeaderCommit(-1);
+      RaftGroupId group = node(follower).getMemberId().getGroupId();
+      request
+          .getServerRequestBuilder()
+          .setRequestorId(RaftPeerId.valueOf("n2").toByteString())
+          .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
+      request.addEntriesBuilder().setTerm(1).setIndex(0).getMetadataEntryBuilder();
+      var stream = RaftServerProtocolServiceGrpc.newBlockingV2Stub(channel).appendEntries();
+      stream.write(request.build());
+      assertThat(stream.read().getMatchIndex()).isZero();
+
+      stream.write(request.clearEntries().setLeaderTerm(2).setLeaderCommit(5).build());
+      assertThat(stream.read().getFollowerCommit()).isEqualTo(-1);
+    } finally {
+      channel.shutdownNow();
+      stop(follower);
     }
   }
 
