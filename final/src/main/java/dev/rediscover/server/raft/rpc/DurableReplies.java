@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -44,6 +46,7 @@ final class DurableReplies implements InvocationHandler {
   private static final TimeDuration POLL_INTERVAL = TimeDuration.valueOf(2, MILLISECONDS);
 
   private final RaftCallPolicy policy;
+  private final SnapshotReceiver snapshots = new SnapshotReceiver();
 
   /// The indexes from which requests in progress overwrite the log. Until the truncation reaches
   /// the disk, the flush index still counts the old entries.
@@ -73,11 +76,17 @@ final class DurableReplies implements InvocationHandler {
       return switch (method.getName()) {
         case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
         case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
+        case "installSnapshot" -> install((InstallSnapshotRequestProto) arguments[0]);
         default -> method.invoke(policy.server(), arguments);
       };
     } catch (InvocationTargetException failed) {
       throw failed.getTargetException();
     }
+  }
+
+  private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
+      throws IOException {
+    return snapshots.receive(policy.division(request.getServerRequest()), request);
   }
 
   private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
