@@ -50,7 +50,7 @@ public final class RaftFaultRun implements AutoCloseable {
       throws IOException {
     List<String> all = new ArrayList<>(List.of("--raft-entries-kept", ENTRIES_KEPT));
     all.addAll(flags);
-    group = new RaftProcessGroup(build, disks, links, all, shards);
+    group = new RaftProcessGroup(build, RetransmittingMain.class, disks, links, all, shards);
     group.inEachShard(() -> audits.add(new MemberAudit(group.key("audit:"))));
     this.disks = disks;
     nemesis = new RaftNemesis(group, disks);

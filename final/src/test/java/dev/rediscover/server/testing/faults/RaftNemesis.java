@@ -1,14 +1,12 @@
 package dev.rediscover.server.testing.faults;
 
 import dev.rediscover.lessons.Poll;
-import dev.rediscover.server.testing.RespValues;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /// Injects faults into a Raft group while a workload runs. (Jepsen calls this part of a test the
 /// nemesis.) A fault lasts until a random number of writes has been acknowledged. The next one does
@@ -16,9 +14,6 @@ import java.util.function.BooleanSupplier;
 ///
 /// Thread: one.
 final class RaftNemesis {
-  /// Administrative commands are sent again if they have had no effect after this time.
-  private static final Duration RETRY = Duration.ofSeconds(1);
-
   private static final Duration STALL = Duration.ofSeconds(2);
   private static final String LARGE = "x".repeat(100_000);
 
@@ -208,7 +203,7 @@ final class RaftNemesis {
   /// Makes a member the leader.
   void transferTo(int node) {
     group.awaitCaughtUp(List.of(node));
-    repeat("TRANSFER", node, () -> group.acceptsWrite(node));
+    group.repeat("TRANSFER", node, () -> group.acceptsWrite(node));
   }
 
   private void snapshot(int node) throws IOException {
@@ -238,7 +233,7 @@ final class RaftNemesis {
     group.setMember(spare, true);
     group.inEachShard(() -> {
       group.await("the spare is up", () -> group.ask(spare, "RAFT", "NODES").startsWith("*"));
-      repeat("ADD", spare, () -> isListed(spare));
+      group.repeat("ADD", spare, () -> group.isListed(spare));
     });
     group.awaitCaughtUp();
     if (random.nextBoolean()) {
@@ -246,7 +241,7 @@ final class RaftNemesis {
       group.ask(leader, "RAFT", "REMOVE", group.address(old));
       interruptRemoval(leader);
     }
-    group.inEachShard(() -> repeat("REMOVE", old, () -> !isListed(old)));
+    group.inEachShard(() -> group.repeat("REMOVE", old, () -> !group.isListed(old)));
     group.setMember(old, false);
     // This write commits the new configuration too, so the old member is no longer needed.
     group.inEachShard(group::leader);
@@ -259,30 +254,6 @@ final class RaftNemesis {
     group.isolate(leader);
     jitter(1_000);
     group.heal();
-  }
-
-  private boolean isListed(int node) {
-    String[] nodes = {""};
-    group.await(
-        "the leader lists the members",
-        () -> {
-          nodes[0] = group.ask(group.leader(), "RAFT", "NODES");
-          return nodes[0].startsWith("*");
-        });
-    return RespValues.of(nodes[0]).contains(group.address(node));
-  }
-
-  /// Sends `RAFT subcommand node` to the leader until it has had its effect.
-  private void repeat(String subcommand, int node, BooleanSupplier isDone) {
-    group.await(
-        "RAFT " + subcommand + " of node " + node + " takes effect",
-        () -> {
-          if (isDone.getAsBoolean()) {
-            return true;
-          }
-          group.ask(group.leader(), "RAFT", subcommand, group.address(node));
-          return Poll.within(RETRY, isDone);
-        });
   }
 
   /// Writes 3 MB, which is more than the log has preallocated.

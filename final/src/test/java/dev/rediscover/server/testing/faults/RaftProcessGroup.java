@@ -11,9 +11,11 @@ import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ProcessSignals;
 import dev.rediscover.server.testing.RespValues;
+import dev.rediscover.server.testing.ScriptedLeader;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.sharding.Slots;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +38,12 @@ public final class RaftProcessGroup implements AutoCloseable {
   public static final int NODES = 4;
 
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
+
+  /// Administrative commands are sent again if they have had no effect after this time.
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
   private static final int LOG_LINES = 25;
+  private static final int SEGMENT_HEADER_BYTES = 8;
 
   private final Disks disks;
   private final Links links;
@@ -51,13 +58,17 @@ public final class RaftProcessGroup implements AutoCloseable {
   private final List<List<Integer>> initialMembers = new ArrayList<>();
 
   private final ServerBuild build;
+  private final Class<?> main;
   private int probes;
   private int shard;
 
   /// Chooses the addresses, but starts no process.
   ///
+  /// @param main the servers' main class
   /// @param flags more flags for every server
-  RaftProcessGroup(ServerBuild build, Disks disks, Links links, List<String> flags, int shards) {
+  RaftProcessGroup(
+      ServerBuild build, Class<?> main, Disks disks, Links links, List<String> flags, int shards) {
+    this.main = main;
     // With this property a server takes partition orders on its standard input.
     this.build = build.with("-Xms96m").with("-Drediscover.playground=faults");
     this.disks = disks;
@@ -143,7 +154,7 @@ public final class RaftProcessGroup implements AutoCloseable {
     String peers = processList(joins ? List.of(node) : initialMembers.get(node));
     List<String> command = new ArrayList<>(links.program(node));
     command.addAll(disks.program(node));
-    command.addAll(own.command(RetransmittingMain.class));
+    command.addAll(own.command(main));
     command.addAll(List.of("--bind", links.host(node), "--port", "" + ports.get(node)));
     command.addAll(List.of("--dir", Files.createDirectories(disks.folder(node)).toString()));
     command.addAll(List.of("--raft-members", peers, "--raft-shards", "" + shards()));
@@ -170,6 +181,31 @@ public final class RaftProcessGroup implements AutoCloseable {
     if (isMember) {
       members.add(node);
     }
+  }
+
+  /// Whether the leader lists a node as a member.
+  boolean isListed(int node) {
+    String[] nodes = {""};
+    await(
+        "the leader lists the members",
+        () -> {
+          nodes[0] = ask(leader(), "RAFT", "NODES");
+          return nodes[0].startsWith("*");
+        });
+    return RespValues.of(nodes[0]).contains(address(node));
+  }
+
+  /// Sends `RAFT subcommand node` to the leader until it has had its effect.
+  void repeat(String subcommand, int node, BooleanSupplier isDone) {
+    await(
+        "RAFT " + subcommand + " of node " + node + " takes effect",
+        () -> {
+          if (isDone.getAsBoolean()) {
+            return true;
+          }
+          ask(leader(), "RAFT", subcommand, address(node));
+          return Poll.within(RETRY, isDone);
+        });
   }
 
   /// Empties the folder of a stopped member. Its next start names the current members.
@@ -295,21 +331,43 @@ public final class RaftProcessGroup implements AutoCloseable {
 
   /// Waits until these nodes have applied a write that is sent now, and may vote, in every shard.
   void awaitCaughtUp(List<Integer> nodes) {
+    awaitCaughtUp(nodes, () -> {});
+  }
+
+  /// The same, and runs a step before each look at a node.
+  void awaitCaughtUp(List<Integer> nodes, Runnable meanwhile) {
     inEachShard(() -> {
       leader();
       int written = probes;
       for (int node : nodes) {
         await(
             "node " + node + " catches up",
-            () -> lastProbe(node) >= written && !withholdsVote(node));
+            () -> {
+              meanwhile.run();
+              return lastProbe(node) >= written && !withholdsVote(node);
+            });
       }
     });
   }
 
   /// Whether a node has found that its log may be incomplete.
   boolean withholdsVote(int node) {
-    Path folder = disks.folder(node).resolve(shard == 0 ? "" : "shard-" + shard);
-    return Files.exists(folder.resolve("raft").resolve("catching-up"));
+    return Files.exists(raftFolder(node).resolve("catching-up"));
+  }
+
+  /// Whether a node has written an entry to the first segment of its log.
+  boolean hasLogEntry(int node) {
+    Path group = raftFolder(node).resolve(ScriptedLeader.GROUP.getUuid().toString());
+    try (InputStream in = Files.newInputStream(group.resolve("current/log_inprogress_0"))) {
+      in.skipNBytes(SEGMENT_HEADER_BYTES);
+      return in.read() > 0;
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  private Path raftFolder(int node) {
+    return disks.folder(node).resolve(shard == 0 ? "" : "shard-" + shard).resolve("raft");
   }
 
   private int lastProbe(int node) {
