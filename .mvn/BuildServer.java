@@ -11,41 +11,61 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Builds the server and the benchmark for `./serve` and `serve.cmd`, unless they are current:
-/// `java .mvn/BuildServer.java ROOT`. `REDISCOVER_BUILD` holds further options for Maven.
+/// Builds the server for `./serve` and `serve.cmd`, unless it is current: `java
+/// .mvn/BuildServer.java ROOT [benchmark]`. `REDISCOVER_BUILD` holds further options for Maven.
 @SuppressWarnings("DefaultPackage") // It is run as a source file.
 public final class BuildServer {
-  private static final List<String> MODULES =
-      List.of("coursekit/raft", "plugin-api", "final", "benchmark");
+  private static final String SERVER = "final";
+
+  /// The modules that the server depends on, besides the weeks.
+  private static final List<String> LIBRARIES = List.of("coursekit/raft", "plugin-api");
 
   private final String options = System.getenv().getOrDefault("REDISCOVER_BUILD", "").strip();
   private final Path root;
+  private final String product;
   private final Path jar;
   private final Path config;
 
   /// Holds the options of the last build, and has the time at which that build began.
   private final Path stamp;
 
-  private BuildServer(Path root) {
+  /// @param product the module to build
+  /// @param name the name of its jar
+  private BuildServer(Path root, String product, String name) {
     this.root = root;
-    jar = root.resolve("final/target/rediscover.jar");
+    this.product = product;
+    jar = root.resolve(product + "/target/" + name + ".jar");
     config = root.resolve(".mvn/maven.config");
-    stamp = jar.resolveSibling("rediscover.built");
+    stamp = jar.resolveSibling(name + ".built");
   }
 
   public static void main(String[] arguments) throws InterruptedException {
     try {
-      System.exit(new BuildServer(Path.of(arguments[0]).toRealPath()).buildIfOld() ? 0 : 1);
+      Path root = Path.of(arguments[0]).toRealPath();
+      boolean isBuilt =
+          new BuildServer(root, SERVER, "rediscover").buildIfOld()
+              && (arguments.length == 1
+                  || new BuildServer(root, arguments[1], arguments[1]).buildIfOld());
+      System.exit(isBuilt ? 0 : 1);
     } catch (IOException failed) {
       System.err.println("Cannot build the server: " + failed);
       System.exit(1);
     }
+  }
+
+  private boolean isServer() {
+    return product.equals(SERVER);
+  }
+
+  private String title() {
+    return isServer() ? "the server" : "the " + product;
   }
 
   private boolean buildIfOld() throws IOException, InterruptedException {
@@ -63,7 +83,7 @@ public final class BuildServer {
     try (var channel =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (channel.tryLock() == null) {
-        System.err.println("Another process is building the server. Waiting for it ...");
+        System.err.println("Another process is building " + title() + ". Waiting for it ...");
         channel.lock();
       }
       return !isOld() || build();
@@ -72,8 +92,7 @@ public final class BuildServer {
 
   /// `build_is_old` in build-server.sh makes the same check without the cost of a JVM.
   private boolean isOld() throws IOException {
-    if (!Stream.of(jar, root.resolve("benchmark/target/benchmark.jar"), stamp)
-            .allMatch(Files::exists)
+    if (!Stream.of(jar, stamp).allMatch(Files::exists)
         || !Files.readString(stamp).strip().equals(options)) {
       return true;
     }
@@ -105,8 +124,8 @@ public final class BuildServer {
 
   private boolean build() throws IOException, InterruptedException {
     System.err.println(
-        Files.exists(jar)
-            ? "Building the server ..."
+        Files.exists(jar) || !isServer()
+            ? "Building " + title() + " ..."
             : "Building the server. The first build also downloads its libraries ...");
     Path begun = Files.writeString(stamp.resolveSibling("rediscover.built.begun"), options + "\n");
     FileTime start = Files.getLastModifiedTime(begun);
@@ -116,7 +135,7 @@ public final class BuildServer {
           "The build failed. To check your setup: ." + File.separator + "course doctor");
       return false;
     }
-    if (!completeOwnWeeks()) {
+    if (isServer() && !completeOwnWeeks()) {
       return false;
     }
     Files.move(begun, stamp, StandardCopyOption.REPLACE_EXISTING);
@@ -139,8 +158,10 @@ public final class BuildServer {
 
   private int runMaven(FileTime begun) throws IOException, InterruptedException {
     String program = File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
+    // A compile error in the learner's weeks is explained by the test kit, which this profile omits.
+    String profile = usesOwnWeeks() ? "" : " -Pno-tests";
     String command =
-        program + " -Dmaven.test.skip=true " + options + " package -pl final,benchmark";
+        program + " -Dmaven.test.skip=true " + options + " package -pl " + product + profile;
     var maven = new FutureTask<>(() -> QuietMaven.run(root, List.of(command.split("\\s+", -1))));
     reportModules(Thread.ofPlatform().start(maven), begun);
     try {
@@ -160,6 +181,7 @@ public final class BuildServer {
             .toList();
     for (boolean ended = false; !ended; ) {
       ended = maven.join(Duration.ofSeconds(1));
+      exitIfOrphaned();
       List<Path> remaining = new ArrayList<>();
       for (Path module : pending) {
         if (children(module.resolve("target")).stream()
@@ -173,9 +195,24 @@ public final class BuildServer {
     }
   }
 
-  /// The server's modules, with the weeks of the given folder.
+  /// A launcher that was killed cannot stop this process, so it passes its process ID.
+  private static void exitIfOrphaned() {
+    Long launcher = Long.getLong("rediscover.parent");
+    if (launcher != null
+        && !ProcessHandle.current().parent().map(ProcessHandle::pid).equals(Optional.of(launcher))) {
+      System.exit(1);
+    }
+  }
+
+  /// The modules that make up the product, with the weeks of the given folder.
   private List<Path> modules(String folder) {
-    return Stream.concat(weeks(folder).stream(), MODULES.stream().map(root::resolve)).toList();
+    List<Path> modules = new ArrayList<>();
+    if (isServer()) {
+      modules.addAll(weeks(folder));
+      LIBRARIES.forEach(library -> modules.add(root.resolve(library)));
+    }
+    modules.add(root.resolve(product));
+    return modules;
   }
 
   private List<Path> weeks(String folder) {

@@ -22,8 +22,9 @@ public final class QuietMaven {
               + "| (?=\\S+ (?:was not found in|failed to transfer from) ))"
               + "(?!dev\\.rediscover)([\\w.-]+:[\\w.:-]+)");
 
-  /// Some versions of Maven reset the terminal's colors even in batch mode.
-  private static final Pattern ONLY_COLOR_CODES = Pattern.compile("(\\e\\[[\\d;]*m)+");
+  /// Some versions of Maven reset the terminal's colors even in batch mode, when they start and
+  /// exit, with no line break.
+  private static final Pattern LEADING_RESETS = Pattern.compile("^(\\e\\[0?m)+");
 
   private QuietMaven() {}
 
@@ -59,9 +60,16 @@ public final class QuietMaven {
       System.out.println(missing.getMessage());
       return 1;
     }
-    Runtime.getRuntime().addShutdownHook(new Thread(maven.toHandle()::destroy));
+    var hook = new Thread(() -> stop(maven));
+    Runtime.getRuntime().addShutdownHook(hook);
     String report = relayUntilFirstProblem(maven);
     int status = maven.waitFor();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException exiting) {
+      // The build was interrupted, so there is no failure to report.
+      Thread.currentThread().join();
+    }
     Matcher download = FAILED_DOWNLOAD.matcher(report);
     if (status != 0 && download.find()) {
       Files.createDirectories(log.getParent());
@@ -75,12 +83,18 @@ public final class QuietMaven {
     return status;
   }
 
+  private static void stop(Process maven) {
+    maven.toHandle().destroy();
+    maven.onExit().join();
+  }
+
   /// Returns the rest of the output, without the credentials that a URL may contain.
   private static String relayUntilFirstProblem(Process maven) throws IOException {
     var rest = new StringBuilder();
     try (BufferedReader output = maven.inputReader(ISO_8859_1)) {
-      for (String line = output.readLine(); line != null; line = output.readLine()) {
-        if (ONLY_COLOR_CODES.matcher(line).matches()) {
+      for (String raw = output.readLine(); raw != null; raw = output.readLine()) {
+        String line = LEADING_RESETS.matcher(raw).replaceFirst("");
+        if (line.isEmpty() && !raw.isEmpty()) {
           continue;
         }
         if (rest.isEmpty() && !PROBLEM.matcher(line).find()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ final class Children implements AutoCloseable {
   private final Set<Process> alive = ConcurrentHashMap.newKeySet();
   private final Path folder;
   private volatile boolean ending;
-  private final Thread hook = new Thread(this::endAll);
+  private final Thread hook = new Thread(this::killAll);
 
   Children() throws IOException {
     folder = Files.createTempDirectory("rediscover");
@@ -31,7 +32,10 @@ final class Children implements AutoCloseable {
   }
 
   /// Starts `builder`'s command; a program that does not exist is a [CannotCompare].
-  Process start(ProcessBuilder builder) {
+  synchronized Process start(ProcessBuilder builder) {
+    if (ending) {
+      throw new CannotCompare("Interrupted.");
+    }
     try {
       Process process = builder.start();
       alive.add(process);
@@ -48,10 +52,10 @@ final class Children implements AutoCloseable {
     process.destroy();
     try {
       if (!process.waitFor(graceSeconds, TimeUnit.SECONDS)) {
-        process.destroyForcibly().waitFor();
+        kill(process).waitFor();
       }
     } catch (InterruptedException e) {
-      process.destroyForcibly();
+      kill(process);
       Thread.currentThread().interrupt();
     }
   }
@@ -59,6 +63,20 @@ final class Children implements AutoCloseable {
   /// Whether Ctrl-C or the end of the program is putting an end to them: what fails now is no news.
   boolean areEnding() {
     return ending;
+  }
+
+  private static Process kill(Process process) {
+    List<ProcessHandle> descendants = process.descendants().toList();
+    process.destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    return process;
+  }
+
+  /// After SIGTERM, a JVM that records an AOT cache would go on for many seconds to write it.
+  private synchronized void killAll() {
+    ending = true;
+    alive.forEach(Children::kill);
+    endAll();
   }
 
   private void endAll() {

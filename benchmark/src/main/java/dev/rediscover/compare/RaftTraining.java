@@ -17,7 +17,7 @@ public final class RaftTraining {
   private static final int DEPTH = 64;
   private static final int POLL_MILLIS = 50;
   private static final long WAIT_NANOS_MAX = 60_000_000_000L;
-  private static final int GRACE_SECONDS = 120;
+  private static final int GRACE_SECONDS = 600;
 
   /// The JVM later compiles a method only as far as it did in training. Ratis, gRPC and the Raft
   /// packages are a lot of code that runs once per batch, and C2 would compete with it for minutes,
@@ -56,9 +56,6 @@ public final class RaftTraining {
       }
       // The cache is written when the JVM exits.
       children.end(recorder, GRACE_SECONDS);
-    } catch (CannotCompare e) {
-      System.err.println(e.getMessage());
-      System.exit(1);
     }
   }
 

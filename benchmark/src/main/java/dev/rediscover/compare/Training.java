@@ -20,20 +20,15 @@ public final class Training {
   /// Keys that are safe on the disk before they are acknowledged; that may take some milliseconds for each batch.
   private static final int SYNCED = 3_200;
 
-  private static final int GRACE_SECONDS = 120;
+  private static final int GRACE_SECONDS = 600;
 
   private Training() {}
 
   /// @param command the server's; `{port}` stands for the port it is to listen on
   public static void main(String[] command) throws IOException, InterruptedException {
     Contestant server = new Contestant("The server", List.of(command), Map.of());
-    try {
-      if (!trainAsNode(server)) {
-        train(server, false);
-      }
-    } catch (CannotCompare e) {
-      System.err.println(e.getMessage());
-      System.exit(1);
+    if (!trainAsNode(server)) {
+      train(server, false);
     }
   }
 

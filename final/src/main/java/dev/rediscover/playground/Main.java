@@ -1,6 +1,7 @@
 package dev.rediscover.playground;
 
 import dev.rediscover.acl.Visitors;
+import dev.rediscover.ops.CacheRecorder;
 import dev.rediscover.ops.ProcessLocale;
 import dev.rediscover.ops.ProcessLogging;
 import dev.rediscover.web.Access;
@@ -46,6 +47,7 @@ public final class Main {
       boolean isNew = playground.start();
       int page = openPage(options, playground);
       show(options, playground, isNew, page);
+      CacheRecorder.start();
       Thread.currentThread().join();
     } catch (IllegalArgumentException wrong) {
       fail(wrong, BAD_USAGE);
@@ -64,6 +66,7 @@ public final class Main {
 
   private static void end(Playground playground) {
     playground.end();
+    CacheRecorder.stop();
     Runtime.getRuntime().halt(exitCode);
   }
 

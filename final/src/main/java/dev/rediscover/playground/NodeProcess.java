@@ -1,5 +1,6 @@
 package dev.rediscover.playground;
 
+import dev.rediscover.ops.CacheRecorder;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
@@ -62,6 +63,8 @@ final class NodeProcess {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    // The playground records the cache itself, because a node may be killed at any time.
+    command.removeIf(option -> option.startsWith("-D" + CacheRecorder.PROPERTY));
     command.addAll(
         List.of("-Drediscover.playground=yes", "-cp", System.getProperty("java.class.path"), MAIN));
     command.addAll(flags);

@@ -2,6 +2,7 @@ package dev.rediscover.server;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.connection.FaultLog;
+import dev.rediscover.ops.CacheRecorder;
 import dev.rediscover.ops.Logging;
 import dev.rediscover.ops.ProcessLocale;
 import dev.rediscover.ops.ProcessLogging;
@@ -77,6 +78,7 @@ public final class Main {
       log.info("Ready to accept connections on port {}", server.port());
       SystemdNotifier.ready(config);
       Daemon.reportReady();
+      CacheRecorder.start();
       signals.deliverTo(server.shutdownRequests());
     } catch (IOException | IllegalArgumentException cannotStart) {
       log.error(cannotStart.getMessage());
@@ -103,6 +105,7 @@ public final class Main {
     SystemdNotifier.stopping(config);
     server.shutdownRequests().saveAtExit();
     server.close();
+    CacheRecorder.stop();
     PidFile.delete();
     return !server.shutdownRequests().hasSaveFailed();
   }

@@ -45,7 +45,9 @@ final class SetupCommands {
       Path serve = catalog.root().resolve(Programs.IS_WINDOWS ? "serve.cmd" : "serve");
       var command = new ArrayList<>(Programs.IS_WINDOWS ? List.<String>of() : List.of("sh"));
       command.addAll(List.of(serve.toString(), "--version"));
-      Build.require(Programs.run(new ProcessBuilder(command)));
+      var server = new ProcessBuilder(command);
+      server.environment().putIfAbsent("REDISCOVER_AOT", "wait");
+      Build.require(Programs.run(server));
       System.out.println("The weeks, the labs and the server now work offline.");
     }
   }
