@@ -652,6 +652,33 @@
       </build>
     </profile>
     <profile>
+      <!-- The build of ./serve. A skipped goal would still resolve its plugin and the test libraries.
+           The test kit and the simulator have this profile too. -->
+      <id>no-tests</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Lets .mvn/module.bsh restart a build of a single module at the root. Maven 3 resolves the other
            modules before the first goal, and would fail there, but the phases that a goal forks run even
            earlier. source:jar serves only as such a goal. A build at the root unbinds both executions. -->

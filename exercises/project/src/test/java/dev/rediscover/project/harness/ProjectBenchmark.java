@@ -45,11 +45,13 @@ public final class ProjectBenchmark {
     if (HandoutLayout.lacksServer(root)) {
       System.out.println("Rediscover is not part of this repository, so the chart leaves it out.");
     } else {
+      // Recording the AOT cache in the background would disturb the measurement.
+      String cache = "REDISCOVER_AOT=" + System.getenv().getOrDefault("REDISCOVER_AOT", "wait");
       servers.put(
           "Rediscover",
           ServerCommand.IS_WINDOWS
               ? ServerCommand.of(root.resolve("serve.cmd").toString())
-              : ServerCommand.of("sh", root.resolve("serve").toString()));
+              : ServerCommand.of("env", cache, "sh", root.resolve("serve").toString()));
       System.out.println("Starting the servers. Rediscover is built first if necessary.");
     }
     try {
