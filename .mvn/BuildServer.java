@@ -195,10 +195,12 @@ public final class BuildServer {
     }
   }
 
-  /// A launcher that was killed cannot stop this process, so it passes its process ID.
+  /// A launcher that was killed cannot stop this process, so it passes its process ID. That of Git
+  /// Bash is not the one that Windows knows.
   private static void exitIfOrphaned() {
     Long launcher = Long.getLong("rediscover.parent");
     if (launcher != null
+        && File.separatorChar == '/'
         && !ProcessHandle.current().parent().map(ProcessHandle::pid).equals(Optional.of(launcher))) {
       System.exit(1);
     }

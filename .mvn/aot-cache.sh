@@ -14,7 +14,9 @@ select_cache() {
   if [ "$1" = raft ]; then cache=$target/rediscover-raft.aot; else cache=$target/rediscover.aot; fi
 }
 
+# Git Bash on Windows has no cache, like serve.cmd.
 uses_aot() {
+  [ "${OS:-}" != Windows_NT ] || return 1
   case ${REDISCOVER_AOT:-on} in on | wait) ;; *) return 1 ;; esac
 }
 

@@ -61,7 +61,7 @@
       <type>pom</type>
       <scope>provided</scope>
     </dependency>
-    <!-- This builds the benchmark, which a handout contains because ./serve needs it. -->
+    <!-- This builds the benchmark, which a handout contains because it records the AOT cache. -->
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>benchmark</artifactId>

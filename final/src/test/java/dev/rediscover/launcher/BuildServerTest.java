@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Poll;
+import dev.rediscover.server.testing.ProcessSignals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,15 +22,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `.mvn/BuildServer.java` calls Maven only when it must. A script stands in for Maven.
 @Timeout(120)
 final class BuildServerTest {
-  private static final String BUILD = "-q -Dmaven.test.skip=true package -pl final,benchmark";
+  private static final String BUILD = "-q -Dmaven.test.skip=true package -pl final -Pno-tests";
   private static final String SOURCE = "solutions/week01-cache/src/main/java/Dict.java";
 
   @TempDir private static Path classes;
@@ -71,11 +75,12 @@ final class BuildServerTest {
     }
   }
 
-  private String build(String options, int status) throws IOException {
+  private String build(String options, int status, String... more) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var builder =
         new ProcessBuilder(
             java, "-XX:TieredStopAtLevel=1", "-cp", "" + classes, "BuildServer", "" + root);
+    builder.command().addAll(List.of(more));
     builder.environment().keySet().removeIf("PATH"::equalsIgnoreCase);
     builder.environment().put("PATH", bin.toString());
     builder.environment().put("REDISCOVER_BUILD", options);
@@ -106,7 +111,48 @@ final class BuildServerTest {
     Files.delete(root.resolve(SOURCE));
     assertThat(build("", 0)).contains(BUILD);
     age();
-    assertThat(build("-o -Dlayers=mine", 0)).contains("=true -o -Dlayers=mine package");
+    assertThat(build("-o -Dlayers=mine", 0))
+        .contains("=true -o -Dlayers=mine package")
+        .doesNotContain("no-tests");
+  }
+
+  @Test
+  void benchmarkIsBuiltOnlyOnRequest_andItsSourcesDoNotOutdateTheServer() throws IOException {
+    installMaven(0);
+    Files.createDirectories(root.resolve(".mvn"));
+    Path sources = Files.createDirectories(root.resolve("benchmark/src/main"));
+    assertThat(build("", 0)).doesNotContain("benchmark");
+    assertThat(build("", 0, "benchmark")).contains("-pl benchmark").doesNotContain("-pl final");
+    age();
+    assertThat(build("", 0, "benchmark")).isEmpty();
+    Files.writeString(sources.resolve("Lab.java"), "class Lab {}");
+    assertOld("", false);
+    assertThat(build("", 0, "benchmark")).contains("-pl benchmark");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TERM", "KILL"})
+  @DisabledOnOs(OS.WINDOWS)
+  void buildEndsWithItsLauncher(String signal) throws IOException {
+    ScriptCopy.into(root);
+    installMaven(0);
+    Files.writeString(bin.resolve("mvn"), "#!/bin/sh\necho started; exec tail -f /dev/null");
+    var builder = new ProcessBuilder("sh", root.resolve("serve").toString());
+    builder.environment().keySet().retainAll(List.of("PATH"));
+    builder.environment().merge("PATH", bin.toString(), (path, first) -> first + ":" + path);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Process serve = builder.redirectErrorStream(true).start();
+    assertThat(serve.inputReader(UTF_8).lines().anyMatch("started"::equals)).isTrue();
+    List<ProcessHandle> build = serve.descendants().toList();
+    try {
+      ProcessSignals.send(serve.pid(), signal);
+      // An orphan that has not been reaped counts as alive, but has no command.
+      Poll.until(
+          "the build has ended",
+          () -> build.stream().allMatch(each -> each.info().command().isEmpty()));
+    } finally {
+      build.forEach(ProcessHandle::destroyForcibly);
+    }
   }
 
   @Test
@@ -155,7 +201,7 @@ final class BuildServerTest {
   /// `./serve` has the same check as a shell function.
   private void assertOld(String options, boolean isOld) throws IOException {
     if (!OS.WINDOWS.isCurrentOs()) {
-      for (String name : List.of("build-server.sh", "collector.sh", "raft-cache.sh")) {
+      for (String name : List.of("build-server.sh", "collector.sh")) {
         Files.copy(Path.of("../.mvn", name), root.resolve(".mvn/" + name), REPLACE_EXISTING);
       }
       String script = "here=$0; . \"$here/.mvn/build-server.sh\"; build_is_old";

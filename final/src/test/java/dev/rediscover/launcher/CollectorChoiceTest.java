@@ -1,5 +1,6 @@
 package dev.rediscover.launcher;
 
+import static dev.rediscover.launcher.ScriptCopy.REPOSITORY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// scripts start real JVMs, which report their collector instead of running a program.
 @DisabledOnOs(OS.WINDOWS)
 final class CollectorChoiceTest {
-  private static final Path REPOSITORY = Path.of("..");
   private static final String JAVA =
       """
       #!/bin/sh
@@ -36,12 +36,10 @@ final class CollectorChoiceTest {
 
   @BeforeEach
   void copyTheScripts() throws IOException {
-    for (String file : List.of("serve", "course", "compare", "final/jvm-flags")) {
-      copy(file, file);
-    }
+    ScriptCopy.into(root);
     try (Stream<Path> files = Files.list(REPOSITORY.resolve(".mvn"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        for (String folder : List.of(".mvn/", "libexec/", "grader/")) {
+        for (String folder : List.of("libexec/", "grader/")) {
           copy(".mvn/" + file.getFileName(), folder + file.getFileName());
         }
       }
@@ -50,13 +48,7 @@ final class CollectorChoiceTest {
     copy("final/jvm-flags", "conf/jvm-flags");
     copy("coursekit/workshop/src/main/resources/gradescope/grader.sh", "grader/grader.sh");
     Files.writeString(root.resolve("grader/classpath.txt"), "grader.jar");
-
-    Path bin = Files.createDirectories(root.resolve("jdk/bin"));
-    Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
-    for (String program : List.of("java", "javac")) {
-      assertThat(Files.writeString(bin.resolve(program), JAVA).toFile().setExecutable(true))
-          .isTrue();
-    }
+    ScriptCopy.fakeJdk(root.resolve("jdk"), JAVA);
   }
 
   private void copy(String source, String target) throws IOException {
@@ -64,14 +56,14 @@ final class CollectorChoiceTest {
     Files.copy(REPOSITORY.resolve(source), root.resolve(target));
   }
 
-  /// `./serve` and `./compare` first start one JVM for the build and one for the AOT cache.
+  /// `./serve` and `./compare` first start one JVM for the build, and one if they wait for a cache.
   @ParameterizedTest
   @CsvSource({
-    "serve, JAVA_OPTS=-Xmx64m, Serial Serial Serial",
-    "serve, JAVA_OPTS=-XX:+UseG1GC, Serial Serial G1",
-    "serve, JAVA_TOOL_OPTIONS=-XX:+UseG1GC, G1 G1 G1",
-    "serve, JAVA_TOOL_OPTIONS=-XX:+UseG1GC|JAVA_OPTS=-XX:-UseG1GC, G1 G1 Serial",
-    "serve, JDK_JAVA_OPTIONS=-XX:+UseG1GC|REDISCOVER_JVM_OPTS=-XX:+UseZGC, G1 G1 Z",
+    "serve, JAVA_OPTS=-Xmx64m, Serial Serial",
+    "serve, JAVA_OPTS=-XX:+UseG1GC, Serial G1",
+    "serve, JAVA_TOOL_OPTIONS=-XX:+UseG1GC|REDISCOVER_AOT=wait, G1 G1 G1",
+    "serve, JAVA_TOOL_OPTIONS=-XX:+UseG1GC|JAVA_OPTS=-XX:-UseG1GC, G1 Serial",
+    "serve, JDK_JAVA_OPTIONS=-XX:+UseG1GC|REDISCOVER_JVM_OPTS=-XX:+UseZGC, G1 Z",
     "compare, _JAVA_OPTIONS=-XX:+UseParallelGC, Parallel Parallel Parallel",
     "course, JAVA_OPTS=-XX:+UseG1GC, Serial Serial",
     "course, JAVA_TOOL_OPTIONS=-Xmx64m -XX:+UseG1GC -Xss1m, G1 G1",

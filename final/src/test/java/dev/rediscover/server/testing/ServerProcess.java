@@ -66,7 +66,7 @@ public final class ServerProcess implements AutoCloseable {
   /// the one above.
   public static ServerProcess startServe(String... flags) {
     Path here = Path.of("serve");
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(List.of("env", "REDISCOVER_AOT=wait"));
     command.add((Files.exists(here) ? here : Path.of("..", "serve")).toAbsolutePath().toString());
     command.addAll(List.of(flags));
     command.addAll(List.of("--save", ""));

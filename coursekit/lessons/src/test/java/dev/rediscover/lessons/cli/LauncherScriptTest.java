@@ -55,9 +55,9 @@ class LauncherScriptTest {
   }
 
   @Test
-  void build_omitsMavensLineOfColorCodes() throws Exception {
-    Path maven =
-        Files.writeString(home.resolve("mvn"), "#!/bin/sh\nprintf 'a\\n\\nb\\n\\033[0m\\033[0m'");
+  void build_omitsMavensColorCodes() throws Exception {
+    String output = "\\033[0m\\033[0ma\\n\\nb\\n\\033[0m\\033[0m";
+    Path maven = Files.writeString(home.resolve("mvn"), "#!/bin/sh\nprintf '" + output + "'");
     assertThat(maven.toFile().setExecutable(true)).isTrue();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path source = CoursePages.REAL.resolve(".mvn/QuietMaven.java").toAbsolutePath();

@@ -63,7 +63,7 @@ final class HandoutFiles {
   private static final List<String> TOOLS =
       List.of("coursekit/testkit", "coursekit/lessons", SharedRaft.MODULE, "coursekit/simulator");
 
-  /// The modules that `./serve` builds. They and their dependencies are included compiled.
+  /// The modules that `./serve` needs. They and their dependencies are included compiled.
   private static final List<String> SERVER = List.of("final", "benchmark");
 
   private static final String MODULE_FILES = "pom\\.xml|README\\.md|images/[\\w-]+\\.svg";
