@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FileTrees;
-import dev.rediscover.server.testing.ProcessSignals;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.File;
@@ -22,6 +21,7 @@ import java.util.StringJoiner;
 import java.util.function.BooleanSupplier;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(900)
 final class FirstStartTest {
+  private static final String RECORDER = "CacheRecording.java";
+
   private static Path root;
   private static Path target;
 
@@ -77,7 +79,7 @@ final class FirstStartTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"SHUTDOWN", "KILL", "Ctrl-C"})
+  @ValueSource(strings = {"SHUTDOWN", "KILL", "TERM to all"})
   void recordingEndsWithTheServer_andIsNoFailure(String how) {
     try (ServerProcess server = serve("on")) {
       int port = server.port();
@@ -90,12 +92,8 @@ final class FirstStartTest {
           }
         }
         case "KILL" -> server.signal("KILL");
-        // A terminal signals every process, but a test that runs in the background ignores SIGINT.
-        default -> {
-          List<ProcessHandle> group = processes();
-          ProcessSignals.send(server.pid(), "TERM");
-          group.forEach(ProcessHandle::destroy);
-        }
+        // Like Ctrl-C, whose SIGINT a test that runs in the background would ignore.
+        default -> processes().forEach(ProcessHandle::destroy);
       }
       await("no process is left", () -> processes().isEmpty());
     }
@@ -109,18 +107,14 @@ final class FirstStartTest {
         ServerProcess second = serve("on")) {
       first.port();
       second.port();
-      await("the recording server runs", () -> recordingServers() > 0);
+      await(
+          "one recorder has left the work to the other",
+          () -> recordingServers() == 1 && children(RECORDER).count() == 1);
       try (ServerProcess later = serve("wait")) {
-        await(
-            "the recording has ended",
-            () -> {
-              assertThat(recordingServers()).isLessThan(2);
-              return processes().stream().noneMatch(each -> has(each, "CacheRecording"));
-            });
         later.port();
         assertThat(later.output()).doesNotContain("Could not record");
         assertThat(has(ProcessHandle.of(later.pid()).orElseThrow(), "-XX:AOTCache=")).isTrue();
-        assertThat(processes()).hasSize(3);
+        await("only the servers are left", () -> processes().size() == 3);
       }
     }
   }
@@ -137,9 +131,11 @@ final class FirstStartTest {
 
   /// The recorder has this option among its arguments too.
   private static long recordingServers() {
-    return processes().stream()
-        .filter(each -> has(each, "-XX:AOTCacheOutput=") && has(each, "--cluster-enabled"))
-        .count();
+    return children("-XX:AOTCacheOutput=").filter(each -> !has(each, RECORDER)).count();
+  }
+
+  private static Stream<ProcessHandle> children(String argument) {
+    return ProcessHandle.current().descendants().filter(each -> has(each, argument));
   }
 
   /// Those that run a file of the checkout, even if their parent has ended.
@@ -154,6 +150,6 @@ final class FirstStartTest {
   }
 
   private static void await(String what, BooleanSupplier condition) {
-    Poll.until(() -> what, Duration.ofMinutes(10), condition);
+    Poll.until(() -> what, Duration.ofMinutes(2), condition);
   }
 }
