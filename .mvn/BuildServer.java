@@ -158,7 +158,8 @@ public final class BuildServer {
 
   private int runMaven(FileTime begun) throws IOException, InterruptedException {
     String program = File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
-    // A compile error in the learner's weeks is explained by the test kit, which this profile omits.
+    // A compile error in the learner's weeks is explained by the test kit, which this profile
+    // omits.
     String profile = usesOwnWeeks() ? "" : " -Pno-tests";
     String command =
         program + " -Dmaven.test.skip=true " + options + " package -pl " + product + profile;
@@ -201,7 +202,10 @@ public final class BuildServer {
     Long launcher = Long.getLong("rediscover.parent");
     if (launcher != null
         && File.separatorChar == '/'
-        && !ProcessHandle.current().parent().map(ProcessHandle::pid).equals(Optional.of(launcher))) {
+        && !ProcessHandle.current()
+            .parent()
+            .map(ProcessHandle::pid)
+            .equals(Optional.of(launcher))) {
       System.exit(1);
     }
   }

@@ -59,7 +59,7 @@ final class FirstStartTest {
     Files.createDirectories(target.resolve("lib"));
     var libraries = new StringJoiner(" ");
     for (int i = 1; i < jars.length; i++) {
-      Files.createSymbolicLink(target.resolve("lib/" + i + ".jar"), Path.of(jars[i]));
+      Files.copy(Path.of(jars[i]), target.resolve("lib/" + i + ".jar"));
       libraries.add("lib/" + i + ".jar");
     }
     var manifest = new Manifest();
