@@ -652,8 +652,8 @@
       </build>
     </profile>
     <profile>
-      <!-- The build of ./serve. A skipped goal would still resolve its plugin and the test libraries.
-           The test kit and the simulator have this profile too. -->
+      <!-- The build of ./serve. A skipped goal would still resolve its plugin and the test
+           libraries. The test kit and the simulator have this profile too. -->
       <id>no-tests</id>
       <build>
         <plugins>

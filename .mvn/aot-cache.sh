@@ -1,14 +1,15 @@
 # shellcheck shell=sh disable=SC2034,SC2154
-# Sourced after build-server.sh. Keeps track of the server's AOT caches (JEP 514), which record-cache.sh
-# records. Without a cache the server works the same, but takes longer to start and to warm up.
+# Sourced after build-server.sh. Keeps track of the server's AOT caches (JEP 514), which
+# record-cache.sh records. Without a cache the server works the same, but takes longer to start and
+# to warm up.
 #
 #   NAME.aot          the cache
-#   NAME.aot.for      the JDK and flags that it is for; a jar that is newer than this file outdates it
+#   NAME.aot.for      the JDK and flags that it is for; a newer jar outdates it
 #   NAME.aot.failed   exists if the recording has failed
 #   NAME.aot.log      the output of the last recording
 
-# Selects the cache "server" or "raft". Raft mode has its own, because the classes of Ratis and gRPC would
-# slow the start of every other server.
+# Selects the cache "server" or "raft". Raft mode has its own, because the classes of Ratis and gRPC
+# would slow the start of every other server.
 select_cache() {
   cache_kind=$1
   if [ "$1" = raft ]; then cache=$target/rediscover-raft.aot; else cache=$target/rediscover.aot; fi
@@ -20,8 +21,9 @@ uses_aot() {
   case ${REDISCOVER_AOT:-on} in on | wait) ;; *) return 1 ;; esac
 }
 
-# Deletes a cache that was recorded for another build, JDK or flags. The JVM would not notice a changed
-# jar, and would run the cache's old classes. A new .for file also voids a recording that is in progress.
+# Deletes a cache that was recorded for another build, JDK or flags. The JVM would not notice a
+# changed jar, and would run the cache's old classes. A new .for file also voids a recording that is
+# in progress.
 discard_old_cache() {
   find_collector ''
   wanted=$(echo "$jdk${collector:+ $collector}"; cat "$jdk/release" "$here/final/jvm-flags")
@@ -48,7 +50,8 @@ explain_failed_recording() {
   fi
 }
 
-# Records the cache if it is missing, even after a failure, or waits for the process that is recording it.
+# Records the cache if it is missing, even after a failure, or waits for the process that is
+# recording it.
 await_cache() {
   cache_is_missing || return 0
   echo "Recording the AOT cache for faster startup (once per build) ..." >&2

@@ -6,8 +6,8 @@ jar=$target/rediscover.jar
 built=$target/rediscover.built
 . "$here/.mvn/collector.sh"
 
-# Runs a command that ends with this script. The shell runs a trap only while it waits for a background
-# job, and such a job ignores Ctrl-C.
+# Runs a command that ends with this script. The shell runs a trap only while it waits for a
+# background job, and such a job ignores Ctrl-C.
 run_job() {
   trap 'stop_job 130' INT
   trap 'stop_job 143' TERM
@@ -24,12 +24,13 @@ stop_job() {
   exit "$1"
 }
 
-# Replaces this shell with a short Java program, which ends itself if process $1 is no longer its parent.
+# Replaces this shell with a Java program that ends itself once process $1 is not its parent.
 exec_tool() {
   export_collector
   tool_parent=$1
   shift
-  exec "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Drediscover.parent=$tool_parent" "$@"
+  exec "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+    "-Drediscover.parent=$tool_parent" "$@"
 }
 
 # Succeeds if a week of the learner's is selected. REDISCOVER_BUILD overrides Maven's configuration.

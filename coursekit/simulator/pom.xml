@@ -28,7 +28,7 @@
 
   <profiles>
     <profile>
-      <!-- Only tests need this module. An empty jar would take the place of its classes in later builds. -->
+      <!-- Only tests need this module. An empty jar would hide its classes from later builds. -->
       <id>no-tests</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>

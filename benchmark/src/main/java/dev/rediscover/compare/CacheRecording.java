@@ -77,8 +77,8 @@ public final class CacheRecording {
     try {
       run.train();
       isTrained = true;
-    } catch (CannotCompare | IOException failed) {
-      System.err.println(failed.getMessage());
+    } catch (IOException | RuntimeException failed) {
+      System.err.println("The training run has failed: " + failed);
     }
     if (isExiting() || !Files.getLastModifiedTime(file(".for")).equals(wanted)) {
       return;

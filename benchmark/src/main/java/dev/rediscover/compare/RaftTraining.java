@@ -33,17 +33,18 @@ public final class RaftTraining {
           "-XX:Tier0InvokeNotifyFreqLog=5",
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=exclude,dev.rediscover.*::*",
-          "-XX:CompileCommand=exclude,io.netty.*::*",
-          // The last matching command wins.
-          "-XX:CompileCommand=exclude,dev.rediscover.server.raft.*::*,false",
-          "-XX:CompileCommand=exclude,dev.rediscover.consensus.*::*,false");
+          "-XX:CompileCommand=exclude,io.netty.*::*");
+
+  /// The exceptions to the exclusions above.
+  private static final List<String> COMPILED =
+      List.of("dev.rediscover.server.raft.*::*", "dev.rediscover.consensus.*::*");
 
   private RaftTraining() {}
 
   /// @param command the recording server's; `{port}` stands for the port it is to listen on
   public static void main(String[] command) throws IOException, InterruptedException {
     List<String> recording = new ArrayList<>(List.of(command));
-    recording.addAll(1, COMPILER_FLAGS);
+    recording.addAll(1, compilerFlags(command[0]));
     List<String> plain =
         recording.stream().filter(word -> !word.startsWith("-XX:AOTCacheOutput")).toList();
     try (Children children = new Children()) {
@@ -57,6 +58,20 @@ public final class RaftTraining {
       // The cache is written when the JVM exits.
       children.end(recorder, GRACE_SECONDS);
     }
+  }
+
+  /// The last matching command wins. The value of `exclude` is a boolean on JDK 25 and a number on
+  /// JDK 27, and each refuses to start with the other.
+  static List<String> compilerFlags(String java) throws IOException, InterruptedException {
+    Process probe =
+        new ProcessBuilder(java, "-XX:CompileCommand=exclude,a::b,false", "-version")
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    String off = probe.waitFor() == 0 ? "false" : "0";
+    List<String> flags = new ArrayList<>(COMPILER_FLAGS);
+    COMPILED.forEach(methods -> flags.add("-XX:CompileCommand=exclude," + methods + "," + off));
+    return flags;
   }
 
   private static String address(int port) {
