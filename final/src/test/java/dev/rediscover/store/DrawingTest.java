@@ -135,7 +135,7 @@ class DrawingTest {
     Circle circle = Circle.EMPTY.with("a", 1).with("b", -1);
     assertThat(circle.toString()).doesNotContain("!");
 
-    set(circle, "places", new long[] {-1, 1});
+    System.arraycopy(new long[] {-1, 1}, 0, StarterField.read(circle, "places"), 0, 2);
     assertThat(circle.toString().lines())
         .containsExactly(
             "points, clockwise: 2",
