@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /// A socket that joins a queue when a poll reports it, and is served after that poll has returned.
 ///
 /// Netty would serve it while iterating over the poll's results, which is unsafe for two reasons. A
-/// busy script polls again, and so changes the selector's set or overwrites epoll's array. And epoll
-/// reports file descriptors, so a new socket could get the event of one that a command has closed.
+/// busy script polls again, and so changes the selector's set or overwrites epoll's array. Epoll
+/// also reports file descriptors, so a new socket could get the event of one that has been closed.
 ///
 /// Thread: the event loop's.
 @NullMarked

@@ -113,7 +113,7 @@ final class TestCommand implements Callable<Integer> {
       }
       tested.addAll(ids);
     }
-    return tested;
+    return List.copyOf(tested);
   }
 
   /// The board's `next:` refers to the run, which differs from the position after looking ahead.

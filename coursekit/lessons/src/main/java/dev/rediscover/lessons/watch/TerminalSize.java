@@ -20,6 +20,7 @@ public final class TerminalSize {
   private TerminalSize() {}
 
   /// The default size if the output is redirected or there is no `stty`, as on Windows.
+  @SuppressWarnings("SystemConsoleNull") // Since JDK 25, it is null again without a terminal.
   public static ScreenSize read() {
     Console console = System.console();
     if (console == null || !console.isTerminal()) {

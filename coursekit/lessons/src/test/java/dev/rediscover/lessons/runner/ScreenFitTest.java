@@ -54,25 +54,25 @@ class ScreenFitTest {
     module = root.resolve("week01-toy");
     var bodies = new ArrayList<String>();
     for (int n = 1; n <= 4; n++) {
-      bodies.add(format("// exercise 1.%d begin: write it\nsolve();\n// exercise 1.%<d end", n));
+      bodies.add(
+          String.format(
+              Locale.ROOT, "// exercise 1.%d begin: write it\nsolve();\n// exercise 1.%<d end", n));
       String needs = n == 2 || n == 3 ? "Needs: 1." + (n - 1) : "";
       write(
           module.resolve("week1/1." + n + "-link.md"),
-          format("# 1.%d Link\n\n%s\n\nEdit: [Chain.m%1$d](../%s)\n", n, needs, FILE));
+          String.format(
+              Locale.ROOT, "# 1.%d Link\n\n%s\n\nEdit: [Chain.m%1$d](../%s)\n", n, needs, FILE));
     }
     write(root.resolve("solutions/week01-toy").resolve(FILE), chain(bodies));
     write(module.resolve("src/test/java/dev/rediscover/chain/ChainTest.java"), TESTS);
     write(root.resolve("pom.xml"), "<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>");
   }
 
-  private static String format(String text, Object... arguments) {
-    return String.format(Locale.ROOT, text, arguments);
-  }
-
   private static String chain(List<String> bodies) {
     var source = new StringBuilder("package dev.rediscover.chain;\nclass Chain {\n");
     for (int n = 1; n <= bodies.size(); n++) {
-      source.append(format("  static int m%d() {\n%s\n  }\n", n, bodies.get(n - 1)));
+      source.append(
+          String.format(Locale.ROOT, "  static int m%d() {\n%s\n  }\n", n, bodies.get(n - 1)));
     }
     return source + "}\n";
   }

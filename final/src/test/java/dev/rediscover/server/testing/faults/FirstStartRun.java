@@ -64,8 +64,8 @@ public final class FirstStartRun implements AutoCloseable {
 
   public FirstStartRun(ServerBuild build, Path folder, long seed) throws IOException {
     holds = Files.createDirectories(folder.resolve("holds"));
-    newcomer = Newcomer.values()[Math.floorMod(seed, 3)];
-    fault = Fault.values()[Math.floorMod(seed + Math.floorDiv(seed, 3), 3)];
+    newcomer = List.of(Newcomer.values()).get(Math.floorMod(seed, 3));
+    fault = List.of(Fault.values()).get(Math.floorMod(seed + Math.floorDiv(seed, 3), 3));
     step =
         newcomer == Newcomer.JOINING_MEMBER
             ? Step.FOLLOWER
