@@ -224,7 +224,7 @@ public final class Board {
 
   private String row(ExerciseResult exercise) {
     var state = exercise.state();
-    String word = word(exercise, around);
+    String word = BoardRow.word(exercise, around);
     String checks = exercise.passed() + "/" + exercise.counted();
     if (run.namesSteps() && !around.module().isWhole(exercise)) {
       List<String> steps = lesson.stepsOf(exercise.id());
@@ -242,7 +242,7 @@ public final class Board {
             + Layout.padded(exercise.id(), idWidth())
             + title(exercise)
             + (isMarked(exercise) ? OPTIONAL : "");
-    return columns(left, word, checks) + around.module().pointsOf(exercise) + " pt";
+    return BoardRow.columns(left, word, checks) + around.module().pointsOf(exercise) + " pt";
   }
 
   /// A step that was not selected shows its last known result.
@@ -252,27 +252,12 @@ public final class Board {
     var known =
         around.progress().isDone(id) ? ExerciseResult.State.DONE : ExerciseResult.State.NOT_RUN;
     String mark = step.map(ExerciseResult::state).orElse(known).mark;
-    return columns(
+    return BoardRow.columns(
             "  " + mark + " " + id + " " + lesson.of(id).title(),
-            step.map(each -> word(each, around))
+            step.map(each -> BoardRow.word(each, around))
                 .orElse(around.progress().isStale(id) ? "stale" : known.word),
             step.map(each -> each.passed() + "/" + each.counted()).orElse(""))
         .stripTrailing();
-  }
-
-  static String word(ExerciseResult result, Surroundings around) {
-    var state = result.state();
-    if (state == ExerciseResult.State.DONE && !around.module().isWhole(result)) {
-      return "passes";
-    }
-    if (result.hasAdvice()) {
-      return "done, advice";
-    }
-    return state == ExerciseResult.State.WAITS ? state.word + " " + result.waitsFor() : state.word;
-  }
-
-  static String columns(String left, String word, String checks) {
-    return Layout.padded(left, 55) + Layout.padded(word, 14) + Layout.padded(checks, 6);
   }
 
   private String title(ExerciseResult exercise) {

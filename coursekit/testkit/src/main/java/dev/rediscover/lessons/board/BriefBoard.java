@@ -64,9 +64,9 @@ record BriefBoard(RunResult run, Lesson lesson, Surroundings around) {
 
   private String status(ExerciseResult result) {
     String left = result.state().mark + " " + title(result);
-    return Board.columns(
+    return BoardRow.columns(
             left.length() > TITLE_END ? left.substring(0, TITLE_END - 1) + "…" : left,
-            Board.word(result, around),
+            BoardRow.word(result, around),
             result.passed() + "/" + result.counted())
         .stripTrailing();
   }
