@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.runner.BoardRun;
 import dev.rediscover.lessons.source.MemoryCompiler;
@@ -64,8 +65,10 @@ class AdviceBoardTest {
         new Workspace(root, week, libraries, Map.of("rediscover.module", "mine-week01-cache"));
     assertThat(new ModuleCompiler(workspace).compile()).isEmpty();
     var lines = new ArrayList<String>();
+    // Only a tall terminal has room for the board's points below a report.
+    var selection = Map.of("exercise", "1.4", ScreenSize.PROPERTY, "80x60");
     try (var run = new BoardRun(workspace, false)) {
-      assertThat(run.run(Map.of("exercise", "1.4"), lines::add)).as("%s", lines).isEqualTo(isGreen);
+      assertThat(run.run(selection, lines::add)).as("%s", lines).isEqualTo(isGreen);
     }
     return String.join("\n", lines);
   }
