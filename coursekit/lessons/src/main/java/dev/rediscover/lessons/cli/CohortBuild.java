@@ -2,7 +2,7 @@ package dev.rediscover.lessons.cli;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.lessons.source.JavaRelease;
+import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

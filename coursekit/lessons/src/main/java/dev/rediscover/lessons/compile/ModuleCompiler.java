@@ -8,7 +8,7 @@ import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerBuild;
 import dev.rediscover.lessons.project.ServerConfig;
 import dev.rediscover.lessons.project.ServerError;
-import dev.rediscover.lessons.source.JavaRelease;
+import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.compile;
 
-import dev.rediscover.lessons.source.JavaRelease;
+import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.rediscover.workshop.lint;
 
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.lessons.source.JavaRelease;
+import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.JavaStyle;
