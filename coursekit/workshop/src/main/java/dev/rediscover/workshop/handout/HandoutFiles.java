@@ -40,7 +40,8 @@ final class HandoutFiles {
       book/README.md book/package.json book/package-lock.json book/read.js
       book/demos/README.md final/src/test/page/fake-cluster.js
       vibing-history/action-history.md vibing-history/collaboration-strategy.md
-      vibing-history/context-history.md vibing-history/explain-this-line.md
+      vibing-history/context-history.md vibing-history/design-mode.md
+      vibing-history/explain-this-line.md
       docs/learner-tools.md docs/syllabus.md
       docs/cluster.md docs/commands.md docs/compatibility.md docs/configuration.md
       docs/java-client.md docs/limits.md docs/memory.md docs/monitoring.md docs/performance.md

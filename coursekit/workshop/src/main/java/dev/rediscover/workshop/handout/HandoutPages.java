@@ -65,8 +65,7 @@ final class HandoutPages {
     var editor = new HandoutPages(paths);
     var edited = new TreeMap<String, String>();
     pages.forEach((path, text) -> {
-      String page =
-          withoutSolutions(path.endsWith("explain-this-line.md") ? upTo(week, text) : text);
+      String page = withoutSolutions(path.startsWith("vibing-history/") ? upTo(week, text) : text);
       if (!paths.contains(HandoutLayout.SERVER_POM)) {
         page = withoutServer(page);
       }
