@@ -6,8 +6,11 @@
 copy_inputs() {
   local build=$scratch/build-$tree
   if [ ! -d "$build" ]; then
-    { mv "$scratch/verified-$tree" "$1" 2>/dev/null || with_index checkout-index --all --prefix="$1/"; } &&
-      build "$1" -T2 test-compile && mv "$1" "$build" || return
+    if [ -d "$scratch/verified-$tree" ]; then
+      mv "$scratch/verified-$tree" "$1"
+    else
+      with_index checkout-index --all --prefix="$1/"
+    fi && build "$1" -T2 test-compile && mv "$1" "$build" || return
   fi
   mkdir "$1" &&
     (cd "$build" && { cut -f2 "$scratch/inputs" && compiled_inputs; } | xargs -d '\n' cp -a --parents -t "$1")
