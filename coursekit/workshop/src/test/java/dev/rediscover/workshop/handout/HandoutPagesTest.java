@@ -54,6 +54,15 @@ class HandoutPagesTest {
     assertThat(HandoutPages.edit(page, paths, 8).get(path)).contains("$ ./course serve");
   }
 
+  @Test
+  void designMode_hasOnlyTheQuestionsOfReleasedWeeks() {
+    String path = "vibing-history/design-mode.md";
+    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
+    assertThat(HandoutPages.edit(page, new TreeSet<>(page.keySet()), 3).get(path))
+        .contains("## The steps", "**3a**")
+        .doesNotContain("**4a**", "## Week 8", "course reset");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
