@@ -209,6 +209,18 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The quiz is not a module, so its tests are here. See coursekit/README.md. -->
+            <id>quiz</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>../quiz/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+          <execution>
             <!-- A tool that refuses its input exits with 3. This fails the build without a stack trace. -->
             <?m2e ignore?>
             <id>refusal</id>

@@ -20,11 +20,21 @@ record Completions(Supplier<CommandLine> parser) implements Runnable {
     System.out.print(AutoComplete.bash("course", parser.get()));
   }
 
+  private static Stream<String> weeks(Catalog catalog) {
+    return IntStream.rangeClosed(1, catalog.lastWeek()).mapToObj(n -> "week" + n);
+  }
+
+  static final class Weeks implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return weeks(new Catalog(Context.root())).iterator();
+    }
+  }
+
   static final class Targets implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
       var catalog = new Catalog(Context.root());
-      Stream<String> weeks = IntStream.rangeClosed(1, catalog.lastWeek()).mapToObj(n -> "week" + n);
       Stream<String> ids =
           catalog.modules().stream()
               .flatMap(m ->
@@ -34,7 +44,7 @@ record Completions(Supplier<CommandLine> parser) implements Runnable {
           catalog.modules().stream()
               .filter(module -> module.startsWith(catalog.drills()))
               .map(module -> String.valueOf(module.getFileName()));
-      return Stream.concat(Stream.concat(weeks, modules), ids).iterator();
+      return Stream.concat(Stream.concat(weeks(catalog), modules), ids).iterator();
     }
   }
 

@@ -80,6 +80,7 @@ public final class Course {
     commands.put("compare", () -> new DeskCommands.CompareCommand(context));
     commands.put("blame", () -> new BlameCommand(context));
     commands.put("mock", () -> new DeskCommands.MockCommand(context));
+    commands.put("quiz", () -> new QuizCommand(context));
     commands.put("language", () -> new LanguageCommand(context));
     commands.put("race", () -> new RaceCommand(context));
     commands.put("update", () -> new DeskCommands.UpdateCommand(context));

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Collects the files of a handout. This is an allow-list: a file of the course that no rule here
@@ -129,7 +130,20 @@ final class HandoutFiles {
     Set<String> included = pom.withDependencies(modules);
     included.stream().filter(each -> !files.containsKey(each + "/pom.xml")).forEach(this::addJar);
     put("pom.xml", pom.forHandout(included, unreleased));
+    addQuiz(included);
     addRepositoryFiles();
+  }
+
+  /// A week's questions reveal how its reference behaves, so they need both to be released.
+  private void addQuiz(Set<String> included) {
+    var weeks = new StringBuilder("0");
+    for (CourseModule module : course.taught()) {
+      if (included.contains(pathOf(module.solutionHome()))) {
+        IntStream.rangeClosed(module.firstWeek(), Math.min(module.lastWeek(), settings.week()))
+            .forEach(weeks::append);
+      }
+    }
+    copy(course.root().resolve("coursekit/quiz/src/main"), "\\D+[" + weeks + "]?\\.java");
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.

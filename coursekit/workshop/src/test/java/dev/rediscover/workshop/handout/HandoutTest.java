@@ -40,6 +40,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -240,6 +242,40 @@ class HandoutTest {
       assertThat(shell.git("show", "HEAD~1:" + page)).doesNotContain("./serve", "course serve");
       assertThat(shell.git("show", "HEAD:" + page)).contains("./serve", "course serve");
     }
+  }
+
+  @Test
+  void quizOfAWeekArrivesWithTheWeekAndItsReference() {
+    assertThat(quizzesIn("HEAD~2")).isEmpty();
+    assertThat(quizzesIn("HEAD~1")).containsExactly("Week1");
+    assertThat(quizzesIn("HEAD")).containsExactly("Week1", "Week2", "Week3");
+  }
+
+  private static List<String> quizzesIn(String commit) {
+    String paths = new TestShell(handout).git("ls-tree", "-r", commit, "coursekit/quiz");
+    return Pattern.compile("Week\\d").matcher(paths).results().map(MatchResult::group).toList();
+  }
+
+  @Test
+  void quizRunsOnTheReferenceThatIsIncluded_andNamesTheOneThatIsNot() throws Exception {
+    Path clone = folder.resolve("Ann's clone");
+    new TestShell(folder).git("clone", "--quiet", handout.toString(), clone.toString());
+    var shell = new TestShell(clone);
+    shell.git("checkout", "--quiet", "HEAD~1");
+    // The student's own week 1 is unsolved, so it could not answer.
+    shell.succeed("echo -Dlayers=mine >>.mvn/maven.config");
+
+    assertThat(shell.succeed("printf 'x\\nx\\n' | ./course quiz week1 --seed 7"))
+        .contains("Reread: week01-cache/week1/1.3-scan-cursor.md", "You answered 0 of 2")
+        .contains("./course quiz week1 --seed 7");
+    assertThat(shell.run("./course quiz week1 </dev/null").output()).contains("input has ended");
+    shell.succeed("./course quiz week1 --students 3 --sheets quiz.html");
+    assertThat(Texts.read(clone.resolve("quiz.html"))).contains("Sheet 3");
+    assertThat(Texts.read(clone.resolve("quiz-key.html"))).containsPattern("Seed \\d{9}");
+    assertThat(shell.run("./course quiz week1 week2").output())
+        .isEqualTo(
+            "The quiz of week 2 needs its reference solution, which is not included here.\n");
+    assertThat(shell.run("./course quiz week3").output()).startsWith("Week 3 is not in this");
   }
 
   private static List<String> jarsIn(String commit) {

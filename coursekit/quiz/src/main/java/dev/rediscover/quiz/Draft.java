@@ -1,0 +1,87 @@
+package dev.rediscover.quiz;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/// A question while it is being drawn. It uses only methods of [Random] whose algorithm is
+/// specified, so a seed gives the same question on every JDK.
+@NullMarked
+@SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
+final class Draft {
+  /// The items of the reference's answer, and of the answer under the misconception.
+  final List<Object> answer = new ArrayList<>();
+
+  final List<Object> mistaken = new ArrayList<>();
+  private final Random random;
+  private final List<String> lines = new ArrayList<>();
+  private final List<String> steps = new ArrayList<>();
+  private boolean isSet;
+
+  Draft(Random random) {
+    this.random = random;
+  }
+
+  /// The label of a key, node or request: A for 0, B for 1 and so on.
+  static String letter(int index) {
+    return Character.toString('A' + index);
+  }
+
+  /// A number from `min` to `max`, both inclusive.
+  int between(int min, int max) {
+    return min + random.nextInt(max - min + 1);
+  }
+
+  <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  <T> List<T> shuffled(List<T> items) {
+    var copy = new ArrayList<>(items);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+
+  /// Different numbers from `min` to `max`, in random order.
+  List<Integer> distinct(int count, int min, int max) {
+    return shuffled(IntStream.rangeClosed(min, max).boxed().toList()).subList(0, count);
+  }
+
+  /// Adds a paragraph to the question.
+  void say(String format, Object... values) {
+    lines.add(String.format(Locale.ROOT, format, values));
+  }
+
+  /// Adds a row of a table to the question.
+  void row(String format, Object... values) {
+    say("  " + format, values);
+  }
+
+  /// Adds a worked step.
+  void step(String format, Object... values) {
+    steps.add(String.format(Locale.ROOT, format, values));
+  }
+
+  /// Adds the next item to an answer whose order matters.
+  void append(Object right, Object wrong) {
+    answer.add(right);
+    mistaken.add(wrong);
+  }
+
+  /// Says whether a letter belongs to an answer that is a set.
+  void include(String letter, boolean inRight, boolean inWrong) {
+    isSet = true;
+    answer.addAll(inRight ? List.of(letter) : List.of());
+    mistaken.addAll(inWrong ? List.of(letter) : List.of());
+  }
+
+  Question done() {
+    String order = isSet ? " List the letters in any order." : " Give the answers in order.";
+    String text = String.join("\n", lines) + order;
+    return new Question(text, steps, Answer.of(answer, isSet), Answer.of(mistaken, isSet));
+  }
+}

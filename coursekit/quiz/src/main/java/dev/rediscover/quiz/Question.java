@@ -1,0 +1,12 @@
+package dev.rediscover.quiz;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// One case of a [Generator].
+///
+/// @param text a paragraph on each line. Indented lines form a table and must not be wrapped.
+/// @param answer the result of the reference solution
+/// @param mistaken the result under the generator's misconception
+@NullMarked
+record Question(String text, List<String> steps, Answer answer, Answer mistaken) {}

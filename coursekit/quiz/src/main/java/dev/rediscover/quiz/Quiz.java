@@ -1,0 +1,61 @@
+package dev.rediscover.quiz;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The program behind `./course quiz`, which has checked the arguments.
+@NullMarked
+final class Quiz {
+  private Quiz() {}
+
+  /// @param args the command line that repeats the quiz, the seed and the weeks, as in `3,4`. For
+  ///     sheets, the number of students and the files of the sheets and the key follow.
+  public static void main(String[] args) throws IOException {
+    String command = args[0];
+    long seed = Long.parseLong(args[1]);
+    List<Generator> generators =
+        Stream.of(args[2].split(","))
+            .flatMap(week -> Generator.ofWeek(Integer.parseInt(week)).stream())
+            .toList();
+    if (args.length == 3) {
+      System.exit(ask(generators, seed, command) ? 0 : 1);
+    }
+    var sheets = new Sheets(generators, seed, Integer.parseInt(args[3]));
+    String questions = sheets.questions();
+    try {
+      Files.writeString(Path.of(args[5]), sheets.key(command), UTF_8, CREATE_NEW);
+      Files.writeString(Path.of(args[4]), questions, UTF_8, CREATE_NEW);
+    } catch (IOException e) {
+      System.err.println("Cannot write the quiz: " + e);
+      System.exit(1);
+    }
+    System.out.println("Sheets: " + args[4] + "\nKey:    " + args[5]);
+  }
+
+  private static boolean ask(List<Generator> generators, long seed, String command)
+      throws IOException {
+    System.out.println("Seed " + seed + ". Work each question out on paper.");
+    // The hook also runs after Ctrl-C.
+    Runnable farewell = () -> System.out.println("\nTo repeat these questions: " + command);
+    Runtime.getRuntime().addShutdownHook(new Thread(farewell));
+    Charset charset = Charset.forName(System.getProperty("stdin.encoding"), UTF_8);
+    var in = new BufferedReader(new InputStreamReader(System.in, charset));
+    Path root = Path.of(System.getProperty("course.root"));
+    boolean isComplete =
+        new Terminal(root, in, System.out, System.console() != null).ask(generators, seed);
+    if (!isComplete) {
+      System.out.print("\nThe input has ended, so the quiz stops here.");
+    }
+    return isComplete;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.rediscover.quiz;
+
+import dev.rediscover.bytes.Slice;
+import dev.rediscover.replication.Primary;
+import dev.rediscover.replication.PrimaryEffects;
+import dev.rediscover.replication.PrimarySettings;
+import dev.rediscover.replication.Replica;
+import dev.rediscover.replication.WriteStream;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// The questions on replication.
+@NullMarked
+final class Week4 {
+  private static final String OLD = "8c1f";
+  private static final String NEW = "77aa";
+
+  static final List<Generator> GENERATORS =
+      List.of(
+          new Generator("4.8", "the old ID stayed valid after the promotion", Week4::psync),
+          new Generator("4.5", "WAIT counted sent bytes instead of ACKs", Week4::waiting));
+
+  private static void psync(Draft draft) {
+    int first = 10 * draft.between(15, 30);
+    int promoted = first + 10 * draft.between(10, 30);
+    int end = promoted + 10 * draft.between(10, 30);
+    var stream = new WriteStream(OLD, 1 << 20);
+    stream.restart(OLD, first);
+    stream.pass(Slice.of(new byte[promoted - first]));
+    stream.lead(NEW, true);
+    stream.pass(Slice.of(new byte[end - promoted]));
+    Primary primary = primary(stream);
+    draft.say(
+        """
+        A replica with the replication ID %s was promoted at offset %d, and took the ID %s. Its \
+        backlog now covers the offsets %d to %d, and %d is its own offset. Six replicas send:\
+        """,
+        OLD, promoted, NEW, first, end, end);
+    for (int i = 0; i < 6; i++) {
+      String id = draft.oneOf(List.of(OLD, OLD, OLD, OLD, NEW, NEW, "02be"));
+      int near = draft.oneOf(id.equals(NEW) ? List.of(end) : List.of(first, promoted, promoted));
+      int asked =
+          near + draft.oneOf(List.of(0, 1, 2, draft.between(-90, -9), draft.between(9, 90)));
+      String name = Draft.letter(i);
+      draft.row("%s: PSYNC %s %d", name, id, asked);
+      primary.psync(0, i, id, asked);
+      boolean resumes = primary.replica(0, i).state() == Replica.State.ONLINE;
+      boolean isHeld = stream.backlog().holds(asked - 1);
+      String known = id.equals(NEW) ? "current ID" : "unknown ID";
+      String history = id.equals(OLD) ? "old ID, shared up to " + promoted : known;
+      String where = (asked - 1) + (isHeld ? " is in" : " is outside");
+      String reply = resumes ? "+CONTINUE" : "+FULLRESYNC";
+      draft.step("%s: offset %s the backlog; %s: %s", name, where, history, reply);
+      draft.include(name, resumes, resumes || (isHeld && id.equals(OLD)));
+    }
+    draft.say("Which replicas get a partial resync?");
+  }
+
+  private static void waiting(Draft draft) {
+    var stream = new WriteStream(NEW, 1 << 20);
+    Primary primary = primary(stream);
+    stream.pass(Slice.of(new byte[900]));
+    draft.say("A primary has five replicas, all of which were online at their last ACK:");
+    draft.row("replica   sent up to   last ACK   link now");
+    int gone = draft.between(0, 4);
+    for (int i = 0; i < 5; i++) {
+      int acked = 50 * draft.between(4, 14);
+      int sent = acked + 50 * draft.between(0, 4);
+      primary.psync(0, i, NEW, 1);
+      primary.sent(i, sent);
+      primary.ack(0, i, acked);
+      draft.row(
+          "%-7s   %10d   %8d   %s", Draft.letter(i), sent, acked, i == gone ? "closed" : "up");
+    }
+    primary.closed(gone);
+    List<Integer> writes = draft.distinct(3, 5, 14).stream().map(n -> 50 * n).toList();
+    draft.say(
+        """
+        The last writes of three clients end at the offsets %d, %d and %d. Each client now sends \
+        WAIT 5 100, and the table stays as it is until the timeout. What does WAIT return to each \
+        client?\
+        """,
+        writes.toArray());
+    List<Long> acks = primary.replicas().stream().map(Replica::acked).toList();
+    draft.step("Only the online replicas count, and their ACKs are %s.", acks);
+    for (int offset : writes) {
+      draft.step("ACKs of %d or more: %d.", offset, primary.acknowledged(offset));
+      long sent = primary.replicas().stream().filter(each -> each.sent() >= offset).count();
+      draft.append(primary.acknowledged(offset), sent);
+    }
+  }
+
+  private static Primary primary(WriteStream stream) {
+    return new Primary(stream, PrimarySettings.DEFAULT, PrimaryEffects.NONE, () -> "m".repeat(40));
+  }
+}

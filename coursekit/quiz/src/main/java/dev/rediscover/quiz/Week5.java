@@ -1,0 +1,84 @@
+package dev.rediscover.quiz;
+
+import dev.rediscover.sharding.Answers;
+import dev.rediscover.sharding.Circle;
+import dev.rediscover.sharding.Consistency;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/// The questions on consistent hashing and quorums.
+@NullMarked
+final class Week5 {
+  static final List<Generator> GENERATORS =
+      List.of(
+          new Generator("5.2", "a token owned the keys that follow it", Week5::join),
+          new Generator("5.5", "a repeated response counted again", Week5::quorum));
+
+  private static void join(Draft draft) {
+    List<Integer> tokens = draft.distinct(8, 0, 99);
+    draft.say("A hash ring has the positions 0 to 99, and three nodes with two tokens each:");
+    Circle ring = Circle.EMPTY;
+    Circle mirrored = Circle.EMPTY;
+    for (int i = 0; i < 8; i += 2) {
+      String node = "n" + (i / 2 + 1);
+      ring = ring.with(node, tokens.get(i), tokens.get(i + 1));
+      mirrored = mirrored.with(node, 99 - tokens.get(i), 99 - tokens.get(i + 1));
+      if (i < 6) {
+        draft.row("%s at %d and %d", node, tokens.get(i), tokens.get(i + 1));
+      }
+    }
+    var keys = new StringJoiner("   ");
+    List<Integer> hashes = draft.distinct(8, 0, 99);
+    for (int i = 0; i < hashes.size(); i++) {
+      String key = Draft.letter(i);
+      int hash = hashes.get(i);
+      keys.add(key + " " + hash);
+      String before = ring.without("n4").ownerOf(hash);
+      String after = ring.ownerOf(hash);
+      draft.step("%s at %d: the next token was %s's, and is now %s's.", key, hash, before, after);
+      draft.include(key, !before.equals(after), mirrored.ownerOf(99 - hash).equals("n4"));
+    }
+    draft.say("Eight keys hash to these positions:");
+    draft.row("%s", keys);
+    draft.say(
+        "Node n4 joins with tokens at %d and %d. Which keys move?", tokens.get(6), tokens.get(7));
+  }
+
+  private static void quorum(Draft draft) {
+    int replicas = draft.between(4, 7);
+    int needed = Consistency.QUORUM.of(replicas);
+    var senders = new ArrayList<>(draft.distinct(replicas, 1, replicas));
+    while (senders.size() < 9) {
+      senders.add(senders.get(draft.between(0, 2)));
+    }
+    List<Integer> versions = draft.distinct(replicas, 11, 29);
+    draft.say(
+        """
+        A key has N = %d replicas, and a client reads it at the level QUORUM. The network can \
+        deliver a message more than once. The responses reach the coordinator in this order:\
+        """,
+        replicas);
+    draft.step("A quorum of %d replicas is %d.", replicas, needed);
+    var answers = new Answers(needed);
+    var messages = new Answers(needed);
+    int number = 0;
+    for (int sender : draft.shuffled(senders)) {
+      int version = versions.get(sender - 1);
+      draft.row("%d. n%d has version %d", ++number, sender, version);
+      if (messages.add("message " + number, version)) {
+        draft.mistaken.addAll(List.of(number, messages.newest()));
+      }
+      if (draft.answer.isEmpty()) {
+        boolean completes = answers.add("n" + sender, version);
+        Object from = new TreeSet<>((Set<?>) Internals.read(answers, "from"));
+        draft.step("After %d: %s count, with versions up to %d.", number, from, answers.newest());
+        draft.answer.addAll(completes ? List.of(number, answers.newest()) : List.of());
+      }
+    }
+    draft.say("Which response, by its number, completes the read, and which version is returned?");
+  }
+}

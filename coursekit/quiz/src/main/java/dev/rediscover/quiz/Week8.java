@@ -1,0 +1,98 @@
+package dev.rediscover.quiz;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.rediscover.consensus.Copy;
+import dev.rediscover.consensus.Place;
+import dev.rediscover.consensus.ReadWay;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/// The questions on a replicated store.
+@NullMarked
+final class Week8 {
+  static final List<Generator> GENERATORS =
+      List.of(
+          new Generator("8.1", "the follower used its own clock", Week8::timestamps),
+          new Generator("8.3", "staleness counted from a reply's arrival", Week8::staleness));
+
+  private static void timestamps(Draft draft) {
+    var commands = new ArrayList<String>();
+    for (String key : List.of("a", "b")) {
+      commands.add("SET " + key + " " + draft.between(10, 90) + " PX " + 10 * draft.between(9, 40));
+    }
+    commands.addAll(draft.shuffled(List.of("INCR a", "INCR a", "INCR b", "INCR b")));
+    draft.say("An empty follower of the Raft-replicated store applies these entries:");
+    draft.row("timestamp   follower's clock   command");
+    long[] clock = {1000 + 10L * draft.between(1, 30)};
+    LongSupplier ownClock = () -> clock[0];
+    var follower = (Copy) Internals.create("net.NodeCopy", ownClock);
+    var unfaithful = (Copy) Internals.create("net.NodeCopy", ownClock);
+    long timestamp = 1000;
+    for (String command : commands) {
+      draft.row("%6d ms   %13d ms   %s", timestamp, clock[0], command);
+      String reply = apply(follower, timestamp, command);
+      String other = apply(unfaithful, clock[0], command);
+      String key = command.split(" ")[1];
+      String deadline = apply(follower, timestamp, "PEXPIRETIME " + key);
+      String state = deadline.startsWith("-") ? "no TTL" : "the deadline " + deadline;
+      draft.step("At %d, %s replies %s, and %s has %s.", timestamp, command, reply, key, state);
+      if (command.startsWith("INCR")) {
+        draft.append(reply, other);
+      }
+      timestamp += 10L * draft.between(2, 12);
+      clock[0] = Math.max(clock[0], timestamp) + 10L * draft.oneOf(List.of(1, 2, 3, 15, 25));
+    }
+    draft.say("What are the results of the four INCR commands?");
+  }
+
+  /// Applies an entry for database 0, and returns its reply without the type's marker.
+  private static String apply(Copy copy, long timestamp, String command) {
+    byte[] text = (command + "\r\n").getBytes(US_ASCII);
+    var entry = ByteBuffer.allocate(12 + text.length).putLong(timestamp).putInt(0).put(text);
+    byte[] reply = copy.apply(new Place(1, 1), entry.array()).join();
+    return new String(reply, US_ASCII).substring(1).strip();
+  }
+
+  private static void staleness(Draft draft) {
+    draft.say(
+        """
+        A follower has never been fresh. It asks its leader for the commitIndex five times, and \
+        remembers at most one pending reply. Each row happens from left to right, with all times \
+        in ms, and ends with a read that has a staleness bound:\
+        """);
+    draft.row("request   reply              follower has      read");
+    Object age = Internals.create("consensus.CopyAge");
+    Object sinceReply = Internals.create("consensus.CopyAge");
+    long committed = draft.between(10, 40);
+    for (int i = 0; i < 5; i++) {
+      String name = Draft.letter(i);
+      long sent = 100L * (i + 1);
+      long arrived = sent + 10L * draft.between(3, 6);
+      long read = sent + 10L * draft.between(8, 9);
+      long bound = 10L * draft.oneOf(List.of(5, 7, 9, 12, 15, 17, 19, 25));
+      committed += draft.between(3, 6);
+      long applied = committed - draft.oneOf(List.of(0, 0, 1, 2));
+      draft.row(
+          "at %d    at %d: index %d   applied %d        %s at %d, bound %d",
+          sent, arrived, committed, applied, name, read, bound);
+      long millis = staleness(age, sent, committed, applied, read);
+      boolean isServed = ReadWay.of(false, bound, millis) == ReadWay.ANSWER;
+      String state = "fresh as of " + (read - millis) + ", so " + millis + " ms stale";
+      String outcome = isServed ? "served" : "redirected";
+      draft.step("%s: %s: %s", name, millis == Long.MAX_VALUE ? "never fresh" : state, outcome);
+      long tooLow = staleness(sinceReply, arrived, committed, applied, read);
+      draft.include(name, isServed, ReadWay.of(false, bound, tooLow) == ReadWay.ANSWER);
+    }
+    draft.say("Which reads does the follower serve itself?");
+  }
+
+  private static long staleness(Object age, long asked, long committed, long applied, long now) {
+    Internals.call(age, "heard", asked, committed);
+    Internals.call(age, "applied", applied);
+    return (long) Internals.call(age, "millis", now);
+  }
+}
