@@ -18,23 +18,19 @@ import org.jspecify.annotations.NullMarked;
 final class Quiz {
   private Quiz() {}
 
-  /// @param args the command line that repeats the quiz, the seed and the weeks, as in `3,4`. For
-  ///     sheets, the number of students and the files of the sheets and the key follow.
+  /// @param args the launcher, the weeks, as in `week3 week4`, and the seed. For sheets, the
+  ///     number of students and the files of the sheets and the key follow.
   public static void main(String[] args) throws IOException {
-    String command = args[0];
-    long seed = Long.parseLong(args[1]);
-    List<Generator> generators =
-        Stream.of(args[2].split(","))
-            .flatMap(week -> Generator.ofWeek(Integer.parseInt(week)).stream())
-            .toList();
+    long seed = Long.parseLong(args[2]);
+    Stream<Integer> weeks = Stream.of(args[1].replace("week", "").split(" ")).map(Integer::valueOf);
+    List<Generator> generators = weeks.map(Generator::ofWeek).flatMap(List::stream).toList();
     if (args.length == 3) {
-      System.exit(ask(generators, seed, command) ? 0 : 1);
+      System.exit(ask(generators, seed, args[0] + " quiz " + args[1] + " --seed " + seed) ? 0 : 1);
     }
     var sheets = new Sheets(generators, seed, Integer.parseInt(args[3]));
-    String questions = sheets.questions();
     try {
-      Files.writeString(Path.of(args[5]), sheets.key(command), UTF_8, CREATE_NEW);
-      Files.writeString(Path.of(args[4]), questions, UTF_8, CREATE_NEW);
+      Files.writeString(Path.of(args[5]), sheets.key(), UTF_8, CREATE_NEW);
+      Files.writeString(Path.of(args[4]), sheets.questions(), UTF_8, CREATE_NEW);
     } catch (IOException e) {
       System.err.println("Cannot write the quiz: " + e);
       System.exit(1);

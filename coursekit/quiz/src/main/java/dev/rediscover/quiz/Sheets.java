@@ -14,7 +14,7 @@ record Sheets(List<Generator> generators, long seed, int students) {
       """
       @page { margin: 14mm 18mm }
       body { font: 10.5pt/1.3 sans-serif; max-width: 180mm; margin: auto }
-      h1 { font-size: 13pt; margin: 0 0 3mm; display: flex; gap: 3mm; break-after: avoid }
+      h1 { font-size: 13pt; margin: 6mm 0 3mm; display: flex; gap: 3mm; break-after: avoid }
       h2 { font-size: 10.5pt; margin: 3mm 0 1mm; display: flex; justify-content: space-between }
       p, pre { margin: 1mm 0 }
       pre { font-size: 9.5pt; line-height: 1.2; margin-block: 0; white-space: pre-wrap }
@@ -23,9 +23,7 @@ record Sheets(List<Generator> generators, long seed, int students) {
       .blank { flex: 1; border-bottom: 1px solid }
       .answer { display: flex; gap: 3mm; margin-top: auto; padding-top: 25mm }
       .Quiz article + article { break-before: page }
-      .Quiz h1 { padding-top: 3mm }
-      .Quiz section { min-height: 116mm }
-      .Key article { margin-top: 6mm }
+      .Quiz section { min-height: 113mm }
       @media screen { article { margin: 15mm 0 } }
       """;
 
@@ -35,9 +33,9 @@ record Sheets(List<Generator> generators, long seed, int students) {
     return document("Quiz", "", name, (_, question) -> asked(question));
   }
 
-  /// @param command the command line that repeats these questions
-  String key(String command) throws IOException {
-    String intro = "<h1>Quiz key</h1>" + html("Seed " + seed + ". To repeat it: " + command);
+  String key() throws IOException {
+    String intro =
+        "<h1>Quiz key</h1>" + html("Seed " + seed + ". Pass it to --seed to repeat the quiz.");
     return document("Key", intro, "", Sheets::solved);
   }
 

@@ -5,9 +5,7 @@ import dev.rediscover.sharding.Circle;
 import dev.rediscover.sharding.Consistency;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// The questions on consistent hashing and quorums.
@@ -74,7 +72,7 @@ final class Week5 {
       }
       if (draft.answer.isEmpty()) {
         boolean completes = answers.add("n" + sender, version);
-        Object from = new TreeSet<>((Set<?>) Internals.read(answers, "from"));
+        Object from = Internals.read(answers, "from");
         draft.step("After %d: %s count, with versions up to %d.", number, from, answers.newest());
         draft.answer.addAll(completes ? List.of(number, answers.newest()) : List.of());
       }

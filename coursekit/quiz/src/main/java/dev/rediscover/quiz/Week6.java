@@ -57,11 +57,11 @@ final class Week6 {
       } else {
         table.importFrom(SLOT, SOURCE);
       }
-      draft.append(reply(table, request), reply(table(node, TARGET), request));
+      String reply = reply(table, request);
+      draft.append(reply, reply(table(node, TARGET), request));
       String role = atSource ? "source" : asking ? "target (ASKING)" : "target (no ASKING)";
       long present = named.stream().filter(here::contains).count();
-      draft.step(
-          "The %s has %d of %d keys: %s", role, present, named.size(), draft.answer.getLast());
+      draft.step("The %s has %d of %d keys: %s", role, present, named.size(), reply);
     }
     draft.say("For each read, write SERVED or the first word of the error.");
   }

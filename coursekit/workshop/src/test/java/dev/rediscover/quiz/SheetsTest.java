@@ -15,7 +15,7 @@ class SheetsTest {
   @Test
   void eachStudent_hasANumberedSheet_whoseAnswersAreUnderThatNumberInTheKey() throws IOException {
     String[] asked = sheets.questions().split("<article>");
-    String[] solved = sheets.key("the command").split("<article>");
+    String[] solved = sheets.key().split("<article>");
 
     assertThat(asked).hasSize(4).hasSameSizeAs(solved);
     for (int sheet = 1; sheet <= 3; sheet++) {
@@ -35,7 +35,7 @@ class SheetsTest {
 
   @Test
   void seed_isOnlyInTheKey() throws IOException {
-    assertThat(sheets.key("the command")).contains("Seed " + SEED, "the command");
+    assertThat(sheets.key()).contains("Seed " + SEED);
     assertThat(sheets.questions()).doesNotContain(String.valueOf(SEED)).doesNotContain("seed");
   }
 }

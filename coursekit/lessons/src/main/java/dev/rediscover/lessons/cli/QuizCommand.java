@@ -54,14 +54,10 @@ final class QuizCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SortedSet<Integer> weeks = new TreeSet<>(words.stream().map(this::week).toList());
-    var repeat = new ArrayList<>(List.of("quiz"));
-    weeks.forEach(week -> repeat.add("week" + week));
-    repeat.addAll(List.of("--seed", String.valueOf(seed)));
+    String names = String.join(" ", weeks.stream().map(week -> "week" + week).toList());
     var main = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     main.add("dev.rediscover.quiz.Quiz");
-    main.add(CourseCommand.of(repeat.toArray(String[]::new)));
-    main.add(String.valueOf(seed));
-    main.add(String.join(",", weeks.stream().map(String::valueOf).toList()));
+    main.addAll(List.of(CourseCommand.PROGRAM, names, String.valueOf(seed)));
     if (sheets != null || students != null) {
       main.addAll(sheetArguments());
     }

@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Collects the files of a handout. This is an allow-list: a file of the course that no rule here
@@ -134,16 +133,15 @@ final class HandoutFiles {
     addRepositoryFiles();
   }
 
-  /// A week's questions reveal how its reference behaves, so they need both to be released.
+  /// A week's questions reveal how its reference behaves, so they arrive together with it.
   private void addQuiz(Set<String> included) {
-    var weeks = new StringBuilder("0");
+    int last = 0;
     for (CourseModule module : course.taught()) {
       if (included.contains(pathOf(module.solutionHome()))) {
-        IntStream.rangeClosed(module.firstWeek(), Math.min(module.lastWeek(), settings.week()))
-            .forEach(weeks::append);
+        last = Math.max(last, Math.min(module.lastWeek(), settings.week()));
       }
     }
-    copy(course.root().resolve("coursekit/quiz/src/main"), "\\D+[" + weeks + "]?\\.java");
+    copy(course.root().resolve("coursekit/quiz/src/main"), "\\D+[0-" + last + "]?\\.java");
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.
