@@ -27,7 +27,7 @@ final class Week1 {
         not started. These are the last four bits of each key's hash:\
         """);
     showHashes(draft, hash);
-    draft.say("A client inserts I, J, K and L in this order, and only these take rehash steps.");
+    draft.say("A client inserts I, J, K and L in this order. Nothing else advances the rehash.");
     draft.say("Which of the 12 keys are then in the new array of 16 buckets?");
     for (String key : KEYS.subList(8, 12)) {
       dict.insert(Slice.of(key), Slice.of(""));

@@ -27,9 +27,9 @@ final class Week3 {
   private static void everysec(Draft draft) throws IOException {
     draft.say(
         """
-        A new server runs with appendfsync everysec, so its first batch has an fsync. The engine \
-        calls poll at every multiple of 100 ms, after any command of that moment, and each batch \
-        finishes at once. A client sends:\
+        A new server runs with appendfsync everysec. Its fsync interval is 1000 ms, and its first \
+        batch has an fsync. The engine calls poll at every multiple of 100 ms, after any command \
+        of that moment, and each batch finishes at once. A client sends:\
         """);
     var log = new AppendLog(new LogFile("aof", new MemoryFile(""), 0, 0), FsyncPolicy.EVERYSEC);
     var valueUpTo = new TreeMap<Long, Integer>();
@@ -78,11 +78,12 @@ final class Week3 {
       ends.add(file.append(resp(command)).length());
       draft.row("%3d   %s", file.length(), command);
     }
-    List<Integer> lengths = draft.distinct(3, 24, file.length()).stream().sorted().toList();
+    Stream<Integer> cut = draft.shuffled(List.copyOf(ends.tailSet(24))).stream().limit(3).sorted();
+    List<Integer> lengths = cut.map(end -> end - draft.oneOf(List.of(0, 1, 5, 9))).toList();
     draft.say(
         """
-        A crash leaves only the start of the file. How many bytes does recovery keep if the file \
-        is %d, %d or %d bytes long?\
+        A crash leaves only the start of the file. How many bytes does recovery keep in each of \
+        three cases, in which the file is %d, %d and %d bytes long?\
         """,
         lengths.toArray());
     draft.step("Recovery drops a torn command, and a transaction without a complete EXEC.");

@@ -32,15 +32,16 @@ final class Week4 {
     Primary primary = primary(stream);
     draft.say(
         """
-        A replica with the replication ID %s was promoted at offset %d, and took the ID %s. Its \
+        A node with the replication ID %s was promoted at offset %d, and took the ID %s. Its \
         backlog now covers the offsets %d to %d, and %d is its own offset. Six replicas send:\
         """,
         OLD, promoted, NEW, first, end, end);
+    int later = promoted + draft.between(9, 90);
+    var bytes = List.of(first, first + 1, promoted + 1, promoted + 2, later, end + 1, end + 2);
+    bytes = draft.shuffled(bytes);
     for (int i = 0; i < 6; i++) {
-      String id = draft.oneOf(List.of(OLD, OLD, OLD, OLD, NEW, NEW, "02be"));
-      int near = draft.oneOf(id.equals(NEW) ? List.of(end) : List.of(first, promoted, promoted));
-      int asked =
-          near + draft.oneOf(List.of(0, 1, 2, draft.between(-90, -9), draft.between(9, 90)));
+      int asked = bytes.get(i);
+      String id = asked > end ? NEW : draft.oneOf(List.of(OLD, OLD, OLD, OLD, NEW, "02be"));
       String name = Draft.letter(i);
       draft.row("%s: PSYNC %s %d", name, id, asked);
       primary.psync(0, i, id, asked);
@@ -60,20 +61,20 @@ final class Week4 {
     var stream = new WriteStream(NEW, 1 << 20);
     Primary primary = primary(stream);
     stream.pass(Slice.of(new byte[900]));
-    draft.say("A primary has five replicas, all of which were online at their last ACK:");
-    draft.row("replica   sent up to   last ACK   link now");
+    draft.say("A primary had five online replicas, but one has just disconnected:");
+    draft.row("replica   sent up to offset   acknowledged offset   link");
     int gone = draft.between(0, 4);
     for (int i = 0; i < 5; i++) {
-      int acked = 50 * draft.between(4, 14);
+      int acked = 50 * draft.between(i == gone ? 10 : 4, 14);
       int sent = acked + 50 * draft.between(0, 4);
       primary.psync(0, i, NEW, 1);
       primary.sent(i, sent);
       primary.ack(0, i, acked);
       draft.row(
-          "%-7s   %10d   %8d   %s", Draft.letter(i), sent, acked, i == gone ? "closed" : "up");
+          "%-7s   %17d   %19d   %s", Draft.letter(i), sent, acked, i == gone ? "closed" : "up");
     }
     primary.closed(gone);
-    List<Integer> writes = draft.distinct(3, 5, 14).stream().map(n -> 50 * n).toList();
+    List<Integer> writes = draft.distinct(3, 5, 12).stream().map(n -> 50 * n).toList();
     draft.say(
         """
         The last writes of three clients end at the offsets %d, %d and %d. Each client now sends \

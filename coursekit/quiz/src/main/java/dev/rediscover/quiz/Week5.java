@@ -33,7 +33,7 @@ final class Week5 {
     List<Integer> hashes = draft.distinct(8, 0, 99);
     for (int i = 0; i < hashes.size(); i++) {
       String key = Draft.letter(i);
-      int hash = hashes.get(i);
+      int hash = draft.between(0, 7) == 0 ? draft.oneOf(tokens) : hashes.get(i);
       keys.add(key + " " + hash);
       String before = ring.without("n4").ownerOf(hash);
       String after = ring.ownerOf(hash);
@@ -56,8 +56,8 @@ final class Week5 {
     List<Integer> versions = draft.distinct(replicas, 11, 29);
     draft.say(
         """
-        A key has N = %d replicas, and a client reads it at the level QUORUM. The network can \
-        deliver a message more than once. The responses reach the coordinator in this order:\
+        A key has N = %d replicas, and a client reads it at the level QUORUM, without read \
+        repair. The network can duplicate a message. These responses reach the coordinator:\
         """,
         replicas);
     draft.step("A quorum of %d replicas is %d.", replicas, needed);

@@ -84,9 +84,10 @@ final class Week6 {
     draft.say(
         """
         You are a primary with slots in Redis Cluster, and have never voted. Your currentEpoch is \
-        %d, and the node timeout is 1000 ms. Throughout, you mark the primaries x and y as FAIL, \
-        and z as PFAIL. Their replicas, such as x1 of x, send you these vote requests. None is \
-        forced, and every slot claim is up to date.\
+        %d, and any request with a higher epoch raises it. The node timeout is 1000 ms. You have \
+        marked the primaries x and y as FAIL and z as PFAIL, and this does not change. Their \
+        replicas, such as x1 of x, send you these vote requests. None is forced, and every slot \
+        claim is up to date.\
         """,
         epoch);
     Membership node = voter(epoch);
@@ -98,8 +99,8 @@ final class Week6 {
       String name = Draft.letter(i);
       String replica = draft.oneOf(REPLICAS);
       char primary = replica.charAt(0);
-      now += 100L * draft.between(2, 12);
-      epoch += draft.oneOf(List.of(-1, 0, 1, 1, 1, 2));
+      now += 100L * draft.between(3, 15);
+      epoch += draft.oneOf(List.of(-1, 0, 0, 1, 1, 2));
       draft.row("%s: at %5d ms, %s asks in epoch %d", name, now, replica, epoch);
       long current = (long) Internals.read(node.map(), "currentEpoch");
       String state = primary == 'z' ? "only PFAIL" : lastVotes.getOrDefault(primary, "FAIL");

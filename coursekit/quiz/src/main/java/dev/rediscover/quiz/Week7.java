@@ -39,7 +39,7 @@ final class Week7 {
       long notLonger = Arrays.stream(logs).filter(other -> other.length <= log.length).count();
       draft.include(name, wins, wins(notLonger));
     }
-    draft.say("Which nodes would win term 6 as its only candidate?");
+    draft.say("Which nodes would win if no other node were a candidate in term 6?");
   }
 
   /// Logs that Raft can reach: each term has a legitimate leader, which replicates only a part.
@@ -113,7 +113,7 @@ final class Week7 {
             number, terms(stored), majority, leader.log().termAt(majority), leader.commit());
       }
     }
-    draft.say("What is its commitIndex after replies 3, 4, 5 and 6?");
+    draft.say("What is its commitIndex after each of the replies 3, 4, 5 and 6?");
   }
 
   private static String terms(long[] numbers) {

@@ -25,7 +25,7 @@ final class Week8 {
       commands.add("SET " + key + " " + draft.between(10, 90) + " PX " + 10 * draft.between(9, 40));
     }
     commands.addAll(draft.shuffled(List.of("INCR a", "INCR a", "INCR b", "INCR b")));
-    draft.say("An empty follower of the Raft-replicated store applies these entries:");
+    draft.say("A follower of the Redis server on Ratis has no keys, and applies these entries:");
     draft.row("timestamp   follower's clock   command");
     long[] clock = {1000 + 10L * draft.between(1, 30)};
     LongSupplier ownClock = () -> clock[0];
@@ -60,9 +60,9 @@ final class Week8 {
   private static void staleness(Draft draft) {
     draft.say(
         """
-        A follower has never been fresh. It asks its leader for the commitIndex five times, and \
-        remembers at most one pending reply. Each row happens from left to right, with all times \
-        in ms, and ends with a read that has a staleness bound:\
+        A follower's staleness is unknown at first. It asks its leader for the commitIndex five \
+        times, and remembers at most one pending reply. Each row happens from left to right, with \
+        all times in ms, and ends with a read that has a staleness bound:\
         """);
     draft.row("request   reply              follower has      read");
     Object age = Internals.create("consensus.CopyAge");
