@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import java.io.BufferedReader;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
@@ -47,8 +48,8 @@ final class Quiz {
     Charset charset = Charset.forName(System.getProperty("stdin.encoding"), UTF_8);
     var in = new BufferedReader(new InputStreamReader(System.in, charset));
     Path root = Path.of(System.getProperty("course.root"));
-    boolean isComplete =
-        new Terminal(root, in, System.out, System.console() != null).ask(generators, seed);
+    boolean pauses = System.console() instanceof Console console && console.isTerminal();
+    boolean isComplete = new Terminal(root, in, System.out, pauses).ask(generators, seed);
     if (!isComplete) {
       System.out.print("\nThe input has ended, so the quiz stops here.");
     }
