@@ -102,13 +102,14 @@ final class Week6 {
       now += 100L * draft.between(3, 15);
       epoch += draft.oneOf(List.of(-1, 0, 0, 1, 1, 2));
       draft.row("%s: at %5d ms, %s asks in epoch %d", name, now, replica, epoch);
-      long current = (long) Internals.read(node.map(), "currentEpoch");
+      String epochs = "currentEpoch " + Internals.read(node.map(), "currentEpoch");
+      epochs += ", votedEpoch " + Internals.read(node.map(), "votedEpoch");
       String state = primary == 'z' ? "only PFAIL" : lastVotes.getOrDefault(primary, "FAIL");
       boolean isGranted = grants(node, now, replica, epoch);
       String outcome = isGranted ? "granted" : "refused";
-      draft.step("%s: currentEpoch was %d; %s is %s: %s", name, current, primary, state, outcome);
+      draft.step("%s finds %s; %s is %s: %s", name, epochs, primary, state, outcome);
       if (isGranted) {
-        lastVotes.put(primary, "FAIL, last voted on at " + now + " ms");
+        lastVotes.put(primary, "FAIL, voted on at " + now + " ms");
       }
       draft.include(name, isGranted, grants(unhurried, 100 * now, replica, epoch));
     }
