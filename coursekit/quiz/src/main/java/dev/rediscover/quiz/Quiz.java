@@ -48,7 +48,8 @@ final class Quiz {
     Charset charset = Charset.forName(System.getProperty("stdin.encoding"), UTF_8);
     var in = new BufferedReader(new InputStreamReader(System.in, charset));
     Path root = Path.of(System.getProperty("course.root"));
-    boolean pauses = System.console() instanceof Console console && console.isTerminal();
+    Console console = System.console();
+    boolean pauses = console != null && console.isTerminal();
     boolean isComplete = new Terminal(root, in, System.out, pauses).ask(generators, seed);
     if (!isComplete) {
       System.out.print("\nThe input has ended, so the quiz stops here.");
