@@ -48,8 +48,7 @@ final class Quiz {
     Charset charset = Charset.forName(System.getProperty("stdin.encoding"), UTF_8);
     var in = new BufferedReader(new InputStreamReader(System.in, charset));
     Path root = Path.of(System.getProperty("course.root"));
-    Console console = System.console();
-    boolean pauses = console != null && console.isTerminal();
+    boolean pauses = Stream.ofNullable(System.console()).anyMatch(Console::isTerminal);
     boolean isComplete = new Terminal(root, in, System.out, pauses).ask(generators, seed);
     if (!isComplete) {
       System.out.print("\nThe input has ended, so the quiz stops here.");
