@@ -83,7 +83,7 @@ step authoring course
 
 # The design labs and the API tests do not compile without the server.
 step grader course
-  paths "${course[@]}" coursekit/{workshop,alike,grading.yaml}
+  paths "${course[@]}" coursekit/{workshop,alike,quiz,grading.yaml}
   paths '!'{exercises,solutions}/system-design/src '!*/workshop/compatibility'
   tests coursekit/workshop AdviceBoardTest
 
