@@ -64,7 +64,7 @@ final class Week8 {
         times, and remembers at most one pending reply. Each row happens from left to right, with \
         all times in ms, and ends with a read that has a staleness bound:\
         """);
-    draft.row("request   reply              follower has      read");
+    draft.row("request   reply              then it applies   read");
     Object age = Internals.create("consensus.CopyAge");
     Object sinceReply = Internals.create("consensus.CopyAge");
     long committed = draft.between(10, 40);
@@ -77,7 +77,7 @@ final class Week8 {
       committed += draft.between(3, 6);
       long applied = committed - draft.oneOf(List.of(0, 0, 1, 2));
       draft.row(
-          "at %d    at %d: index %d   applied %d        %s at %d, bound %d",
+          "at %d    at %d: index %d   up to index %d    %s at %d, bound %d",
           sent, arrived, committed, applied, name, read, bound);
       long millis = staleness(age, sent, committed, applied, read);
       boolean isServed = ReadWay.of(false, bound, millis) == ReadWay.ANSWER;
