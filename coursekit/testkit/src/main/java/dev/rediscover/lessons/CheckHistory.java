@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The checks that each release added to an existing exercise, tightened or removed.
@@ -61,6 +62,11 @@ public record CheckHistory(List<Release> releases, List<Mark> marks) {
       }
     }
     return new CheckHistory(List.copyOf(releases), List.copyOf(marks));
+  }
+
+  /// The release with this number, if there is one.
+  public Optional<Release> find(String version) {
+    return releases.stream().filter(release -> release.version().equals(version)).findAny();
   }
 
   /// The number of the first release.

@@ -262,11 +262,7 @@ class CloneUpdateTest {
 
   /// The commit of a release. A version that precedes the first release is given as a commit.
   private static String commit(String version) {
-    return CheckHistory.COURSE.releases().stream()
-        .filter(release -> release.version().equals(version))
-        .map(CheckHistory.Release::commit)
-        .findAny()
-        .orElse(version);
+    return CheckHistory.COURSE.find(version).map(CheckHistory.Release::commit).orElse(version);
   }
 
   private Path cloneAt(String version) {

@@ -6,6 +6,7 @@ import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class PointLists {
     var entries = new TreeMap<String, ClassPoints.Entry>(ExerciseId.IN_ORDER);
     for (CourseModule module : Course.at(root).graded()) {
       Map<String, Path> pages = module.pages();
-      pointsInTests(module)
+      pointsInTests(Texts.read(module.testSources()).values())
           .forEach((id, inTests) -> {
             Optional<LessonPage.Time> time =
                 Optional.ofNullable(pages.get(id)).flatMap(page -> LessonPage.read(page).time());
@@ -59,10 +60,11 @@ public final class PointLists {
     return (int) Math.max(1, Math.round(time.minutes() / MINUTES_PER_POINT));
   }
 
-  private static Map<String, Integer> pointsInTests(CourseModule module) {
+  /// The points that the texts of some tests state for each exercise.
+  public static Map<String, Integer> pointsInTests(Collection<String> tests) {
     var points = new TreeMap<String, Integer>();
-    module.testSources().values().stream()
-        .flatMap(file -> MARK.matcher(Texts.read(file)).results())
+    tests.stream()
+        .flatMap(text -> MARK.matcher(text).results())
         .forEach(mark -> {
           int stated = Integer.parseInt(Objects.requireNonNullElse(mark.group(2), "1"));
           points.merge(mark.group(1), stated, Math::max);

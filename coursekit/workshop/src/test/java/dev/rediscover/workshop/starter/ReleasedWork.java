@@ -7,15 +7,15 @@ import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The work of a student who solved a release with its reference solutions, from the history.
@@ -24,8 +24,6 @@ public final class ReleasedWork {
   public record Solved(String module, String id, int points) {}
 
   private static final TestShell HISTORY = new TestShell(Repository.root());
-  private static final Pattern MARK =
-      Pattern.compile(":([\\w-]+)/.*@Exercise\\([^\"]*\"(.+?)\"(?:, points = (\\d+))?\\)");
 
   private ReleasedWork() {}
 
@@ -36,7 +34,7 @@ public final class ReleasedWork {
 
   public static Release release(String version) {
     assertThat(releases()).map(Release::version).contains(version);
-    return releases().stream().filter(one -> one.version().equals(version)).findAny().orElseThrow();
+    return CheckHistory.COURSE.find(version).orElseThrow();
   }
 
   /// The oldest release that a test supports, and the newest. `.ci/soak` selects each of the others
@@ -60,11 +58,13 @@ public final class ReleasedWork {
     String marks =
         HISTORY.git(
             "grep", "@Exercise(", release.commit(), "--", "week*/src/test/*", "exercises/src/test");
-    for (var mark : MARK.matcher(marks).results().toList()) {
-      int points = Integer.parseInt(Objects.requireNonNullElse(mark.group(3), "1"));
-      var solved = new Solved(mark.group(1), mark.group(2), points);
-      byId.merge(solved.id(), solved, (one, other) -> one.points() > other.points() ? one : other);
-    }
+    // Each line starts with the commit, a colon and the path.
+    marks
+        .lines()
+        .collect(Collectors.groupingBy(line -> line.split("[:/]", 3)[1]))
+        .forEach((module, lines) ->
+            PointLists.pointsInTests(lines)
+                .forEach((id, points) -> byId.put(id, new Solved(module, id, points))));
     return List.copyOf(byId.values());
   }
 
