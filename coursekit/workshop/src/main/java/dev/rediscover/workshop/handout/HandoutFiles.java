@@ -42,7 +42,7 @@ final class HandoutFiles {
       vibing-history/action-history.md vibing-history/collaboration-strategy.md
       vibing-history/context-history.md vibing-history/design-mode.md
       vibing-history/explain-this-line.md
-      docs/learner-tools.md docs/syllabus.md
+      docs/learner-tools.md docs/syllabus.md docs/upgrading.md
       docs/cluster.md docs/commands.md docs/compatibility.md docs/configuration.md
       docs/java-client.md docs/limits.md docs/memory.md docs/monitoring.md docs/performance.md
       docs/persistence.md docs/raft.md docs/raft-clients.md docs/raft-operations.md
