@@ -15,7 +15,9 @@ final class CompileErrors {
 
   /// Marks a failed exercise as "does not compile" if it is written in one of the broken files, or
   /// if one of its tests reached a placeholder there.
-  static ExerciseGrade explain(ExerciseGrade grade, List<BrokenFile> broken) {
+  ///
+  /// @param where see [Versions#where]
+  static ExerciseGrade explain(ExerciseGrade grade, List<BrokenFile> broken, String where) {
     List<BrokenFile> needed = broken.stream().filter(file -> needs(grade, file)).toList();
     if (needed.isEmpty() || grade.state() == State.DONE || grade.state() == State.OUR_FAULT) {
       return grade;
@@ -24,7 +26,7 @@ final class CompileErrors {
     Stream<BrokenFile> helpers = broken.stream().filter(file -> file.exercises().isEmpty());
     List<String> errors =
         Stream.concat(needed.stream(), helpers).map(BrokenFile::error).distinct().toList();
-    return grade.withCompileError(BrokenFile.PREFIX + String.join("\n", errors));
+    return grade.withCompileError("it does not compile" + where + ": " + String.join("\n", errors));
   }
 
   private static boolean needs(ExerciseGrade grade, BrokenFile file) {

@@ -9,6 +9,7 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.submission.IgnoredChanges;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,7 @@ record Scoring(
     var retired = new RetiredGrading(module, sources.files());
     var counted = new ArrayList<String>();
     var notes = new ArrayList<>(sources.notes());
+    String where = history.where(sources.files());
     for (String id : tests.exercises().stream().filter(ids::contains).toList()) {
       List<String> counting = counting(id);
       if (!judged.problem().isEmpty() && !counting.isEmpty()) {
@@ -70,12 +72,15 @@ record Scoring(
         List<TestResult> judging = better.isEmpty() ? own : RetiredGrading.ran(old, results);
         advisory.advice(better.orElse(grade), judging).ifPresent(notes::add);
         better.ifPresent(_ -> counted.add(id));
-        exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken()));
+        exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken(), where));
       }
     }
-    notes.addAll(judged.notes());
+    Map<String, String> starter = history.starter(sources.files());
+    judged.notes().stream()
+        .filter(note -> !IgnoredChanges.isAboutRelease(note, sources.files(), starter))
+        .forEach(notes::add);
     notes.addAll(retired.notes(exercises, counted, sources.origin(), assignment.withholds(module)));
-    judged.broken().forEach(file -> notes.add(file.note()));
+    judged.broken().forEach(file -> notes.add(file.note(where)));
     return week(exercises, judged.problem(), notes);
   }
 

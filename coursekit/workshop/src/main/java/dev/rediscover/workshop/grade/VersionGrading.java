@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.grade.Versions.Version;
 import dev.rediscover.workshop.judge.FaultSymptoms;
@@ -8,6 +8,7 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.WeekGrade;
+import dev.rediscover.workshop.submission.BrokenFile;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.SubmissionTime;
 import java.util.ArrayList;
@@ -60,6 +61,9 @@ final class VersionGrading {
   private final Set<Attempt> failed = new HashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
+  /// One note for each declaration that the tests need, about the first version found without it.
+  private final Map<String, String> changedDeclarations = new LinkedHashMap<>();
+
   VersionGrading(Versions history, Function<SubmissionTime, LatePenalty> policy) {
     this.history = history;
     var known = new HashMap<SubmissionTime, LatePenalty>();
@@ -76,7 +80,7 @@ final class VersionGrading {
         one -> exercises.stream().map(one.time()).map(policy).mapToDouble(LatePenalty::days).sum();
     versions.subList(1, versions.size()).sort(Comparator.comparingDouble(days));
     WeekGrade latest = tester.grade(submitted, exercises, "");
-    Optional<String> unlinked = linkError(latest);
+    Optional<String> unlinked = reviewLinkErrors(versions.getFirst(), latest);
     if (unlinked.isPresent()) {
       throw new GraderFailure(unlinked.get());
     }
@@ -102,25 +106,47 @@ final class VersionGrading {
       }
       var sources = new Sources(version.files(), submitted.origin(), List.of());
       WeekGrade earlier = tester.grade(sources, open, i + " of " + (versions.size() - 1));
-      linkError(earlier).ifPresent(why -> warnings.add("review an earlier version, where " + why));
+      reviewLinkErrors(version, earlier)
+          .ifPresent(why -> warnings.add("review an earlier version, where " + why));
       keepBetter(version, earlier);
     }
     return outcome(latest);
   }
 
-  /// A test that cannot call the submission says nothing about whether its code is correct.
-  private static Optional<String> linkError(WeekGrade run) {
+  /// Records the link errors that the student caused. Returns any other one, which says nothing
+  /// about whether the submission is correct.
+  private Optional<String> reviewLinkErrors(Version version, WeekGrade run) {
+    var errors = new LinkedHashMap<String, Set<String>>();
     for (ExerciseGrade grade : run.exercises()) {
-      for (TestResult test : grade.results()) {
-        if (FaultSymptoms.isUnlinked(test.message())) {
-          return Optional.of(
-              "the tests of "
-                  + grade.exercise()
-                  + " do not link, because a declaration differs from the starter's: "
-                  + test.message());
-        }
-      }
+      grade.results().stream()
+          .flatMap(test -> FaultSymptoms.linkError(test.message()).stream())
+          .forEach(error ->
+              errors.computeIfAbsent(error, _ -> new LinkedHashSet<>()).add(grade.exercise()));
     }
+    if (errors.isEmpty()) {
+      return Optional.empty();
+    }
+    var changes = new ChangedDeclarations(version.files(), history.starter(version.files()));
+    var needed = new LinkedHashMap<String, Set<String>>();
+    for (Map.Entry<String, Set<String>> error : errors.entrySet()) {
+      Optional<String> cause = changes.behind(error.getKey());
+      if (cause.isEmpty()) {
+        String ids = String.join(", ", error.getValue());
+        return Optional.of(
+            "the tests of " + ids + " do not link against an unchanged file: " + error.getKey());
+      }
+      needed
+          .computeIfAbsent(cause.get(), _ -> new TreeSet<>(ExerciseId.IN_ORDER))
+          .addAll(error.getValue());
+    }
+    needed.forEach((declaration, ids) ->
+        changedDeclarations.putIfAbsent(
+            declaration,
+            declaration
+                + " was removed or declared differently"
+                + history.where(version.files())
+                + ", which fails the tests of "
+                + String.join(", ", ids)));
     return Optional.empty();
   }
 
@@ -182,6 +208,11 @@ final class VersionGrading {
         penalties.put(id, shown(choice.penalty));
       }
     });
+    if (notes.stream().anyMatch(BrokenFile::isNote)) {
+      notes.addAll(testedElsewhere());
+    }
+    notes.addAll(changedDeclarations.values());
+    warnings.addAll(changedDeclarations.values());
     List<String> unmerged =
         history.unmerged(
             grades.stream()
@@ -200,6 +231,23 @@ final class VersionGrading {
     return new Outcome(
         new WeekGrade(latest.week(), latest.weight(), grades, problem, List.copyOf(notes), late),
         files);
+  }
+
+  /// Names the version in which an exercise earned its points, unless its penalty does. That names
+  /// the first version with the same code, which may not compile.
+  private List<String> testedElsewhere() {
+    var ids = new LinkedHashMap<String, List<String>>();
+    best.forEach((id, choice) -> {
+      String where = history.where(choice.version.files());
+      if (choice.grade.points() > 0
+          && !choice.penalty.basis().endsWith(where.replaceFirst("^ in ", ""))) {
+        ids.computeIfAbsent(where, _ -> new ArrayList<>()).add(id);
+      }
+    });
+    return ids.entrySet().stream()
+        .map(one ->
+            "The points of " + String.join(", ", one.getValue()) + " were earned" + one.getKey())
+        .toList();
   }
 
   /// The time of a punctual version is of interest only if there are others.

@@ -20,6 +20,7 @@ import dev.rediscover.workshop.submission.SubmissionTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,7 @@ final class Versions {
   private final StarterTree tree;
   private final Map<String, String> tests;
   private final List<Version> all = new ArrayList<>();
+  private final Map<Version, String> commits = new IdentityHashMap<>();
   private final Map<String, Map<String, String>> unmerged = new TreeMap<>();
   private final Map<String, Boolean> hasGivenStep = new HashMap<>();
   private final SourceFile.Parser parser = new SourceFile.Parser();
@@ -63,6 +65,21 @@ final class Versions {
   /// The first one is the files that were handed in.
   List<Version> newestFirst() {
     return all.reversed();
+  }
+
+  /// Names the version with these files, as in ` in commit 1a2b3c4d5`, if there are several.
+  String where(Map<String, String> files) {
+    if (all.size() == 1) {
+      return "";
+    }
+    if (all.getLast().isDated) {
+      return all.getLast().files.equals(files) ? " in the latest upload" : " in an earlier upload";
+    }
+    return newestFirst().stream()
+        .filter(one -> one.isDated && one.files.equals(files))
+        .findFirst()
+        .map(one -> " in " + commits.getOrDefault(one, "an earlier upload"))
+        .orElse(" in the uncommitted files");
   }
 
   /// The unmerged branches that have code for one of these exercises which no version has.
@@ -121,6 +138,7 @@ final class Versions {
       CloneHistory history = CloneHistory.read(git, module);
       for (Commit commit : history.commits()) {
         all.add(new Version(commit.files(), _ -> commit.time(), true));
+        commits.put(all.getLast(), commit.time().source());
       }
       unmerged.putAll(history.unmerged());
       return "graded code is not committed";
@@ -137,11 +155,17 @@ final class Versions {
   /// Takes the same files that are compiled.
   private GradedCode parse(Map<String, String> files) {
     if (!module.isProject()) {
-      var retired = new RetiredGrading(module, files);
-      return new GradedCode(retired.submitted(), retired.addTo(tree).starterTexts(), parser);
+      return new GradedCode(new RetiredGrading(module, files).submitted(), starter(files), parser);
     }
     var own = new TreeMap<>(files);
     own.keySet().removeAll(SharedRaft.givenSources(module.root()).keySet());
-    return new GradedCode(own, Texts.read(ModuleSources.of(module.home()).files()), parser);
+    return new GradedCode(own, starter(files), parser);
+  }
+
+  /// The course's texts that a version with these files is compiled with.
+  Map<String, String> starter(Map<String, String> files) {
+    return module.isProject()
+        ? Texts.read(ModuleSources.of(module.home()).files())
+        : new RetiredGrading(module, files).addTo(tree).starterTexts();
   }
 }

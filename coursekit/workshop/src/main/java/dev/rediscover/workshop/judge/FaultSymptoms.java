@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.judge;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,7 +58,12 @@ public final class FaultSymptoms {
 
   /// Whether a test failed because the course's classes do not link against the submission's.
   public static boolean isUnlinked(String message) {
-    return UNLINKED.matcher(message).find();
+    return linkError(message).isPresent();
+  }
+
+  /// The part of a test's message that starts with a link error.
+  public static Optional<String> linkError(String message) {
+    return UNLINKED.matcher(message).results().findFirst().map(at -> message.substring(at.start()));
   }
 
   /// Whether the output of a failed build has a symptom.

@@ -26,14 +26,15 @@ final class Besides {
     String home = root.substring(0, root.length() - SourceFinder.MAIN.length());
     var tests = new ArrayList<String>();
     for (Map.Entry<String, Path> test : module.testSources().entrySet()) {
-      if (differs(contents.files().get(home + "src/test/java/" + test.getKey()), test.getValue())) {
+      Item theirs = contents.files().get(home + "src/test/java/" + test.getKey());
+      if (isModified(theirs, test.getValue())) {
         tests.add(Texts.fileName(test.getKey()));
       }
     }
     if (!tests.isEmpty()) {
       notes.add(some(tests) + ": modified. The grader ran the course's original tests.");
     }
-    if (differs(contents.files().get(home + "pom.xml"), module.home().resolve("pom.xml"))) {
+    if (isModified(contents.files().get(home + "pom.xml"), module.home().resolve("pom.xml"))) {
       notes.add("pom.xml: modified. Added dependencies are not available to the grader.");
     }
     List<String> foreign =
@@ -49,13 +50,21 @@ final class Besides {
 
   static boolean differs(Item theirs, Path ours) throws IOException {
     return theirs != null
-        && !plain(TextDecoder.decode(theirs.beginning(SourceFinder.FILE_BYTES_MAX)))
-            .equals(plain(Texts.read(ours)));
+        && !ReleasedFiles.plain(text(theirs)).equals(ReleasedFiles.plain(Texts.read(ours)));
   }
 
-  private static String plain(String text) {
-    // A clone of an earlier release differs in the parent POM's version.
-    return text.replace("\r", "").replaceFirst("(?s)<parent>.*?</parent>", "").strip();
+  /// An earlier release's file is not modified, but today's with another answer's hash is.
+  private static boolean isModified(Item theirs, Path ours) throws IOException {
+    if (!differs(theirs, ours)) {
+      return false;
+    }
+    String text = text(theirs);
+    return !ReleasedFiles.has(text)
+        || ReleasedFiles.fingerprint(text).equals(ReleasedFiles.fingerprint(Texts.read(ours)));
+  }
+
+  private static String text(Item item) throws IOException {
+    return TextDecoder.decode(item.beginning(SourceFinder.FILE_BYTES_MAX));
   }
 
   private static String some(List<String> names) {

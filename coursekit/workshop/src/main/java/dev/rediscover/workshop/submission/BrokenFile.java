@@ -11,11 +11,17 @@ import org.jspecify.annotations.NullMarked;
 /// @param exercises the exercises whose placeholders the starter's version of the file throws
 @NullMarked
 public record BrokenFile(String path, String error, List<String> exercises) {
-  /// The start of every message about a compile error.
-  public static final String PREFIX = "it does not compile: ";
+  private static final String FAILS = " does not compile";
 
   /// The note for the reports.
-  public String note() {
-    return Texts.fileName(path) + " does not compile and was left out: " + error;
+  ///
+  /// @param where such as ` in commit 1a2b3c4d5`, or the empty string
+  public String note(String where) {
+    return Texts.fileName(path) + FAILS + where + " and was left out: " + error;
+  }
+
+  /// Whether a text is a [#note].
+  public static boolean isNote(String text) {
+    return text.contains(".java" + FAILS);
   }
 }

@@ -32,13 +32,13 @@ record Handed(Map<String, String> texts, List<String> notes) {
       }
       Marked marked = tree.sources().get("java/" + path);
       if (marked != null && marked.exercises().isEmpty()) {
-        notes.add("changes to " + path + " are ignored: it contains no exercise");
+        notes.add(IgnoredChanges.inFile(path, "it contains no exercise"));
         texts.put(path, withAdded(given, text));
         return;
       }
       String checked = given == null ? text : withChecks(given, text);
       if (!checked.equals(text)) {
-        notes.add("changes to checkInvariants in " + path + " are ignored: the tests depend on it");
+        notes.add(IgnoredChanges.inChecks(path));
       }
       texts.put(path, checked);
     });

@@ -71,7 +71,7 @@ public final class Intake {
       }
     }
     var scan = new Scan(reference, name -> own.contains(name) || isEarlier.test(name), isCohort);
-    Map<String, byte[]> classes = new TreeMap<>();
+    Map<String, byte[]> classes = new TreeMap<>(reference.placeholders(own));
     for (var one : SignatureBridges.addTo(compiled.classes(), reference::type).entrySet()) {
       Scanned scanned = scan.scan(ours(one.getKey().replace('.', '/'), one.getValue()));
       if (!scanned.fatal().isEmpty()) {

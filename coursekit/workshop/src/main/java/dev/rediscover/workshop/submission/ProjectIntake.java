@@ -88,7 +88,7 @@ public final class ProjectIntake {
       if (original == null) {
         texts.put(path, text);
       } else if (!Texts.read(original).strip().equals(text.strip())) {
-        notes.add("changes to " + path + " are ignored: the tests depend on it");
+        notes.add(IgnoredChanges.inFile(path, "the tests depend on it"));
       }
     });
     return texts;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What our own solution of a module uses, read from its class files: nobody has to do without it.
 final class Reference {
@@ -36,6 +37,28 @@ final class Reference {
   /// True if the solution has a class of this name.
   boolean has(String type) {
     return files.containsKey(type);
+  }
+
+  /// An empty class, by binary name, for each named class of the solution that is not among these.
+  /// Without it, the JVM would refuse a whole test class in which one method uses a deleted class.
+  Map<String, byte[]> placeholders(Set<String> present) {
+    var empty = new HashMap<String, byte[]>();
+    files.forEach((name, bytes) -> {
+      if (!present.contains(name) && !name.matches(".*\\$\\d.*")) {
+        empty.put(name.replace('/', '.'), emptied(ClassFile.of().parse(bytes)));
+      }
+    });
+    return empty;
+  }
+
+  private static byte[] emptied(ClassModel ours) {
+    return ClassFile.of()
+        .build(
+            ours.thisClass().asSymbol(),
+            type -> {
+              type.withFlags(ours.flags().flagsMask());
+              ours.superclass().ifPresent(parent -> type.withSuperclass(parent.asSymbol()));
+            });
   }
 
   /// The class file of one that the solution has.

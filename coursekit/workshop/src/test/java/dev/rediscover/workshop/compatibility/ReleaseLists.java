@@ -7,6 +7,7 @@ import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.workshop.submission.ReleasedFilesList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ final class ReleaseLists {
     Texts.write(
         root.resolve("coursekit/points/" + VERSION + ".txt"),
         header + ". Do not edit.\n" + points.replaceAll("#.*\n", ""));
-    System.out.println("Recorded " + VERSION + ": API lists and points");
+    ReleasedFilesList.add(root, root);
+    System.out.println("Recorded " + VERSION + ": API lists, points and files");
   }
 
   /// The API to record after a release that had the `released` lines.

@@ -158,6 +158,14 @@ class AutograderTest {
   }
 
   @Test
+  void renamedMethod_failsOnlyItsExercise() throws Exception {
+    Texts.write(home.resolve("submission/Counter.java"), counter.replace("isFull", "hasNoRoom"));
+    runOffline("./run_autograder");
+    assertThat(results().get("score").getAsDouble()).as("1.1, one day late").isEqualTo(4.5);
+    assertThat(results().get("output").getAsString()).contains("Counter.isFull() was removed");
+  }
+
+  @Test
   void worseUpload_keepsTheBestEarlierScore() throws Exception {
     Path metadata = home.resolve("submission_metadata.json");
     String attempts =
