@@ -18,8 +18,6 @@ import java.util.Set;
 ///
 /// A program of its own. The grader starts it, and reads what it prints.
 public final class Similar {
-  private static final int PAIRS_MAX = 100;
-
   private Similar() {}
 
   /// @param args a folder with a folder for each submission, and one with the code that all were given
@@ -31,7 +29,7 @@ public final class Similar {
         new JPlagOptions(java, Set.of(new File(args[0])), Set.of())
             .withBaseCodeSubmissionDirectory(new File(args[1]));
     try {
-      for (JPlagComparison pair : JPlag.run(options).getComparisons(PAIRS_MAX)) {
+      for (JPlagComparison pair : JPlag.run(options).getAllComparisons()) {
         System.out.printf(
             Locale.ROOT,
             "%.4f\t%s\t%s%n",

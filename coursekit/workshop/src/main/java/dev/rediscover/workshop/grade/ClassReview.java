@@ -20,7 +20,6 @@ import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +48,10 @@ final class ClassReview {
   /// The uploads that every module so far has left out, by submission.
   private final Map<String, List<String>> unused = new TreeMap<>();
 
-  private final Map<CourseModule, Map<String, Map<String, String>>> counted = new LinkedHashMap<>();
+  private final Map<CourseModule, Map<String, CountedFiles>> counted = new LinkedHashMap<>();
   private final Map<List<Object>, Sources> read = new ConcurrentHashMap<>();
   private final List<Alike> alike = new ArrayList<>();
+  private final List<String> uncompared = new ArrayList<>();
   private String sandbox = "";
 
   /// Starts a review.
@@ -88,10 +88,17 @@ final class ClassReview {
     }
     matches.values().forEach(one -> copies.computeIfAbsent(name, _ -> new ArrayList<>()).add(one));
     outcome.files().forEach((one, files) -> mistakes.diagnose(module, name, one, files));
-    var best = exercises.stream().max(Comparator.comparingDouble(ExerciseGrade::points));
+    var earned = new LinkedHashMap<String, Map<String, String>>();
+    outcome
+        .files()
+        .forEach((one, files) -> {
+          if (one.points() > 0) {
+            earned.put(one.exercise(), files);
+          }
+        });
     counted
         .computeIfAbsent(module, _ -> new LinkedHashMap<>())
-        .put(name, best.map(outcome.files()::get).orElse(own.files()));
+        .put(name, new CountedFiles(own.files(), earned));
     unused.computeIfAbsent(name, _ -> new ArrayList<>(own.leftOut())).retainAll(own.leftOut());
   }
 
@@ -131,11 +138,14 @@ final class ClassReview {
     return read.computeIfAbsent(List.of(submission, module), _ -> submission.sources(module));
   }
 
-  /// Compares the submissions in the version that counted for the exercise with the most points.
-  void findSimilar() throws IOException {
+  /// Compares the submissions with each other, and returns what it left out, for the console.
+  List<String> findSimilar() throws IOException {
     for (var module : counted.entrySet()) {
-      alike.addAll(Resemblance.find(module.getKey(), module.getValue()));
+      Resemblance.Found found = Resemblance.find(module.getKey(), module.getValue());
+      alike.addAll(found.pairs());
+      uncompared.addAll(found.leftOut());
     }
+    return List.copyOf(uncompared);
   }
 
   Lateness lateness() {
@@ -162,6 +172,6 @@ final class ClassReview {
       leftOut.addAll(track == null ? files : List.of(name + ": " + track));
     });
     return new ClassFindings(
-        roster, copies, leftOut, warnings(), excluded, mistakes, sandbox, alike);
+        roster, copies, leftOut, warnings(), excluded, mistakes, sandbox, alike, uncompared);
   }
 }

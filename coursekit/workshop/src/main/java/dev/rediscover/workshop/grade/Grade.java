@@ -72,7 +72,7 @@ public final class Grade {
       if (!Options.text("alike", "no").matches("(?i)no|false")) {
         // It may fail, without a network for example: the grades are there already.
         System.out.println("checking submissions for similarity");
-        run.review.findSimilar();
+        run.review.findSimilar().forEach(System.out::println);
         run.write(grades);
       }
       long failed = grades.stream().filter(one -> one.failure().isPresent()).count();

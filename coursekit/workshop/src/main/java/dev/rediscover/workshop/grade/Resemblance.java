@@ -1,21 +1,28 @@
 package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.report.Alike;
 import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.workshop.submission.ReleasedFiles;
 import dev.rediscover.workshop.submission.ServerSources;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /// Looks for submissions that resemble each other more than the exercise explains.
 ///
@@ -25,30 +32,44 @@ final class Resemblance {
   /// Below this share, two honest solutions of the same exercise resemble each other as much.
   private static final double SHARE_MIN = 0.5;
 
+  private static final Comparator<Alike> BY_SHARE = Comparator.comparingDouble(Alike::share);
+
   private Resemblance() {}
 
-  /// The pairs, those that resemble each other most first.
-  ///
-  /// @param sources the files of each submission, by its name
-  static List<Alike> find(CourseModule module, Map<String, Map<String, String>> sources)
-      throws IOException {
-    List<String> submissions = List.copyOf(sources.keySet());
+  /// @param pairs those that resemble each other most first
+  /// @param leftOut a line for each submission or file that was not compared
+  record Found(List<Alike> pairs, List<String> leftOut) {}
+
+  /// Compares submissions, which are given by name.
+  static Found find(CourseModule module, Map<String, CountedFiles> sources) throws IOException {
+    // JPlag knows each variant of a submission by its index in this list.
+    var owners = new ArrayList<String>();
+    var leftOut = new TreeSet<String>();
+    StarterTree tree = StarterTree.of(module);
     Path scratch = Files.createTempDirectory("rediscover-alike");
     try {
       Path given = scratch.resolve("given");
       Map<String, String> base = baseCode(module);
       base.forEach((path, text) -> Texts.write(given.resolve(path), text));
       Path all = Files.createDirectory(scratch.resolve("submissions"));
-      for (int i = 0; i < submissions.size(); i++) {
-        Path own = all.resolve(String.valueOf(i));
-        ServerSources.without(sources.get(submissions.get(i)))
-            .forEach((path, text) -> {
-              String code = comparable(text);
-              if (!base.containsValue(code)) {
-                Texts.write(own.resolve(inAscii(path, "_")), code);
-              }
-            });
-      }
+      sources.forEach((name, counted) -> {
+        for (Map<String, String> files : counted.variants(tree)) {
+          Path own = all.resolve(String.valueOf(owners.size()));
+          owners.add(name);
+          ServerSources.without(files)
+              .forEach((path, text) -> {
+                String code = comparable(text);
+                if (base.containsValue(code) || ReleasedFiles.has(text)) {
+                  return;
+                }
+                if (parses(code)) {
+                  Texts.write(own.resolve(inAscii(path, "_")), code);
+                } else {
+                  leftOut.add(name + ": " + path + " has a syntax error, so it was not compared");
+                }
+              });
+        }
+      });
       Path program = module.root().resolve("coursekit/alike");
       Path classpath = scratch.resolve("classpath.txt");
       run(
@@ -72,7 +93,17 @@ final class Resemblance {
                   all.toString(),
                   given.toString()),
               "JPlag failed");
-      return pairs(lines, submissions);
+      List<Alike> pairs = pairs(lines, owners);
+      var uncompared = new TreeSet<>(sources.keySet());
+      pairs.forEach(pair -> uncompared.removeAll(Set.of(pair.one(), pair.other())));
+      String why =
+          pairs.isEmpty()
+              ? "fewer than two submissions have enough Java code that JPlag can read"
+              : "it has too little Java code of its own that JPlag can read";
+      uncompared.forEach(
+          name -> leftOut.add(name + ": " + module.name() + " was not compared, because " + why));
+      return new Found(
+          pairs.stream().filter(pair -> pair.share() >= SHARE_MIN).toList(), List.copyOf(leftOut));
     } finally {
       TemporaryFiles.delete(scratch);
     }
@@ -102,19 +133,30 @@ final class Resemblance {
     return text.replaceAll("[^\\p{ASCII}]", other);
   }
 
-  private static List<Alike> pairs(List<String> lines, List<String> submissions) {
-    var pairs = new ArrayList<Alike>();
+  /// JPlag drops a whole submission if one of its files has a syntax error.
+  private static boolean parses(String code) {
+    try {
+      return SourceMembers.isWhole(code);
+    } catch (StackOverflowError | IllegalStateException deeplyNested) {
+      return false;
+    }
+  }
+
+  /// Each pair of submissions once, with the similarity of its closest variants.
+  private static List<Alike> pairs(List<String> lines, List<String> owners) {
+    var pairs = new LinkedHashMap<Set<String>, Alike>();
     for (String line : lines) {
       String[] words = line.split("\t");
-      if (words.length == 3 && Double.parseDouble(words[0]) >= SHARE_MIN) {
-        pairs.add(
-            new Alike(
-                submissions.get(Integer.parseInt(words[1])),
-                submissions.get(Integer.parseInt(words[2])),
-                Double.parseDouble(words[0])));
+      if (words.length == 3) {
+        String one = owners.get(Integer.parseInt(words[1]));
+        String other = owners.get(Integer.parseInt(words[2]));
+        if (!one.equals(other)) {
+          var pair = new Alike(one, other, Double.parseDouble(words[0]));
+          pairs.merge(Set.of(one, other), pair, BinaryOperator.maxBy(BY_SHARE));
+        }
       }
     }
-    return pairs;
+    return pairs.values().stream().sorted(BY_SHARE.reversed()).toList();
   }
 
   private static String maven() {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param warnings names in the instructor's files that match no student, and the reverse
 /// @param excluded the tests that fail on the reference solution, each with its failure
 /// @param sandbox what the sandbox blocked, or the empty string if no test ran
+/// @param uncompared the submissions and files that the search for similar ones left out
 @NullMarked
 public record ClassFindings(
     Roster roster,
@@ -22,4 +23,5 @@ public record ClassFindings(
     List<String> excluded,
     Mistakes mistakes,
     String sandbox,
-    List<Alike> alike) {}
+    List<Alike> alike,
+    List<String> uncompared) {}

@@ -44,6 +44,7 @@ final class ClassPage {
     exercises(body, all);
     mistakes(body, all, findings.mistakes(), names);
     alike(body, findings.alike(), names);
+    body.append(FindingSections.list("Not compared for similarity", findings.uncompared()));
     if (!findings.sandbox().isEmpty()) {
       Html.add(body, "<p><small>%s</small></p>\n", Html.text(findings.sandbox()));
     }

@@ -82,7 +82,8 @@ class ClassReportsTest {
             List.of(),
             new Mistakes(List.of()),
             "",
-            List.of(new Alike(grades.getFirst().submission(), grades.getLast().submission(), 0.9))),
+            List.of(new Alike(grades.getFirst().submission(), grades.getLast().submission(), 0.9)),
+            List.of()),
         new TestCode(List.of(new CourseModule(folder, "week01", 1, 1, List.of()))));
     return read("index.html");
   }

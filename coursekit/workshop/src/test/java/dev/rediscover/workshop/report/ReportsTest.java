@@ -205,6 +205,7 @@ class ReportsTest {
             List.of(),
             NONE,
             "held",
+            List.of(),
             List.of());
     Reports.write(folder, all, Settings.USUAL, none, new TestCode(List.of()));
     assertThat(Texts.read(folder.resolve("index.html")))
