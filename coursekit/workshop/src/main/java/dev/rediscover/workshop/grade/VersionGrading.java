@@ -143,7 +143,7 @@ final class VersionGrading {
         changedDeclarations.putIfAbsent(
             declaration,
             declaration
-                + " was removed or declared differently"
+                + " is missing or declared differently"
                 + history.where(version.files())
                 + ", which fails the tests of "
                 + String.join(", ", ids)));

@@ -162,7 +162,7 @@ class AutograderTest {
     Texts.write(home.resolve("submission/Counter.java"), counter.replace("isFull", "hasNoRoom"));
     runOffline("./run_autograder");
     assertThat(results().get("score").getAsDouble()).as("1.1, one day late").isEqualTo(4.5);
-    assertThat(results().get("output").getAsString()).contains("Counter.isFull() was removed");
+    assertThat(results().get("output").getAsString()).contains("Counter.isFull() is missing");
   }
 
   @Test

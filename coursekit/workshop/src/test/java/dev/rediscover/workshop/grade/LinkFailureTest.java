@@ -122,7 +122,7 @@ class LinkFailureTest {
   @Test
   void renamedMethod_failsItsExercise_andEveryReportNamesIt() {
     String note =
-        "Counter.isFull() was removed or declared differently in "
+        "Counter.isFull() is missing or declared differently in "
             + rewrite
             + ", which fails the tests of 1.2";
     assertThat(notesOfOneWhoFailsOnlyTheLastExercise("ben")).containsExactly(note);
@@ -138,7 +138,7 @@ class LinkFailureTest {
   @Test
   void fieldConstructorAndPrivateMethod_areNamed() {
     assertThat(notesOfOneWhoFailsOnlyTheLastExercise("dora"))
-        .map(note -> note.replaceFirst(" was removed .*", ""))
+        .map(note -> note.replaceFirst(" is missing .*", ""))
         .containsExactlyInAnyOrder(
             "Counter.created", "the constructor Counter(long)", "Counter.empty()");
   }
@@ -157,7 +157,7 @@ class LinkFailureTest {
     assertThat(of("cleo").weeks().getFirst().late().warnings())
         .singleElement()
         .asString()
-        .startsWith("Counter.isFull() was removed or declared differently in commit");
+        .startsWith("Counter.isFull() is missing or declared differently in commit");
   }
 
   @Test
