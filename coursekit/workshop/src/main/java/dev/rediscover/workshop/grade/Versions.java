@@ -20,7 +20,6 @@ import dev.rediscover.workshop.submission.SubmissionTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,13 +42,15 @@ final class Versions {
   private final StarterTree tree;
   private final Map<String, String> tests;
   private final List<Version> all = new ArrayList<>();
-  private final Map<Version, String> commits = new IdentityHashMap<>();
   private final Map<String, Map<String, String>> unmerged = new TreeMap<>();
   private final Map<String, Boolean> hasGivenStep = new HashMap<>();
   private final SourceFile.Parser parser = new SourceFile.Parser();
 
   /// Most commits leave a module as it was.
   private final Map<Map<String, String>, GradedCode> parsed = new HashMap<>();
+
+  /// The name of the newest commit that has these files.
+  private final Map<Map<String, String>, String> commits = new HashMap<>();
 
   /// Reads the history, and throws a `GraderFailure` if git cannot run.
   ///
@@ -72,14 +73,10 @@ final class Versions {
     if (all.size() == 1) {
       return "";
     }
-    if (all.getLast().isDated) {
-      return all.getLast().files.equals(files) ? " in the latest upload" : " in an earlier upload";
-    }
-    return newestFirst().stream()
-        .filter(one -> one.isDated && one.files.equals(files))
-        .findFirst()
-        .map(one -> " in " + commits.getOrDefault(one, "an earlier upload"))
-        .orElse(" in the uncommitted files");
+    Version latest = all.getLast();
+    String upload = latest.isDated ? "the latest upload" : "the uncommitted files";
+    return " in "
+        + commits.getOrDefault(files, latest.files.equals(files) ? upload : "an earlier upload");
   }
 
   /// The unmerged branches that have code for one of these exercises which no version has.
@@ -138,7 +135,7 @@ final class Versions {
       CloneHistory history = CloneHistory.read(git, module);
       for (Commit commit : history.commits()) {
         all.add(new Version(commit.files(), _ -> commit.time(), true));
-        commits.put(all.getLast(), commit.time().source());
+        commits.put(commit.files(), commit.time().source());
       }
       unmerged.putAll(history.unmerged());
       return "graded code is not committed";
