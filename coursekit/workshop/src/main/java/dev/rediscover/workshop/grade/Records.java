@@ -89,14 +89,17 @@ final class Records {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /// A link error is never reused, because it depends on the grader too.
+  /// A link error is never reused, because it depends on the grader too. Nor is a test that was
+  /// not reached, which may hide one.
   Optional<Judged> judged(String name, String print) {
     // Up to release 1.4.0, a submission had only one record.
     return read(name + "/" + print + ".json", Judged.class)
         .or(() -> read(name + ".json", Judged.class))
         .filter(known -> known.print().equals(print))
         .filter(known ->
-            known.results().stream().map(TestResult::message).noneMatch(FaultSymptoms::isUnlinked));
+            known.results().stream()
+                .map(TestResult::message)
+                .noneMatch(one -> FaultSymptoms.isUnlinked(one) || FaultSymptoms.isUnreached(one)));
   }
 
   Optional<Tried> tried(String print) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class FaultSymptoms {
   static final String NO_SPACE = "No space left on device";
+  private static final String UNREACHED = "the test was not reached";
   static final String UNRESPONSIVE = "the process was unresponsive";
 
   /// Ends the message of a failure until a second run and the reference solution have confirmed it.
@@ -26,7 +27,8 @@ public final class FaultSymptoms {
           UNRESPONSIVE,
           OVERLOADED,
           "Address (already )?in use|EADDRINUSE|BindException|there is no free port",
-          "Cannot run program|the process ended while|the test was not reached");
+          "Cannot run program|the process ended while",
+          UNREACHED);
 
   private static final Pattern IN_BUILD =
       anyOf(
@@ -59,6 +61,11 @@ public final class FaultSymptoms {
   /// Whether a test failed because the course's classes do not link against the submission's.
   public static boolean isUnlinked(String message) {
     return linkError(message).isPresent();
+  }
+
+  /// Whether a test never started, as when its class mentions a missing one.
+  public static boolean isUnreached(String message) {
+    return message.equals(UNREACHED);
   }
 
   /// The part of a test's message that starts with a link error.

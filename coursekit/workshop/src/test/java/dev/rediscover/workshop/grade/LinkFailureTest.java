@@ -48,6 +48,7 @@ class LinkFailureTest {
         @Test void helper() { assertThat(viaHelper().count()).isZero(); }
         @Test void nestedClass() { assertThat(reading().count()).isZero(); }
         @Test void inherited() { assertThat(new Counter() {}.isFull()).isFalse(); }
+        Counter subclass() { return new Counter() {}; }
         @Test void missingInTheStarter() { Counter.check(0); }
       }
 
@@ -83,6 +84,7 @@ class LinkFailureTest {
             .replace("static Counter empty", "private static Counter empty"));
     folder.submit("eve", "Counter", "record Reading(int count) {}", "");
     submit("fay", toy.read(ToyCourse.COUNTER.replace("solutions/", "")));
+    folder.submit("gus", "Counter", "public class", "public final class");
     var clone = new StudentClone(folder.submissions().resolve("ben"));
     clone.git(0, "init");
     rewrite = clone.commit(-2);
@@ -149,6 +151,14 @@ class LinkFailureTest {
         .singleElement()
         .asString()
         .contains("Counter.Reading");
+  }
+
+  @Test
+  void classThatKeepsATestClassFromLoading_isNamed() {
+    assertThat(of("gus").weeks().getFirst().late().warnings())
+        .singleElement()
+        .asString()
+        .startsWith("Counter is missing or declared differently, which fails the tests of");
   }
 
   @Test

@@ -9,13 +9,16 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordsTest {
   @TempDir Path folder;
 
-  @Test
-  void linkError_isDiscarded() {
-    String message = "BootstrapMethodError: bootstrap method initialization exception";
+  /// Earlier graders recorded the second message for a deleted class.
+  @ParameterizedTest
+  @ValueSource(strings = {"BootstrapMethodError: no such method", "the test was not reached"})
+  void linkError_isDiscarded(String message) {
     var result = new TestResult("T#t", Verdict.CRASHED, "", message, 1);
     new Records(folder)
         .keep("ann", new Records.Judged("p", List.of(result), "", List.of(), List.of()));
