@@ -16,6 +16,7 @@ import org.junit.platform.launcher.TestPlan;
 /// one result for each run of a test method.
 final class RunListener implements TestExecutionListener {
   private final Consumer<String> started;
+  private final Consumer<TestResult> failing;
   private final Consumer<TestResult> finished;
 
   /// The worst so far of each method that runs now, by the id of its outermost node.
@@ -23,8 +24,10 @@ final class RunListener implements TestExecutionListener {
 
   private TestPlan plan;
 
-  RunListener(Consumer<String> started, Consumer<TestResult> finished) {
+  RunListener(
+      Consumer<String> started, Consumer<TestResult> failing, Consumer<TestResult> finished) {
     this.started = started;
+    this.failing = failing;
     this.finished = finished;
   }
 
@@ -84,7 +87,10 @@ final class RunListener implements TestExecutionListener {
       TestResult parts = running.remove(id);
       finished.accept(parts == null || result.isRed() ? result : parts);
     } else {
-      running.merge(id, result, TestResult::and);
+      TestResult soFar = running.merge(id, result, TestResult::and);
+      if (result.isRed()) {
+        failing.accept(soFar);
+      }
     }
   }
 

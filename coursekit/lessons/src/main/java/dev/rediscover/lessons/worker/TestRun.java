@@ -77,7 +77,13 @@ public final class TestRun {
   /// @param started told the name of each test method before it runs
   /// @param finished told each result; a method that runs several times gives several
   public void run(Consumer<String> started, Consumer<TestResult> finished) {
-    withLoader(() -> launcher().execute(request(), new RunListener(started, finished)));
+    run(started, _ -> {}, finished);
+  }
+
+  /// The same, and tells `failing` the result so far when one invocation of a method fails.
+  public void run(
+      Consumer<String> started, Consumer<TestResult> failing, Consumer<TestResult> finished) {
+    withLoader(() -> launcher().execute(request(), new RunListener(started, failing, finished)));
   }
 
   private void withLoader(Runnable work) {

@@ -64,6 +64,17 @@ public final class TestWatchdog {
     HANGING.clear();
   }
 
+  /// The methods in which a test has timed out, for a run that continues in another JVM.
+  public static List<String> hangingMethods() {
+    return List.copyOf(HANGING);
+  }
+
+  /// Continues from the [#hangingMethods] of another JVM.
+  public static void setHangingMethods(List<String> methods) {
+    forgetHangingMethods();
+    HANGING.addAll(methods);
+  }
+
   /// Returns the result of `body`, or throws what it threw, or a [TimeoutException].
   public <T> T run(String name, boolean isDaemon, Callable<T> body) throws Throwable {
     var task = new FutureTask<>(body);

@@ -2,12 +2,10 @@ package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.lessons.AdvisoryChecks;
-import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.score.ExerciseGrade;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,13 +67,6 @@ record AdvisoryGrading(AdvisoryChecks checks, double partialPercent) {
             + String.join(", ", failed.stream().map(TestResult::shortName).toList())
             + "\n"
             + failed.getFirst().message());
-  }
-
-  /// Puts the advisory checks last, because an exercise ends after repeated timeouts.
-  List<Listed> inRunOrder(List<Listed> tests) {
-    return tests.stream()
-        .sorted(Comparator.comparing(test -> checks.isAdvisory(test.exercise(), test.test())))
-        .toList();
   }
 
   /// The system properties of the tests. A stage needs the class's releases while it runs, so that

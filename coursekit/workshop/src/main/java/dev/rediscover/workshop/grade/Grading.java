@@ -51,6 +51,7 @@ final class Grading {
   private final Records records;
   private final Progress progress;
   private final GradedTests tests;
+  private final TestGroups groups;
   private final Workbench bench;
   private final String testsPrint;
 
@@ -76,6 +77,7 @@ final class Grading {
     this.records = new Records(report.resolve("records").resolve(assignment.recordsFolder(module)));
     this.progress = progress;
     tests = GradedTests.of(module, bench, assignment);
+    groups = TestGroups.of(tests, advisory);
     testsPrint = testsPrint();
   }
 
@@ -132,7 +134,8 @@ final class Grading {
             ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
             : new Court(
                 module,
-                advisory.inRunOrder(tests.withRetired()),
+                tests.withRetired(),
+                groups.byTest(),
                 classes,
                 settings.limits(),
                 draws,
@@ -212,7 +215,7 @@ final class Grading {
       List<String> needed = ids.stream().flatMap(id -> scoring.counting(id).stream()).toList();
       return Stream.of(whole, print)
           .flatMap(one -> records.judged(submission.name(), one).stream())
-          .filter(known -> covers(known, needed))
+          .filter(known -> covers(known, needed) && groups.allowsSkips(known.results()))
           .findFirst()
           .orElseGet(() -> {
             hasRun = true;

@@ -129,7 +129,7 @@ final class StageGrading {
             limits.outputMb(),
             limits.diskMb(),
             1);
-    return new Court(module, tests, testClasses, longer, properties, hidden);
+    return new Court(module, tests, Map.of(), testClasses, longer, properties, hidden);
   }
 
   /// A stage stops at its first failure. The checks after it must not decide the stage's state.

@@ -34,6 +34,7 @@ import java.util.function.Predicate;
 public final class Court implements AutoCloseable {
   private final CourseModule module;
   private final List<Listed> tests;
+  private final Map<String, String> groups;
   private final Path testClasses;
   private final Path scratch;
   private final Kit kit;
@@ -44,17 +45,20 @@ public final class Court implements AutoCloseable {
   /// Packs what is needed, and finds out what this machine holds.
   ///
   /// @param tests the tests that judge exercises
+  /// @param groups the group of each test that two [Timeouts] of a submission may keep from running
   /// @param settings system properties that they read
   /// @param hidden folders with other people's work, which no submission needs
   public Court(
       CourseModule module,
       List<Listed> tests,
+      Map<String, String> groups,
       Path testClasses,
       Limits limits,
       Map<String, String> settings,
       List<Path> hidden) {
     this.module = module;
     this.tests = tests;
+    this.groups = groups;
     this.testClasses = testClasses;
     try {
       scratch = Scratch.make();
@@ -144,7 +148,7 @@ public final class Court implements AutoCloseable {
             classes.put(path.replaceFirst("\\.class$", "").replace('/', '.'), FileBytes.read(file));
           }
         });
-    return run(launch, classes, module.isProject() ? classes : Map.of(), isWanted);
+    return run(launch, classes, module.isProject() ? classes : Map.of(), isWanted, Map.of());
   }
 
   private static GraderFailure referenceFailure(TestResult result) {
@@ -196,10 +200,10 @@ public final class Court implements AutoCloseable {
       Map<String, byte[]> server,
       List<String> omitted) {
     Predicate<String> isWanted = test -> !faults.containsKey(test) && !omitted.contains(test);
-    Map<String, TestResult> results = run(launch, classes, server, isWanted);
+    Map<String, TestResult> results = run(launch, classes, server, isWanted, groups);
     List<String> suspects = suspects(results);
     if (!suspects.isEmpty()) {
-      results.putAll(run(launch, classes, server, suspects::contains));
+      results.putAll(run(launch, classes, server, suspects::contains, groups));
       requireWorkingMachine(results);
       results.replaceAll((_, result) ->
           result.withMessage(result.message().replace(FaultSymptoms.OVERLOADED, "")));
@@ -244,7 +248,8 @@ public final class Court implements AutoCloseable {
       Launch launch,
       Map<String, byte[]> classes,
       Map<String, byte[]> server,
-      Predicate<String> isWanted) {
+      Predicate<String> isWanted,
+      Map<String, String> groups) {
     Map<Mode, List<Order.Part>> parts = new EnumMap<>(Mode.class);
     for (Mode mode : Mode.values()) {
       Map<String, List<String>> byExercise = new LinkedHashMap<>();
@@ -258,7 +263,7 @@ public final class Court implements AutoCloseable {
       parts.put(mode, ofMode);
     }
     // A stage stops at its first failed check.
-    var judge = new Judge(launch, scratch, !module.isProject());
+    var judge = new Judge(launch, scratch, !module.isProject(), new Timeouts(groups));
     Map<String, TestResult> results = judge.judge(classes, server, parts);
     for (String test : modes.keySet().stream().filter(isWanted).toList()) {
       results.putIfAbsent(
@@ -273,7 +278,7 @@ public final class Court implements AutoCloseable {
         mode == Mode.OPEN
             ? List.of()
             : ofIt.stream().filter(test -> ThreadUse.by(test, testClasses)).toList();
-    return new Order.Part(exercise, ofIt, again, launch.limits().runs());
+    return new Order.Part(exercise, ofIt, again, launch.limits().runs(), List.of());
   }
 
   @Override

@@ -46,7 +46,9 @@ final class Jars {
                 ModuleAttribute.of(
                     ModuleDesc.of(name),
                     built ->
-                        built.requires(ModuleDesc.of("java.base"), ClassFile.ACC_MANDATED, null)));
+                        built
+                            .requires(ModuleDesc.of("java.base"), ClassFile.ACC_MANDATED, null)
+                            .requires(ModuleDesc.of("java.management"), 0, null)));
     files.put("module-info.class", module);
     write(files, jar);
   }

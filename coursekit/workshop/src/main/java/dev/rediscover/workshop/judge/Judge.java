@@ -4,6 +4,7 @@ import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.judge.Trial.Outcome;
+import dev.rediscover.workshop.judge.Trial.Stuck;
 import dev.rediscover.workshop.referee.Order;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,17 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToDoubleFunction;
 
 /// Runs the tests of a module on the classes of a submission, and gives one result for each test.
 ///
 /// A process that dies or hangs fails the test that it was running. The other exercises continue in
-/// a new process, and the interrupted one gets a second round after them.
+/// a new process, and the interrupted one gets a second round after them. A test whose code
+/// does not finish also ends its process, but its exercise continues at once, within the limit of
+/// its [Timeouts].
 ///
 /// Thread: any; each submission has one.
 final class Judge {
@@ -33,6 +38,7 @@ final class Judge {
   private final Launch launch;
   private final Path scratch;
   private final boolean resumes;
+  private final Timeouts timeouts;
   private final Map<String, TestResult> results = new LinkedHashMap<>();
   private final Set<Launch.Mode> hung = EnumSet.noneOf(Launch.Mode.class);
 
@@ -41,10 +47,11 @@ final class Judge {
 
   /// @param scratch a folder for the processes' files
   /// @param resumes whether the remaining tests of an interrupted exercise run
-  Judge(Launch launch, Path scratch, boolean resumes) {
+  Judge(Launch launch, Path scratch, boolean resumes, Timeouts timeouts) {
     this.launch = launch;
     this.scratch = scratch;
     this.resumes = resumes;
+    this.timeouts = timeouts;
   }
 
   /// Judges.
@@ -83,7 +90,9 @@ final class Judge {
       throws IOException {
     var left = new ArrayList<>(parts);
     var interrupted = new ArrayList<Order.Part>();
-    while (!left.isEmpty()) {
+    // The tests that cannot count any more. A shorter limit for the others could cost points.
+    var lost = new HashSet<String>();
+    for (skipEnded(left); !left.isEmpty(); skipEnded(left)) {
       double seconds = (end - System.nanoTime()) / 1e9;
       if (seconds <= 0) {
         String reason = "the total time limit was reached before this test";
@@ -94,18 +103,33 @@ final class Judge {
         }
         break;
       }
-      double testSeconds = launch.limits().testSeconds() / (hung.contains(mode) ? AFTER_A_HANG : 1);
+      ToDoubleFunction<String> testSeconds =
+          test ->
+              launch.limits().testSeconds()
+                  / (hung.contains(mode) || lost.contains(test) ? AFTER_A_HANG : 1);
       Path folder = home.resolve(mode + "-" + NUMBER.incrementAndGet());
       Files.createDirectories(folder);
-      Outcome outcome = Trial.run(launch, jar, folder, mode, left, testSeconds, seconds);
+      Outcome outcome = Trial.run(launch, jar, folder, mode, left, resumes, testSeconds, seconds);
       end += (long) (outcome.lostSeconds() * 1e9);
       TemporaryFiles.delete(folder);
 
       results.putAll(outcome.counted());
       left.removeIf(part -> outcome.done().contains(part.name()));
-      if (!left.isEmpty() && !outcome.reason().isEmpty()) {
+      if (outcome.stuck().isPresent()) {
+        Stuck stuck = outcome.stuck().get();
+        timeouts.add(stuck.test());
+        results.putAll(outcome.open());
+        Order.Part part = left.getFirst();
+        List<String> rest = unreached(part, outcome);
+        rest.stream().filter(test -> timeouts.areInOneGroup(test, stuck.test())).forEach(lost::add);
+        // An exercise that has failed does not repeat its tests.
+        left.set(0, new Order.Part(part.name(), rest, List.of(), 1, stuck.hanging()));
+      } else if (!left.isEmpty() && !outcome.reason().isEmpty()) {
         if (outcome.isLate()) {
-          hung.add(mode);
+          timeouts.add(outcome.running());
+          if (!lost.contains(outcome.running())) {
+            hung.add(mode);
+          }
         }
         interrupt(left.removeFirst(), outcome).ifPresent(interrupted::add);
       }
@@ -113,14 +137,29 @@ final class Judge {
     return interrupted;
   }
 
+  /// Records and removes the tests that timeouts have ended, and removes the parts without tests.
+  private void skipEnded(List<Order.Part> parts) {
+    parts.replaceAll(part -> {
+      var wanted = new ArrayList<String>();
+      for (String test : part.tests()) {
+        timeouts.skip(test).ifPresentOrElse(one -> results.put(test, one), () -> wanted.add(test));
+      }
+      return part.only(wanted);
+    });
+    parts.removeIf(part -> part.tests().isEmpty());
+  }
+
+  private static List<String> unreached(Order.Part part, Outcome outcome) {
+    return part.tests().stream()
+        .filter(test -> !test.equals(outcome.running()) && !outcome.open().containsKey(test))
+        .toList();
+  }
+
   /// Records the part that a process died in, and returns the tests that can still run.
   private Optional<Order.Part> interrupt(Order.Part part, Outcome outcome) {
     Verdict verdict = outcome.isLate() ? Verdict.TIMED_OUT : Verdict.KILLED_THE_PROCESS;
     String culprit = outcome.running();
-    List<String> unreached =
-        part.tests().stream()
-            .filter(test -> !test.equals(culprit) && !outcome.open().containsKey(test))
-            .toList();
+    List<String> unreached = unreached(part, outcome);
     results.putAll(outcome.open());
     if (culprit.isEmpty()) {
       // No single test is at fault. If all have run, the exercise must still not pass.
@@ -133,9 +172,6 @@ final class Judge {
     results.put(culprit, new TestResult(culprit, verdict, "", outcome.reason(), 1));
     String reason = "not run after " + TestResult.shortName(culprit) + ": " + outcome.reason();
     unreached.forEach(test -> results.put(test, new TestResult(test, verdict, "", reason, 0)));
-    List<String> again = part.again().stream().filter(unreached::contains).toList();
-    return unreached.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Order.Part(part.name(), unreached, again, part.runs()));
+    return Optional.of(part.only(unreached));
   }
 }

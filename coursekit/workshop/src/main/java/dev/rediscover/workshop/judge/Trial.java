@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
 /// One process of a submission, from its order to its end.
@@ -56,6 +58,8 @@ final class Trial {
   private boolean isOver;
   private String running = "";
   private String reason = "";
+  private String finished = "";
+  private Optional<Stuck> stuck = Optional.empty();
 
   private Trial(Process process, Path errors, Watch watch, int waitSeconds) {
     this.waitSeconds = waitSeconds;
@@ -63,6 +67,11 @@ final class Trial {
     this.errors = errors;
     this.watch = watch;
   }
+
+  /// A test that has a result, although its code did not finish.
+  ///
+  /// @param hanging the methods in which the tests of its part have timed out
+  record Stuck(String test, List<String> hanging) {}
 
   /// What came of a process.
   ///
@@ -73,6 +82,7 @@ final class Trial {
   /// @param isLate whether it was ended because of a time limit
   /// @param reason why it ended; empty if it did all that it was told
   /// @param lostSeconds how long the machine kept it from running
+  /// @param stuck the test after which it gave up the rest of its part
   record Outcome(
       Map<String, TestResult> counted,
       Map<String, TestResult> open,
@@ -80,12 +90,14 @@ final class Trial {
       String running,
       boolean isLate,
       String reason,
-      double lostSeconds) {}
+      double lostSeconds,
+      Optional<Stuck> stuck) {}
 
   /// Runs parts of the tests until the process ends.
   ///
   /// @param folder the folder that the process may write in
-  /// @param testSeconds how long a test may take
+  /// @param resumes whether another process can continue a part
+  /// @param testSeconds how long a test may take, by its name; the name is empty between tests
   /// @param seconds how long all of them may take
   static Outcome run(
       Launch launch,
@@ -93,7 +105,8 @@ final class Trial {
       Path folder,
       Launch.Mode mode,
       List<Order.Part> parts,
-      double testSeconds,
+      boolean resumes,
+      ToDoubleFunction<String> testSeconds,
       double seconds)
       throws IOException {
     Limits limits = launch.limits();
@@ -104,7 +117,7 @@ final class Trial {
       RANDOM.nextBytes(secret);
       var trial = new Trial(process, errors, watch, launch.shortestWaitSeconds());
       var order =
-          new Order(secret, launch.waitSeconds(), limits.threads(), launch.settings(), parts);
+          new Order(secret, launch.waitSeconds(), limits.threads(), launch.settings(), parts, resumes);
       trial.listen(order, testSeconds);
       watch.requireDiskSpace();
       if (!trial.isReady) {
@@ -114,7 +127,7 @@ final class Trial {
     }
   }
 
-  private void listen(Order order, double testSeconds) {
+  private void listen(Order order, ToDoubleFunction<String> testSeconds) {
     try {
       var seal = new Seal(order.secret());
       watch.allow(START_SECONDS);
@@ -127,7 +140,7 @@ final class Trial {
         heardAt = System.nanoTime();
         if (message.said() != Said.THERE) {
           hear(message);
-          watch.allow(testSeconds);
+          watch.allow(testSeconds.applyAsDouble(running));
           stepStart = heardAt;
           lostBeforeStep = watch.lostSeconds();
         }
@@ -153,6 +166,7 @@ final class Trial {
           result = markIfStarved(result, seconds, watch.lostSeconds() - lostBeforeStep);
         }
         open.merge(result.test(), result, Trial::worse);
+        finished = result.test();
         running = "";
       }
       case PART_DONE -> {
@@ -162,6 +176,10 @@ final class Trial {
       }
       case LIMIT -> {
         reason = message.text();
+        isOver = true;
+      }
+      case STUCK -> {
+        stuck = Optional.of(new Stuck(finished, message.text().lines().toList()));
         isOver = true;
       }
       case RETIRES, DONE -> isOver = true;
@@ -186,7 +204,8 @@ final class Trial {
   }
 
   private Outcome outcome() {
-    return new Outcome(counted, open, done, running, watch.isLate(), reason, watch.lostSeconds());
+    return new Outcome(
+        counted, open, done, running, watch.isLate(), reason, watch.lostSeconds(), stuck);
   }
 
   private String lastWords() {

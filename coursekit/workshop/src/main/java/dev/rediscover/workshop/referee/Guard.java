@@ -30,16 +30,20 @@ final class Guard {
     System.setIn(java.io.InputStream.nullInputStream());
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-    ThreadGroup all = Thread.currentThread().getThreadGroup();
-    while (all.getParent() != null) {
-      all = all.getParent();
-    }
-    ThreadGroup root = all;
+    ThreadGroup root = rootGroup();
     Thread.ofPlatform()
         .daemon()
         .name("guard")
         .priority(Thread.MAX_PRIORITY)
         .start(() -> watch(root));
+  }
+
+  static ThreadGroup rootGroup() {
+    ThreadGroup all = Thread.currentThread().getThreadGroup();
+    while (all.getParent() != null) {
+      all = all.getParent();
+    }
+    return all;
   }
 
   private void watch(ThreadGroup all) {

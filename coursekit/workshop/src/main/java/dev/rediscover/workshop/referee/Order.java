@@ -11,8 +11,14 @@ import java.util.Map;
 /// @param threadsMax how many threads there may be at a time
 /// @param settings system properties that the tests read. On the command line everybody could see them
 /// @param parts the tests, in their order
+/// @param resumes whether another process can continue a part
 public record Order(
-    byte[] secret, int waitSeconds, int threadsMax, Map<String, String> settings, List<Part> parts)
+    byte[] secret,
+    int waitSeconds,
+    int threadsMax,
+    Map<String, String> settings,
+    List<Part> parts,
+    boolean resumes)
     implements Serializable {
 
   /// Tests that count together or not at all: those of one exercise.
@@ -21,6 +27,14 @@ public record Order(
   /// @param tests the tests, `dev.rediscover.store.DictTest#find`
   /// @param again those of them that run more than once, since they have threads
   /// @param runs how often these run
-  public record Part(String name, List<String> tests, List<String> again, int runs)
-      implements Serializable {}
+  /// @param hanging the methods in which the exercise's earlier tests have timed out
+  public record Part(
+      String name, List<String> tests, List<String> again, int runs, List<String> hanging)
+      implements Serializable {
+
+    /// The same part with only some of its tests.
+    public Part only(List<String> some) {
+      return new Part(name, some, again.stream().filter(some::contains).toList(), runs, hanging);
+    }
+  }
 }

@@ -1,7 +1,9 @@
 package dev.rediscover.workshop.referee;
 
 import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.limits.TestWatchdog;
 import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.lessons.worker.TestRun;
 import dev.rediscover.workshop.referee.Order.Part;
 import dev.rediscover.workshop.referee.Voice.Said;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /// The main class of a submission's process: reads its order, runs the tests part by part, and says after
 /// each part that its results count.
@@ -19,11 +22,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Thread: the process's main thread; tests may have threads of their own.
 public final class Referee {
   private final Voice voice;
+  private final boolean resumes;
   private final AtomicBoolean hung = new AtomicBoolean();
   private final AtomicBoolean isRed = new AtomicBoolean();
 
-  private Referee(Voice voice) {
+  private Referee(Voice voice, boolean resumes) {
     this.voice = voice;
+    this.resumes = resumes;
   }
 
   /// Does what the standard input says, and ends. `probe` tries out what this process is kept from.
@@ -41,7 +46,7 @@ public final class Referee {
     System.setProperty(WaitLimit.PROPERTY, String.valueOf(order.waitSeconds()));
     order.settings().forEach(System::setProperty);
     voice.say(Said.READY, "");
-    var referee = new Referee(voice);
+    var referee = new Referee(voice, order.resumes());
     for (Part part : order.parts()) {
       referee.judge(part);
     }
@@ -52,15 +57,15 @@ public final class Referee {
 
   private void judge(Part part) {
     isRed.set(false);
+    TestWatchdog.setHangingMethods(part.hanging());
     run(part.tests());
     // What is wrong once need not be tried again.
     for (int run = 1; run < part.runs() && !part.again().isEmpty() && !isRed.get(); run++) {
       run(part.again());
     }
     voice.say(Said.PART_DONE, part.name());
-    if (hung.get()) {
-      voice.say(Said.RETIRES, "");
-      Runtime.getRuntime().halt(0);
+    if (hung.get() || BusyThreads.exist()) {
+      retire(Said.RETIRES, "");
     }
   }
 
@@ -69,10 +74,32 @@ public final class Referee {
     new TestRun(loader, tests)
         .run(
             test -> voice.say(Said.STARTED, test),
+            this::retireIfStuck,
             result -> {
-              hung.compareAndSet(false, result.verdict() == TestResult.Verdict.TIMED_OUT);
+              retireIfStuck(result);
+              hung.compareAndSet(false, result.verdict() == Verdict.TIMED_OUT);
               isRed.compareAndSet(false, result.isRed());
               voice.finished(result);
             });
+  }
+
+  /// Only the end of the process stops a thread in an endless loop. A test that has waited in vain
+  /// for such a thread fails with an assertion.
+  private void retireIfStuck(TestResult result) {
+    if (resumes
+        && result.isRed()
+        && result.verdict() != Verdict.NOT_DONE
+        && (result.verdict() == Verdict.TIMED_OUT || BusyThreads.exist())) {
+      voice.finished(result);
+      retire(Said.STUCK, String.join("\n", TestWatchdog.hangingMethods()));
+    }
+  }
+
+  /// Waits to be killed, because the grader can find the tests' child processes only until then.
+  private void retire(Said said, String text) {
+    voice.say(said, text);
+    while (true) {
+      LockSupport.park();
+    }
   }
 }

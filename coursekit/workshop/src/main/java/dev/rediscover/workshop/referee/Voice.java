@@ -30,7 +30,10 @@ public final class Voice {
     /// A test left a thread that doesn't end. The process does, and a new one has to go on.
     RETIRES,
     /// All parts are done.
-    DONE
+    DONE,
+    /// The code of the last test did not finish, so a new process has to run the rest of its part:
+    /// the methods in which tests have timed out, one on each line.
+    STUCK
   }
 
   /// A message.

@@ -4,7 +4,9 @@ import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// What one submission is worth in one exercise.
@@ -138,8 +140,21 @@ public record ExerciseGrade(
         .map(test ->
             test.verdict() == Verdict.NOT_DONE && !test.exercise().equals(exercise)
                 ? "it depends on unfinished exercise " + test.exercise()
-                : test.message() + laterTimeouts(test))
+                : test.message() + laterTimeouts(test) + unreached())
         .orElse("");
+  }
+
+  /// Says how many tests did not run after a timeout or a crash.
+  private String unreached() {
+    Map<String, Long> counts =
+        results.stream()
+            .filter(test -> test.runs() == 0 && test.message().startsWith("not run after "))
+            .collect(
+                Collectors.groupingBy(TestResult::message, TreeMap::new, Collectors.counting()));
+    var text = new StringBuilder();
+    counts.forEach((why, count) ->
+        text.append('\n').append(count).append(count == 1 ? " test was " : " tests were ").append(why));
+    return text.toString();
   }
 
   /// Names the tests that hung, which an earlier failure of another kind would hide.

@@ -25,7 +25,8 @@ final class ToyCourt implements AutoCloseable {
     bench = new Workbench(toy.course(), 1, 120);
     var limits = new Limits(60, 300, 256, 200, 4, 16, 1);
     court =
-        new Court(week, bench.tests(week), bench.testClasses(week), limits, Map.of(), List.of());
+        new Court(
+            week, bench.tests(week), Map.of(), bench.testClasses(week), limits, Map.of(), List.of());
     court.remember(List.of(), Map.of());
   }
 

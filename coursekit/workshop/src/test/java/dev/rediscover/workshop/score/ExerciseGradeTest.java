@@ -22,4 +22,11 @@ class ExerciseGradeTest {
     assertThat(ExerciseGrade.of("1.1", 1, List.of(wrong, NOT_RUN, HUNG), 0).message())
         .isEqualTo("expected 1\nAlso timed out: T#hung");
   }
+
+  @Test
+  void testsThatDidNotRun_areCounted() {
+    TestResult skipped = NOT_RUN.withMessage("not run after T#hung");
+    assertThat(ExerciseGrade.of("1.1", 1, List.of(skipped, HUNG, skipped), 0).message())
+        .isEqualTo("late\n2 tests were not run after T#hung");
+  }
 }

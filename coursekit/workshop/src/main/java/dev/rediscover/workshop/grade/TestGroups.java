@@ -1,0 +1,46 @@
+package dev.rediscover.workshop.grade;
+
+import dev.rediscover.lessons.worker.Listed;
+import dev.rediscover.lessons.worker.TestResult;
+import dev.rediscover.workshop.judge.Timeouts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/// The tests that count only together. After a failure, skipping the rest of a group cannot change
+/// a grade.
+///
+/// @param byTest the name of each test's group
+@NullMarked
+record TestGroups(Map<String, String> byTest) {
+  /// An exercise's advisory checks and its retired version have groups of their own. With partial
+  /// credit there are none, because each test earns points by itself.
+  static TestGroups of(GradedTests tests, AdvisoryGrading scoring) {
+    var groups = new HashMap<String, String>();
+    if (scoring.partialPercent() == 0) {
+      for (Listed test : tests.withRetired()) {
+        String version = tests.current().contains(test) ? "" : " retired";
+        String kind = scoring.checks().isAdvisory(test.exercise(), test.test()) ? " advisory" : "";
+        groups.put(test.test(), test.exercise() + version + kind);
+      }
+    }
+    return new TestGroups(groups);
+  }
+
+  /// Whether stored results skip only tests that still cannot count, since the policy may change.
+  boolean allowsSkips(List<TestResult> results) {
+    Set<String> failed =
+        results.stream()
+            .filter(result -> result.isRed() && result.runs() > 0)
+            .map(result -> byTest.get(result.test()))
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    return results.stream()
+        .filter(Timeouts::isSkipped)
+        .allMatch(result -> failed.contains(byTest.get(result.test())));
+  }
+}
