@@ -33,7 +33,10 @@ public final class Timeouts {
   /// The result of a test whose group has ended, or nothing if it must run.
   Optional<TestResult> skip(String test) {
     List<String> causes =
-        timedOut.stream().filter(one -> areInOneGroup(test, one)).map(TestResult::shortName).toList();
+        timedOut.stream()
+            .filter(one -> areInOneGroup(test, one))
+            .map(TestResult::shortName)
+            .toList();
     String message = "not run after " + String.join(" and ", causes) + REASON;
     return causes.size() < PER_GROUP
         ? Optional.empty()

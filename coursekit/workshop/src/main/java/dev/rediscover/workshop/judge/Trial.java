@@ -117,7 +117,8 @@ final class Trial {
       RANDOM.nextBytes(secret);
       var trial = new Trial(process, errors, watch, launch.shortestWaitSeconds());
       var order =
-          new Order(secret, launch.waitSeconds(), limits.threads(), launch.settings(), parts, resumes);
+          new Order(
+              secret, launch.waitSeconds(), limits.threads(), launch.settings(), parts, resumes);
       trial.listen(order, testSeconds);
       watch.requireDiskSpace();
       if (!trial.isReady) {

@@ -153,7 +153,10 @@ public record ExerciseGrade(
                 Collectors.groupingBy(TestResult::message, TreeMap::new, Collectors.counting()));
     var text = new StringBuilder();
     counts.forEach((why, count) ->
-        text.append('\n').append(count).append(count == 1 ? " test was " : " tests were ").append(why));
+        text.append('\n')
+            .append(count)
+            .append(count == 1 ? " test was " : " tests were ")
+            .append(why));
     return text.toString();
   }
 

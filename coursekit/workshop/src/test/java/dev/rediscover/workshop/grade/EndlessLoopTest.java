@@ -20,6 +20,8 @@ class EndlessLoopTest {
       """
       package dev.rediscover.toy;
 
+      import static org.junit.jupiter.api.Assertions.*;
+
       import dev.rediscover.lessons.Exercise;
       import org.junit.jupiter.api.*;
       import org.junit.jupiter.params.*;
@@ -31,7 +33,7 @@ class EndlessLoopTest {
 
         @BeforeEach
         void noThreadIsLeft() {
-          Assertions.assertFalse(isInLoop, "an abandoned thread is running");
+          assertFalse(isInLoop, "an abandoned thread is running");
         }
 
         static void loop() {
@@ -55,10 +57,10 @@ class EndlessLoopTest {
         void passesInSpiteOfALoop() throws Exception { endsIn(Thread.ofPlatform()); }
 
         @Test @Exercise("1.3")
-        void platformThread() throws Exception { Assertions.assertTrue(endsIn(Thread.ofPlatform())); }
+        void platformThread() throws Exception { assertTrue(endsIn(Thread.ofPlatform())); }
 
         @Test @Exercise("1.3")
-        void virtualThread() throws Exception { Assertions.assertTrue(endsIn(Thread.ofVirtual())); }
+        void virtualThread() throws Exception { assertTrue(endsIn(Thread.ofVirtual())); }
 
         @Test @Exercise("1.3")
         void afterThreads() {}

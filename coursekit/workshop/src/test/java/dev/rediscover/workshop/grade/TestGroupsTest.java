@@ -21,7 +21,8 @@ class TestGroupsTest {
     var checks = new AdvisoryChecks(history, ClassReleases.of(_ -> "1"));
     var tests =
         new GradedTests(
-            List.of(test("T#a", "1.1"), test("T#b", "1.1"), test("T#new", "1.1"), test("T#c", "1.2")),
+            List.of(
+                test("T#a", "1.1"), test("T#b", "1.1"), test("T#new", "1.1"), test("T#c", "1.2")),
             Map.of("1.1", List.of(test("Old#a", "1.1"))),
             true);
 

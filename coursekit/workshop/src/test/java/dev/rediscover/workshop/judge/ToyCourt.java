@@ -26,7 +26,13 @@ final class ToyCourt implements AutoCloseable {
     var limits = new Limits(60, 300, 256, 200, 4, 16, 1);
     court =
         new Court(
-            week, bench.tests(week), Map.of(), bench.testClasses(week), limits, Map.of(), List.of());
+            week,
+            bench.tests(week),
+            Map.of(),
+            bench.testClasses(week),
+            limits,
+            Map.of(),
+            List.of());
     court.remember(List.of(), Map.of());
   }
 
