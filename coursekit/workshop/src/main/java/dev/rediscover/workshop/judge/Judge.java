@@ -116,14 +116,7 @@ final class Judge {
       results.putAll(outcome.counted());
       left.removeIf(part -> outcome.done().contains(part.name()));
       if (outcome.stuck().isPresent()) {
-        Stuck stuck = outcome.stuck().get();
-        timeouts.add(stuck.test());
-        results.putAll(outcome.open());
-        Order.Part part = left.getFirst();
-        List<String> rest = unreached(part, outcome);
-        rest.stream().filter(test -> timeouts.areInOneGroup(test, stuck.test())).forEach(lost::add);
-        // An exercise that has failed does not repeat its tests.
-        left.set(0, new Order.Part(part.name(), rest, List.of(), 1, stuck.hanging()));
+        left.set(0, resume(left.getFirst(), outcome, lost));
       } else if (!left.isEmpty() && !outcome.reason().isEmpty()) {
         if (outcome.isLate()) {
           timeouts.add(outcome.running());
@@ -135,6 +128,20 @@ final class Judge {
       }
     }
     return interrupted;
+  }
+
+  /// Records a part up to its stuck test, adds to the lost tests, and returns the rest of the part.
+  private Order.Part resume(Order.Part part, Outcome outcome, Set<String> lost) {
+    Stuck stuck = outcome.stuck().orElseThrow();
+    timeouts.add(stuck.test());
+    results.putAll(outcome.open());
+    List<String> rest = unreached(part, outcome);
+    rest.stream().filter(test -> timeouts.areInOneGroup(test, stuck.test())).forEach(lost::add);
+    // A busy thread is weaker evidence than a timeout, so it ends no test that can count.
+    boolean isTimeout = results.get(stuck.test()).verdict() == Verdict.TIMED_OUT;
+    List<String> hanging = isTimeout || lost.containsAll(rest) ? stuck.hanging() : part.hanging();
+    // An exercise that has failed does not repeat its tests.
+    return new Order.Part(part.name(), rest, List.of(), 1, hanging);
   }
 
   /// Records and removes the tests that timeouts have ended, and removes the parts without tests.

@@ -70,7 +70,7 @@ final class Trial {
 
   /// A test that has a result, although its code did not finish.
   ///
-  /// @param hanging the methods in which the tests of its part have timed out
+  /// @param hanging the methods in which its part has timed out, or else those of its busy threads
   record Stuck(String test, List<String> hanging) {}
 
   /// What came of a process.

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.referee;
 
+import dev.rediscover.lessons.board.Story;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
@@ -34,6 +35,16 @@ final class BusyThreads {
       }
     }
     return true;
+  }
+
+  /// The method under test that each runnable platform thread is in.
+  static List<String> methods() {
+    return others().stream()
+        .filter(thread -> thread.getState() == Thread.State.RUNNABLE)
+        .flatMap(
+            thread -> Arrays.stream(thread.getStackTrace()).filter(Story::isUnderTest).limit(1))
+        .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+        .toList();
   }
 
   /// Includes the carriers of virtual threads, but not the JVM's own threads.

@@ -86,12 +86,14 @@ public final class Referee {
   /// Only the end of the process stops a thread in an endless loop. A test that has waited in vain
   /// for such a thread fails with an assertion.
   private void retireIfStuck(TestResult result) {
+    boolean isTimeout = result.verdict() == Verdict.TIMED_OUT;
     if (resumes
         && result.isRed()
         && result.verdict() != Verdict.NOT_DONE
-        && (result.verdict() == Verdict.TIMED_OUT || BusyThreads.exist())) {
+        && (isTimeout || BusyThreads.exist())) {
       voice.finished(result);
-      retire(Said.STUCK, String.join("\n", TestWatchdog.hangingMethods()));
+      List<String> methods = isTimeout ? TestWatchdog.hangingMethods() : BusyThreads.methods();
+      retire(Said.STUCK, String.join("\n", methods));
     }
   }
 

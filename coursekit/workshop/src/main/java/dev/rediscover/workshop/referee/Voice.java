@@ -32,7 +32,7 @@ public final class Voice {
     /// All parts are done.
     DONE,
     /// The code of the last test did not finish, so a new process has to run the rest of its part:
-    /// the methods in which tests have timed out, one on each line.
+    /// the methods that hang, one on each line.
     STUCK
   }
 
