@@ -210,7 +210,7 @@ step upgrades compatibility
   paths "${tools_on_releases[@]}" coursekit/lessons/src/test
   in_checkout
   tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout}Test
-  tests SplitStarterTest AllReleasesGradingTest
+  tests SplitStarterTest AllReleasesGradingTest ReleasedFilesTest
 
 step platforms compatibility
   paths "${accepted[@]}" START-HERE.md docs/{install,containers,embedding}.md
