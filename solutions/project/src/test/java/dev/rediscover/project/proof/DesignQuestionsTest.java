@@ -51,8 +51,7 @@ class DesignQuestionsTest {
 
   @Test
   void freeChoice_saysWhatToMeasure() throws IOException {
-    assertThat(questions())
-        .allMatch(each -> each.isFree() == each.text().contains("? Measure: "));
+    assertThat(questions()).allMatch(each -> each.isFree() == each.text().contains("? Measure: "));
   }
 
   private static List<Question> questions() throws IOException {
