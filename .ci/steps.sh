@@ -169,7 +169,7 @@ step archives acceptance
 step instructor-tools grading
   paths "${shipped[@]}" "${no_packages[@]}" coursekit/workshop/src/test
   in_checkout
-  tests {Autograder,Cheating,DebuggingHabits,MachineFailure,Court,GermanGrader,Orphans}Test
+  tests {Autograder,Cheating,DebuggingHabits,EndlessLoop,MachineFailure,Court,GermanGrader,Orphans}Test
   tests {Advisory,Class,ClassPoints,Project,Retired,Week}GradingTest
   tests {DecompiledReference,ReferenceSimilarity,DesignLabs,Prove,RediscoverStages}Test
 
