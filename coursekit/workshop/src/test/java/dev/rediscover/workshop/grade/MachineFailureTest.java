@@ -51,7 +51,7 @@ class MachineFailureTest {
           void reset() throws Exception {
             String fault = Files.readString(Path.of("FAULT"));
             if (fault.equals("killed")) Runtime.getRuntime().halt(137);
-            if (fault.equals("busy")) throw new dev.rediscover.lessons.NotJudged("no round");
+            if (fault.equals("busy")) throw new dev.rediscover.lessons.NotJudged(fault);
             if (fault.equals("slow")) throw new java.util.concurrent.TimeoutException(fault);
             if (fault.equals("in use")) {
               var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
