@@ -155,6 +155,9 @@ class AdvisoryGradingTest {
             Texts.write(
                 work.resolve(path),
                 Texts.read(file).replace("return body;", "return body.strip();")));
+    Texts.write(
+        work.resolve("dev/rediscover/consensus/CommitGuard.java"),
+        Texts.read(COURSE.resolve(Resemblance.COMMIT_GUARD)));
     Texts.write(root.resolve("grading.yaml"), "limits: {test-seconds: 90}");
     ClassRules rules = ClassRules.of(ReleasedClass.withChoice("release 1", root));
     var run =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.starter.StarterTree;
 import java.io.IOException;
@@ -69,6 +70,19 @@ class ResemblanceTest {
     assertThat(new CountedFiles(late, earned).variants(TREE))
         .map(files -> files.get(DICT))
         .containsExactlyInAnyOrder(early.get(DICT), late.get(DICT));
+  }
+
+  @Test
+  void projectsThatShareOnlyTheCommitGuard_areNotAlike() throws IOException {
+    String guard = Texts.read(Repository.root().resolve(Resemblance.COMMIT_GUARD));
+    var files = Map.of("mine/CommitGuard.java", guard.replace("dev.rediscover.consensus", "mine"));
+    var project = new CountedFiles(files, Map.of());
+
+    Resemblance.Found found =
+        Resemblance.find(
+            CourseModule.project(Repository.root()), Map.of("ann", project, "bob", project));
+
+    assertThat(found.pairs()).isEmpty();
   }
 
   private static Map<String, String> solved(Set<String> ids) {
