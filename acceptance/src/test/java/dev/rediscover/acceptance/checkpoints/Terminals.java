@@ -88,15 +88,21 @@ final class Terminals implements AutoCloseable {
     return "";
   }
 
-  private RunningCommand run(String line, String shown) {
+  private RunningCommand run(String line, String shown) throws IOException {
     String port = port(line);
     if (runningByPort.containsKey(port)) {
       stop(runningByPort.remove(port));
     }
     boolean isOwnRaft = line.contains("--own-raft");
+    boolean isQuiz = line.startsWith("./course quiz ");
     ExternalCommand command = clone.typeOffline(line);
-    RunningCommand program = (isOwnRaft ? command.interactive() : command).start();
+    RunningCommand program = (isOwnRaft || isQuiz ? command.interactive() : command).start();
     started.add(program);
+    if (isQuiz) {
+      // An empty answer shows the worked steps, and a week has two questions.
+      program.type("");
+      program.type("");
+    }
     Pattern ready = Pattern.compile(readyText(line, shown));
     program.await(
         "its start or end",
