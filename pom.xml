@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.rediscover</groupId>
   <artifactId>rediscover</artifactId>
-  <version>1.7.0</version>
+  <version>1.8.0</version>
   <packaging>pom</packaging>
   <name>Rediscover</name>
 
@@ -78,7 +78,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of every entry in a jar or archive, which makes them reproducible. -->
-    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
     <!-- What exec:exec starts: this JDK 25, or the one that find-jdk-25 selects. -->
     <java.program>${java.home}/bin/java</java.program>
     <!-- Learners' runs are short: the quick compiler and the small collector halve their CPU. The
