@@ -10,8 +10,8 @@ import java.util.function.LongFunction;
 
 /// A client that keeps what it reads, and the messages to it: `invalidate`, and the keys that have changed.
 ///
-/// In protocol 2 a client can't be told anything among its replies. There another connection of the same program gets
-/// the messages, which listens to a channel.
+/// In protocol 2 a client can't be told anything among its replies. It redirects the messages to a connection that has
+/// subscribed to a channel, which may be its own.
 ///
 /// Thread: engine.
 public final class Tracker {
@@ -111,7 +111,7 @@ public final class Tracker {
     if (receiver.protocol() > 2) {
       message.push(2);
       message.bulk("invalidate");
-    } else if (receiver != client && receiver.subscriptions().areAny()) {
+    } else if (options.redirect() != 0 && receiver.subscriptions().areAny()) {
       message.array(3);
       message.bulk("message");
       message.bulk(CHANNEL);

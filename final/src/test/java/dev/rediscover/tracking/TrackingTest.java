@@ -59,6 +59,40 @@ final class TrackingTest {
     return all;
   }
 
+  /// cashews tracks and subscribes on one RESP2 connection.
+  @Test
+  void redirectToItself_invalidatesAsInRedis() {
+    for (String mode : List.of("BCAST", "NOLOOP")) {
+      try (Wire ours = OURS.connect();
+          Wire ourWriter = OURS.connect();
+          Wire redis = Wire.to(REDIS.port());
+          Wire redisWriter = Wire.to(REDIS.port())) {
+        assertThat(redirectedToItself(ours, ourWriter, mode))
+            .anyMatch(message -> message.endsWith("invalidate\r\n*1\r\n$4\r\nmine\r\n"))
+            .isEqualTo(redirectedToItself(redis, redisWriter, mode));
+      }
+    }
+  }
+
+  private static List<String> redirectedToItself(Wire reader, Wire writer, String mode) {
+    String id = reader.ask("CLIENT", "ID").substring(1).strip();
+    reader.ask("CLIENT", "TRACKING", "ON", "REDIRECT", id, mode);
+    reader.ask("MGET", "early", "mine");
+    // A message before SUBSCRIBE would be mistaken for a reply.
+    writer.ask("SET", "early", "1");
+    writer.ask("PING");
+    var replies = new ArrayList<>(List.of(reader.ask("SUBSCRIBE", "__redis__:invalidate")));
+    for (String command : List.of("SET mine 1", "FLUSHALL")) {
+      writer.ask(command.split(" "));
+      writer.ask("PING");
+      replies.add(reader.ask("PING"));
+      while (!replies.getLast().contains("pong")) {
+        replies.add(reader.reply());
+      }
+    }
+    return replies;
+  }
+
   /// The client forgets what it's told to, and nothing else.
   @Test
   void whatAClientStillKeeps_isWhatTheServerHas() {
