@@ -78,7 +78,7 @@ public final class NetworkConfig {
           "admin-port",
           SettingKind.number(0, 65_535),
           "0",
-          "HTTP port for the web page, /metrics and /health; 0 disables it");
+          "HTTP port for the web page, /metrics, /health/live and /health/ready; 0 disables it");
 
   public final Setting<String> adminBind =
       settings.atStart(

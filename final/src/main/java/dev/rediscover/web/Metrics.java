@@ -302,7 +302,7 @@ public final class Metrics implements AutoCloseable {
 
     private static Map<String, String> words(String text) {
       Map<String, String> words = new HashMap<>();
-      for (String pair : text.split(",")) {
+      for (String pair : text.isEmpty() ? new String[0] : text.split(",")) {
         words.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
       }
       return words;

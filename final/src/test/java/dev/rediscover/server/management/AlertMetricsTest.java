@@ -2,12 +2,16 @@ package dev.rediscover.server.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.config.Config;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.HttpAnswer;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +27,35 @@ final class AlertMetricsTest {
         .mapToDouble(line -> Double.parseDouble(line.substring(prefix.length())))
         .findFirst()
         .orElseThrow(() -> new AssertionError(prefix + "is missing"));
+  }
+
+  @Test
+  void pathsInTheHelpAndTheArchivesConfiguration_exist() throws IOException {
+    String configuration =
+        Files.readString(Path.of("../distribution/src/archive/conf/rediscover.conf"));
+    int port = FreePorts.next();
+    try (var _ = RunningServer.startedNow("admin-port", "" + port)) {
+      for (String text : List.of(configuration, new Config().network.adminPort.help())) {
+        assertThat(Pattern.compile("/(metrics|health)[\\w/]*").matcher(text).results())
+            .isNotEmpty()
+            .allSatisfy(
+                path -> assertThat(HttpAnswer.get(port, path.group()).status()).isEqualTo(200));
+      }
+    }
+  }
+
+  @Test
+  void noPercentiles_leaveTheLatencyMetricWithoutQuantiles() throws IOException {
+    int port = FreePorts.next();
+    try (RunningServer server =
+            RunningServer.startedNow(
+                "admin-port", "" + port, "latency-tracking-info-percentiles", "");
+        Wire wire = server.connect()) {
+      wire.ask("GET", "k");
+      assertThat(HttpAnswer.get(port, "/metrics").body())
+          .contains("redis_latency_percentiles_usec_count{cmd=\"get\"} 1")
+          .doesNotContain("quantile=");
+    }
   }
 
   @Test
