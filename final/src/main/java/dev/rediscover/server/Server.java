@@ -1,6 +1,7 @@
 package dev.rediscover.server;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.config.DataFileNames;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.server.clients.AclSubsystem;
@@ -174,6 +175,7 @@ public final class Server implements AutoCloseable {
       int shard,
       Consumer<Server> prepare)
       throws IOException {
+    DataFileNames.check(config);
     RaftSubsystem.checkSettings(config, environment);
     var loop = new EngineEventLoop(environment, config.network.ioThreads.get().intValue());
     Server server;
