@@ -3,6 +3,13 @@
 # hash of the step's inputs. Sourced by run, which sets scratch, machine and since.
 
 record=${XDG_CACHE_HOME:-$HOME/.cache}/rediscover-ci/passed
+# Holds a file with the name of each step that has not passed since it was last due on this machine.
+unpassed=${record%/*}/unpassed
+
+mark_unpassed() {
+  mkdir -p "$unpassed"
+  : >"$unpassed/$1"
+}
 
 # Runs Git on a private index, which leaves the repository's own index alone.
 with_index() {
@@ -39,9 +46,10 @@ compute_key() {
   hash_step "$1" "$tree" HEAD
 }
 
-# Succeeds if key is also that of step $1 in the commit $since, by the table of that commit.
+# Succeeds if key is also that of step $1 in the commit $since, by the table of that commit,
+# unless the step has failed here: that commit may be the one on which it failed.
 is_unchanged() (
-  [ -n "$since" ] || exit
+  [ -n "$since" ] && [ ! -e "$unpassed/$1" ] || exit
   now=$key
   scratch=$(mktemp -d -p "$scratch")
   read_table <(git show "$since:.ci/steps.sh")

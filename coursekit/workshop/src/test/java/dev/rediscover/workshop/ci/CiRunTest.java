@@ -140,6 +140,26 @@ class CiRunTest {
   }
 
   @Test
+  void since_runsAFailedStepUntilItPasses() throws Exception {
+    assertThat(checkout.run("FAIL_ON=verify .ci/run --all server project").status()).isOne();
+    checkout.write("final/src/main/java/Fix.java", "");
+    checkout.commit();
+
+    String command = ".ci/run --all --since HEAD~1 server project";
+    TestShell.Result result = checkout.run("FAIL_ON=solutions/project " + command);
+    assertThat(table(result.output())).contains("server passed", "project FAILED");
+    assertThat(ran(checkout.succeed(command))).contains("project");
+    assertThat(ran(checkout.succeed(command))).doesNotContain("project");
+  }
+
+  @Test
+  void since_runsTheStepsThatAFailedBuildPrevented() throws Exception {
+    assertThat(checkout.run("FAIL_ON=-T2 .ci/run --all server project").status()).isOne();
+    assertThat(ran(checkout.succeed(".ci/run --all --since HEAD server project proofs")))
+        .containsExactly("server", "project");
+  }
+
+  @Test
   void allRunsEveryTestOnce() throws Exception {
     assertThat(checkout.succeed(".ci/run --all"))
         .contains("-Dproof=mutants", "book built", "image built")
