@@ -82,9 +82,14 @@
     <!-- What exec:exec starts: this JDK 25, or the one that find-jdk-25 selects. -->
     <java.program>${java.home}/bin/java</java.program>
     <!-- Learners' runs are short: the quick compiler and the small collector halve their CPU. The
-         heap is bounded so that a table that grows for ever says so in seconds. Some tests replace a
-         final field, which needs an option since JDK 26. JDK 25 must ignore that option. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+IgnoreUnrecognizedVMOptions --enable-final-field-mutation=ALL-UNNAMED</test.jvm>
+         heap is bounded so that a table that grows for ever says so in seconds. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g</test.jvm>
+    <!-- Some tests replace a final field, which needs an option since JDK 26. JavaCommand reads it too. -->
+    <final.fields>--enable-final-field-mutation=ALL-UNNAMED</final.fields>
+    <!-- JDK 25 must ignore it in an IDE. .mvn/listener.bsh empties this there, so that a misspelled option fails. -->
+    <test.jdk26>-XX:+IgnoreUnrecognizedVMOptions ${final.fields}</test.jdk26>
+    <!-- Further options, from -DargLine or from a plugin such as JaCoCo. -->
+    <argLine></argLine>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -243,7 +248,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} @{test.jdk26} @{argLine}</argLine>
             <systemPropertyVariables>
               <rediscover.module>${project.artifactId}</rediscover.module>
               <!-- Of the learner: what a line that replays a test needs, and the modules under this one. -->
@@ -529,7 +534,7 @@
                   <executable>${java.program}</executable>
                   <classpathScope>test</classpathScope>
                   <inheritIo>true</inheritIo>
-                  <commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${bench} -rf csv -rff "${project.build.directory}/bench.csv"</commandlineArgs>
+                  <commandlineArgs>-classpath %classpath dev.rediscover.lessons.build.BenchMain ${bench} -rf csv -rff "${project.build.directory}/bench.csv"</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
@@ -843,6 +848,39 @@
                 <arg>-J-XX:ActiveProcessorCount=1</arg>
               </compilerArgs>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The same for a JRE, which the plugin must not select for its version. -->
+      <id>find-jdk-for-jre</id>
+      <activation>
+        <file>
+          <missing>${java.home}/lib/ct.sym</missing>
+        </file>
+      </activation>
+      <properties>
+        <java.program>java</java.program>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>select</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,)</version>
+                  <useJdk>Never</useJdk>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -195,8 +195,8 @@ public final class Doctor {
   private void java() throws IOException {
     String home = System.getProperty("java.home");
     String version = System.getProperty("java.version");
-    boolean isNew = Runtime.version().feature() >= 25;
-    jdk = isNew && hasCompiler(Paths.get(home)) ? home : otherJdk();
+    boolean isNew = Runtime.version().feature() >= 25 && hasCompiler(Paths.get(home));
+    jdk = isNew ? home : otherJdk();
     if (jdk.isEmpty()) {
       String text = read(root.resolve(".mvn/no-jdk25.txt"));
       problem("JDK", "no JDK 25 was found; `java` is " + version, text.split("\n"));

@@ -18,6 +18,7 @@
     <shaded>dev.rediscover.shaded</shaded>
     <!-- Exactly the options in docs/embedding.md. JvmOptionsTest compares them. -->
     <test.jvm>--enable-native-access=ALL-UNNAMED</test.jvm>
+    <test.jdk26></test.jdk26>
   </properties>
 
   <dependencies>

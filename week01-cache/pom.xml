@@ -14,7 +14,7 @@
     <warnings>-Xlint:all,-path</warnings>
     <doclint>-Xdoclint:none</doclint>
     <!-- The last three are Lincheck's: it rewrites the classes under test while they run. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+IgnoreUnrecognizedVMOptions --enable-final-field-mutation=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow -XX:-PrintWarnings</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow -XX:-PrintWarnings</test.jvm>
   </properties>
 
   <dependencies>

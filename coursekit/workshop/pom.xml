@@ -184,7 +184,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm} ${formatter.jvm}</argLine>
+          <argLine>${test.jvm} ${formatter.jvm} @{test.jdk26} @{argLine}</argLine>
         </configuration>
       </plugin>
       <plugin>

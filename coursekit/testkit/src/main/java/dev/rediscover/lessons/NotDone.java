@@ -24,9 +24,9 @@ public record NotDone(String exercise, String what) {
         return Optional.of(new NotDone(stub.group(1), stub.group(2)));
       }
       // A library that reports another's exception (AssertJ, Lincheck) puts its text in a message.
-      Matcher quoted = QUOTED.matcher(message);
-      if (quoted.find()) {
-        return Optional.of(new NotDone(quoted.group(1), quoted.group(2)));
+      Optional<NotDone> quoted = quotedIn(message);
+      if (quoted.isPresent()) {
+        return quoted;
       }
       for (Throwable other : at.getSuppressed()) {
         Optional<NotDone> hidden = in(other);
@@ -36,5 +36,10 @@ public record NotDone(String exercise, String what) {
       }
     }
     return Optional.empty();
+  }
+
+  /// The first unfinished exercise whose exception a text quotes, as a stack trace does.
+  public static Optional<NotDone> quotedIn(String text) {
+    return QUOTED.matcher(text).results().findFirst().map(m -> new NotDone(m.group(1), m.group(2)));
   }
 }

@@ -34,8 +34,10 @@ public final class PomSettings {
   /// The JVM's flags.
   public List<String> flags() {
     var flags = new ArrayList<>(List.of("-ea"));
-    value("test.jvm").ifPresent(line -> flags.addAll(List.of(line.strip().split("\\s+"))));
-    flags.remove("");
+    for (String name : List.of("test.jvm", "argLine")) {
+      value(name).ifPresent(line -> flags.addAll(List.of(line.strip().split("\\s+"))));
+    }
+    flags.removeIf(String::isEmpty);
     return flags;
   }
 

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.worker;
 
+import dev.rediscover.lessons.FileBytes;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -29,9 +30,10 @@ public final class JavaCommand {
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   /// Some tests replace a final field of the code under test, which needs an option since JDK 26.
+  /// The root POM defines it.
   public static final List<String> FINAL_FIELD_OPTIONS =
       Runtime.version().feature() >= 26
-          ? List.of("--enable-final-field-mutation=ALL-UNNAMED")
+          ? FileBytes.resourceLines(FileBytes.class, "final-fields.txt").toList()
           : List.of();
 
   private static final int ARGUMENT_MAX = 24_000;

@@ -2,14 +2,22 @@ package dev.rediscover.workshop.rooms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The exercises' tests replace final fields. Without an option, JDK 26 prints a warning into the
 /// board, and a later JDK will fail a correct solution.
 class FinalFieldOptionTest {
+  @Test
+  void theToolsGetTheOptionOfTheRootPom() {
+    assertThat(FileBytes.resourceLines(FileBytes.class, "final-fields.txt"))
+        .containsExactly("--enable-final-field-mutation=ALL-UNNAMED");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -20,12 +28,14 @@ class FinalFieldOptionTest {
         "week07-raft",
         "exercises"
       })
-  void testsOfTheModule_mayReplaceFinalFields(String module) {
+  void testsOfTheModule_inheritTheOption(String module) {
+    assertThat(Texts.read(Repository.root().resolve("pom.xml")))
+        .containsPattern("<argLine>.*@\\{test.jdk26}")
+        .containsPattern("<test.jdk26>.*\\$\\{final.fields}");
     for (String folder : new String[] {module, "solutions/" + module}) {
-      String own = Texts.read(Repository.root().resolve(folder + "/pom.xml"));
-      String pom =
-          own.contains("<test.jvm>") ? own : Texts.read(Repository.root().resolve("pom.xml"));
-      assertThat(pom).as(folder).containsPattern("<test.jvm>.*--enable-final-field-mutation=");
+      assertThat(Texts.read(Repository.root().resolve(folder + "/pom.xml")))
+          .as(folder)
+          .doesNotContain("<argLine>", "<test.jdk26>", "final-field");
     }
   }
 }

@@ -1,0 +1,75 @@
+package dev.rediscover.acceptance.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.acceptance.support.Checkout;
+import dev.rediscover.acceptance.support.CommandResult;
+import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Maven's JVM, its options and its plugins either take effect or fail with their cause.
+final class BuildOptionsTest {
+  private static final Path CLONE = Checkout.freshClone();
+  private static final String ONE_TEST = " test -pl solutions/week01-cache -Dtest=SipHashTest";
+
+  @ParameterizedTest
+  @EnumSource
+  void argLineAndJacocoReachTheTests(MavenRelease maven) throws IOException {
+    Path folder = Scratch.directory("options");
+    maven
+        .shell(
+            "mvn org.jacoco:jacoco-maven-plugin:0.8.14:prepare-agent -Djacoco.includes='dev.*'"
+                + " -Djacoco.destFile=\"$0/coverage\" \"-DargLine=-Xlog:gc:$0/gc.log\""
+                + ONE_TEST)
+        .with(folder)
+        .in(CLONE)
+        .succeed();
+    assertThat(folder.resolve("gc.log")).isNotEmptyFile();
+    assertThat(folder.resolve("coverage")).isNotEmptyFile();
+  }
+
+  @Test
+  void mavenOnAJreUsesTheInstalledJdk() throws IOException {
+    Path jre = JdkCopy.ofCurrent();
+    Files.delete(jre.resolve("bin/javac"));
+    Files.delete(jre.resolve("lib/ct.sym"));
+    ExternalCommand maven =
+        ExternalCommand.shell("mvn test -pl week01-cache -Dexercise=1.0")
+            .in(Checkout.freshClone())
+            .env("JAVA_HOME", jre.toString())
+            .env("JAVA25_HOME", System.getProperty("java.home"));
+    assertThat(failure(maven)).contains("not started", "next: ").doesNotContain("ERROR");
+  }
+
+  @Test
+  void fatalCompilerErrorKeepsItsText() throws IOException {
+    Path clone = Checkout.freshClone();
+    Path pom = clone.resolve("week01-cache/pom.xml");
+    String release = "$0<maven.compiler.release>99</maven.compiler.release>";
+    Files.writeString(pom, Files.readString(pom).replaceFirst("<properties>", release));
+    assertThat(failure(ExternalCommand.shell("mvn test -pl week01-cache").in(clone)))
+        .contains("release version 99 not supported");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MAVEN_3_8", "MAVEN_4"})
+  void benchmarkOfUnsolvedCodeNamesTheExercise(MavenRelease maven) {
+    String command =
+        "mvn -q test-compile -pl week01-cache '-Dbench=StoreBench.threads1 -f 1 -wi 0 -i 1 -r 10ms'";
+    assertThat(failure(maven.shell(command).in(CLONE)))
+        .containsPattern("so solve exercises? 1\\.\\d")
+        .doesNotContain("Exception", "\tat ", "ERROR");
+  }
+
+  private static String failure(ExternalCommand command) {
+    CommandResult result = command.run();
+    assertThat(result.status()).as(result.output()).isOne();
+    return result.output();
+  }
+}
