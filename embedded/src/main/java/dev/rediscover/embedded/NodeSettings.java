@@ -133,6 +133,10 @@ final class NodeSettings {
     }
     if (topology.mode() == Topology.Mode.CLUSTER) {
       config.cluster.clusterNodeTimeout.set("2000");
+      // A node otherwise learns its address from its peers.
+      if (topology.size() == 1) {
+        config.cluster.clusterAnnounceIp.set(HOST);
+      }
     } else if (topology.mode() == Topology.Mode.RAFT) {
       config.raftClients.raftForward.set("yes");
     }

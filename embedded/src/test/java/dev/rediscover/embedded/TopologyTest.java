@@ -72,6 +72,15 @@ class TopologyTest {
     }
   }
 
+  /// Redisson skips a node that has no IP address in CLUSTER NODES.
+  @Test
+  void clusterOfOneNodeListsItsAddress() {
+    try (var redis = Rediscover.builder().cluster(1).start()) {
+      assertThat(on(redis.primary(), Jedis::clusterNodes))
+          .contains(" " + redis.host() + ":" + redis.port() + "@");
+    }
+  }
+
   /// A node sends no PING while one is unanswered, and this timeout never ends that wait.
   @Test
   void healingRecoversFromLostPing() {
