@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Builds the examples of `docs/embedding.md` against the installed artifacts, in one Maven run
 /// together with a project that has older versions of Netty and SLF4J. The Spring Boot example
-/// also runs as a web application, on Boot 3 and Boot 4.
+/// also runs as a web application and with Redisson, on Boot 3 and Boot 4.
 class EmbeddingTest {
   private static final String PAGE = "docs/embedding.md";
   private static final Path RESOURCES =
@@ -45,6 +45,8 @@ class EmbeddingTest {
     }
     addSpringTests();
     modules.add(createBoot4Project());
+    modules.add(createRedissonProject("spring-boot", "3.52.0"));
+    modules.add(createRedissonProject("spring-boot-4", "4.8.0"));
     modules.add(
         createGrpcProject("grpc", Checkout.codeBlock(PAGE, "<artifactId>rediscover-embedded")));
     modules.add(createGrpcProject("grpc-alone", ""));
@@ -121,6 +123,29 @@ class EmbeddingTest {
     return name;
   }
 
+  /// Redisson's starter replaces Boot's own client, so it gets a separate project. Returns the
+  /// module's name.
+  private static String createRedissonProject(String boot, String version) throws IOException {
+    String name = boot + "-redisson";
+    Path project = projects.resolve(name);
+    Files.copy(
+        RESOURCES.resolve("ConfiguredServersTest.java.txt"),
+        Files.createDirectories(project.resolve("src/test/java/com/example"))
+            .resolve("ConfiguredServersTest.java"));
+    ExternalCommand.of(
+            "cp", "-R", RESOURCES.resolve("redisson"), project.resolve("src/test/resources"))
+        .succeed();
+    String dependencies =
+        Files.readString(RESOURCES.resolve("redisson-dependencies.xml"))
+            .replace("REDISSON_VERSION", version);
+    Files.writeString(
+        project.resolve("pom.xml"),
+        Files.readString(projects.resolve(boot + "/pom.xml"))
+            .replaceFirst(">spring-boot-(example|4)<", ">" + name + "<")
+            .replace("</dependencies>", dependencies + "</dependencies>"));
+    return name;
+  }
+
   /// Returns the module's name.
   private static String createGrpcProject(String name, String dependency) throws IOException {
     Files.writeString(
@@ -139,6 +164,8 @@ class EmbeddingTest {
     "lettuce, LettuceTest, 2",
     "spring-boot, IndexedSessionTest, 2",
     "spring-boot-4, IndexedSessionTest, 2",
+    "spring-boot-redisson, ConfiguredServersTest, 36",
+    "spring-boot-4-redisson, ConfiguredServersTest, 36",
     "spring-boot, SessionStoreTest, 1",
     "spring-boot-4, SessionStoreTest, 1"
   })

@@ -1,16 +1,10 @@
 package dev.rediscover.embedded.junit;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.rediscover.embedded.Rediscover;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
@@ -22,8 +16,6 @@ import org.springframework.test.context.MergedContextConfiguration;
 @NullMarked
 record SpringCustomizer(WithRediscover options) implements ContextCustomizer {
   static final String SERVER_BEAN = SharedServer.class.getName();
-
-  private static final String PREFIX = "spring.data.redis.";
 
   @Override
   public void customizeContext(
@@ -39,36 +31,20 @@ record SpringCustomizer(WithRediscover options) implements ContextCustomizer {
     }
     Rediscover redis = beans.getBean(SERVER_BEAN, SharedServer.class).get();
     ConfigurableEnvironment environment = context.getEnvironment();
-    boolean isCluster = options.cluster() != 0;
-    int database = isCluster ? 0 : environment.getProperty(PREFIX + "database", Integer.class, 0);
-    var details = new SpringConnectionDetails(redis, isCluster, database);
+    int database =
+        options.cluster() != 0
+            ? 0
+            : environment.getProperty(SpringProperties.PREFIX + "database", Integer.class, 0);
+    var details = new SpringConnectionDetails(redis, options, database);
     details.registerIn(beans);
-    beans.addBeanPostProcessor(
-        new SpringFactoryGuard(redis, environment.getProperty(PREFIX + "port", "")));
-    // After all customizers, so that no other one puts its properties ahead of these.
-    context.addBeanFactoryPostProcessor(_ -> overrideProperties(environment, details));
-  }
-
-  /// For clients that the application creates itself. Boot, too, takes TLS from the properties.
-  private static void overrideProperties(
-      ConfigurableEnvironment environment, SpringConnectionDetails details) {
-    Rediscover redis = details.redis();
-    Map<String, Object> properties = new HashMap<>();
-    properties.put(PREFIX + "host", redis.host());
-    properties.put(PREFIX + "port", redis.port());
-    properties.put(PREFIX + "url", redis.uri() + "/" + details.database());
-    properties.put(PREFIX + "ssl.enabled", false);
-    for (String credential : List.of("username", "password")) {
-      if (environment.containsProperty(PREFIX + credential)) {
-        properties.put(PREFIX + credential, "");
-      }
-    }
-    details.password().ifPresent(password -> properties.put(PREFIX + "password", password));
-    if (details.isCluster()) {
-      properties.put(
-          PREFIX + "cluster.nodes",
-          redis.nodes().stream().map(it -> it.host() + ":" + it.port()).collect(joining(",")));
-    }
-    environment.getPropertySources().addFirst(new MapPropertySource("rediscover", properties));
+    var properties = new SpringProperties(environment, details);
+    beans.addBeanPostProcessor(new SpringFactories(details));
+    beans.addBeanPostProcessor(new SpringClientGuard(details, properties));
+    // By now the application's properties and beans are defined, so these come after them.
+    context.addBeanFactoryPostProcessor(_ -> {
+      properties.override();
+      beans.addBeanPostProcessor(properties);
+      SpringReflection.register(beans, SpringRedisson.CUSTOMIZER, new SpringRedisson(details));
+    });
   }
 }

@@ -27,7 +27,7 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
     if (options != null) {
       return new SpringCustomizer(options);
     }
-    if (ClassUtils.isPresent(SpringFactoryGuard.FACTORY, testClass.getClassLoader())
+    if (ClassUtils.isPresent(SpringFactories.FACTORY, testClass.getClassLoader())
         && hasAnnotatedMember(testClass)) {
       LoggerFactory.getLogger(SpringCustomizerFactory.class)
           .warn(

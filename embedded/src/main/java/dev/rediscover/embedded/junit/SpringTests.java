@@ -35,7 +35,7 @@ final class SpringTests {
   static void reconnect(ExtensionContext test) {
     var context = SpringExtension.getApplicationContext(test);
     for (Lifecycle bean : context.getBeansOfType(Lifecycle.class, false, false).values()) {
-      if (SpringFactoryGuard.isFactory(bean, "Jedis") && bean.isRunning()) {
+      if (SpringReflection.isInstance(bean, SpringFactories.JEDIS) && bean.isRunning()) {
         bean.stop();
         bean.start();
       }

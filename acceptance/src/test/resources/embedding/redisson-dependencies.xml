@@ -1,0 +1,29 @@
+<!-- What ConfiguredServersTest needs besides the dependencies of the Spring Boot example. -->
+<dependency>
+  <groupId>org.redisson</groupId>
+  <artifactId>redisson-spring-boot-starter</artifactId>
+  <version>REDISSON_VERSION</version>
+</dependency>
+<dependency>
+  <groupId>redis.clients</groupId>
+  <artifactId>jedis</artifactId>
+</dependency>
+<dependency>
+  <groupId>org.apache.ratis</groupId>
+  <artifactId>ratis-server</artifactId>
+  <version>3.3.0</version>
+</dependency>
+<dependency>
+  <groupId>org.apache.ratis</groupId>
+  <artifactId>ratis-grpc</artifactId>
+  <version>3.3.0</version>
+</dependency>
+<dependency>
+  <groupId>org.apache.ratis</groupId>
+  <artifactId>ratis-metrics-default</artifactId>
+  <version>3.3.0</version>
+</dependency>
+<dependency>
+  <groupId>org.springframework.boot</groupId>
+  <artifactId>spring-boot-starter-cache</artifactId>
+</dependency>

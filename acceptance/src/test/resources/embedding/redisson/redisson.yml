@@ -1,0 +1,4 @@
+singleServerConfig:
+  address: redis://${single}
+  clientName: from-file
+  database: 3
