@@ -484,6 +484,18 @@
       </properties>
     </profile>
     <profile>
+      <!-- Surefire and JaCoCo read the model's property, which Maven 3 does not replace with -DargLine. -->
+      <id>arg-line</id>
+      <activation>
+        <property>
+          <name>argLine</name>
+        </property>
+      </activation>
+      <properties>
+        <argLine>${argLine}</argLine>
+      </properties>
+    </profile>
+    <profile>
       <!-- Measures a structure with JMH: mvn -q test-compile -pl solutions/week01-cache
            -Dbench=StoreBench -->
       <id>bench</id>
