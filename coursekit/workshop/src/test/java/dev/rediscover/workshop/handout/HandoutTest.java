@@ -244,6 +244,13 @@ class HandoutTest {
     }
   }
 
+  /// Without a blank line, the next paragraph becomes part of the last week's item.
+  @Test
+  void readmeEndsItsListOfWeeks() {
+    assertThat(new TestShell(handout).git("show", "HEAD:README.md"))
+        .containsPattern("README\\.md\\)\n\nThe \\[project track");
+  }
+
   @Test
   void quizOfAWeekArrivesWithTheWeekAndItsReference() {
     assertThat(quizzesIn("HEAD~2")).isEmpty();
