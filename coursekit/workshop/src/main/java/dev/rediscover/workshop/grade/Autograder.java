@@ -6,7 +6,8 @@ import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.grade.GradescopeMetadata.Attempt;
+import dev.rediscover.workshop.grade.GradescopeMetadata.ExtraData;
+import dev.rediscover.workshop.grade.GradescopeMetadata.Version;
 import dev.rediscover.workshop.roster.Extensions;
 import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.ExerciseGrade;
@@ -24,10 +25,9 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.ToDoubleFunction;
@@ -37,9 +37,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Autograder {
   private static final String SUBMISSION = "submission";
-
-  /// Reported scores have two decimals.
-  private static final double ROUNDING = 0.005;
 
   /// @param share what the late penalty leaves of an upload at some time
   private record Graded(Grades grades, ToDoubleFunction<Instant> share) {}
@@ -63,51 +60,30 @@ public final class Autograder {
     }
     Path report = home.resolve("source/report/learners/" + SUBMISSION + "/gradescope/results.json");
     JsonObject results = JsonParser.parseString(Texts.read(report)).getAsJsonObject();
-    keepBetter(results, graded, metadata.attempts());
+    keepBetter(results, graded, metadata);
     Texts.write(home.resolve("results/results.json"), results.toString());
   }
 
   /// Gradescope counts the latest upload, so its total must include each exercise's best version.
-  private static void keepBetter(JsonObject results, Graded graded, List<Attempt> attempts) {
-    var notes = new LinkedHashMap<String, String>();
-    double total = 0;
+  private static void keepBetter(JsonObject results, Graded graded, GradescopeMetadata metadata) {
+    String time = metadata.createdAt();
+    if (time == null) {
+      return;
+    }
+    var maxima = new LinkedHashMap<String, Double>();
+    var current = new ArrayList<Version>();
     for (WeekGrade week : graded.grades.weeks()) {
       for (ExerciseGrade exercise : week.exercises()) {
-        String id = exercise.exercise();
-        double best = week.weight() * week.points(exercise);
-        for (Attempt attempt : attempts) {
-          double share = graded.share.applyAsDouble(Instant.parse(attempt.submissionTime()));
-          double points =
-              share * Math.min(attempt.points(id), week.weight() * exercise.pointsMax());
-          if (points > best + ROUNDING) {
-            best = points;
-            notes.put(id, kept("Exercise " + id, points, attempt));
-          }
-        }
-        total += best;
+        maxima.put(exercise.exercise(), week.weight() * exercise.pointsMax());
+        current.add(new Version(exercise.exercise(), time, week.weight() * exercise.points()));
       }
     }
-    // An upload may have been on the other track, or graded under another policy.
-    for (Attempt attempt : attempts) {
-      double points =
-          Math.min(Objects.requireNonNullElse(attempt.score(), 0.0), graded.grades.pointsMax());
-      if (points > total + ROUNDING) {
-        total = points;
-        notes.put("", kept("The total", points, attempt));
-      }
-    }
-    results.addProperty("score", Double.valueOf(Grades.number(total)));
-    results.addProperty(
-        "output", String.join("", notes.values()) + results.get("output").getAsString());
-  }
-
-  private static String kept(String what, double points, Attempt attempt) {
-    return String.format(
-        Locale.ROOT,
-        "%s keeps its score of %s from your upload of %s.%n",
-        what,
-        Grades.number(points),
-        attempt.submissionTime());
+    var history =
+        new UploadHistory(metadata.attempts(), current, Instant.parse(time), maxima, graded.share);
+    UploadHistory.Score score = history.score();
+    results.addProperty("score", Double.valueOf(Grades.number(score.total())));
+    results.addProperty("output", score.notes() + results.get("output").getAsString());
+    results.add("extra_data", GradescopeMetadata.GSON.toJsonTree(new ExtraData(history.versions())));
   }
 
   private static void prepare(Path home) throws IOException {

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.grade;
 
 import com.google.gson.FieldNamingPolicy;
+import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Files;
@@ -23,23 +24,50 @@ record GradescopeMetadata(
     @Nullable List<User> users,
     @Nullable List<Attempt> previousSubmissions) {
   static final GradescopeMetadata NONE = new GradescopeMetadata(null, null, null, null);
+  static final Gson GSON =
+      new GsonBuilder().setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
 
   record Assignment(@Nullable String dueDate) {}
 
-  /// A member of the submitting group. Their own `assignment` reflects an extension.
+  /// A member of the submitting group. Their own `assignment` reflects an extension, although
+  /// Gradescope does not document it.
   record User(@Nullable String email, @Nullable Assignment assignment) {}
 
-  /// An earlier upload, whose files are not available. Only its total includes the late penalty.
+  /// An earlier upload, whose files are not available. Only its total includes the late penalty,
+  /// and only the latest has results, unless it failed to run.
   record Attempt(String submissionTime, @Nullable Double score, @Nullable Results results) {
-    double points(String exercise) {
+    Instant time() {
+      return Instant.parse(submissionTime);
+    }
+
+    /// Empty if the grader was 1.7.0 or earlier.
+    Optional<List<Version>> carried() {
+      return Optional.ofNullable(results).map(Results::extraData).map(ExtraData::versions);
+    }
+
+    Stream<Version> tested() {
       return stream(results == null ? null : results.tests())
-          .filter(test -> exercise.equals(test.number()))
-          .mapToDouble(Test::score)
-          .sum();
+          .flatMap(test ->
+              Stream.ofNullable(test.number())
+                  .map(exercise -> new Version(exercise, submissionTime, test.score())));
+    }
+
+    String output() {
+      return Optional.ofNullable(results).map(Results::output).orElse("");
     }
   }
 
-  record Results(@Nullable List<Test> tests) {}
+  record Results(@Nullable String output, @Nullable List<Test> tests, @Nullable ExtraData extraData) {}
+
+  /// What [UploadHistory] stores in the results.
+  record ExtraData(@Nullable List<Version> versions) {}
+
+  /// The points that an exercise earned in one upload, before the late penalty.
+  record Version(String exercise, String submissionTime, double points) {
+    Instant time() {
+      return Instant.parse(submissionTime);
+    }
+  }
 
   record Test(@Nullable String number, double score) {}
 
@@ -48,10 +76,7 @@ record GradescopeMetadata(
     if (!Files.exists(file)) {
       return NONE;
     }
-    var gson =
-        new GsonBuilder().setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES);
-    return Objects.requireNonNullElse(
-        gson.create().fromJson(Texts.read(file), GradescopeMetadata.class), NONE);
+    return Objects.requireNonNullElse(GSON.fromJson(Texts.read(file), GradescopeMetadata.class), NONE);
   }
 
   Optional<Instant> submitted() {

@@ -3,6 +3,7 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.rediscover.lessons.ClassPoints;
@@ -170,38 +171,49 @@ class AutograderTest {
     Path metadata = home.resolve("submission_metadata.json");
     String attempts =
         """
-        [{"submission_time": "2027-02-01T10:00:00-07:00", "score": "7.0", "results": {}},
+        [{"submission_time": "2027-02-01T10:00:00-07:00", "score": "8.0"},
          {"submission_time": "2027-02-01T11:00:00-07:00", "score": null},
-         {"submission_time": "2027-02-01T12:00:00-07:00", "score": 1.0}]\
+         {"submission_time": "2027-02-01T12:00:00-07:00", "score": 0.0,
+          "autograder_error": true, "results": {}}]\
         """;
     Texts.write(metadata, Texts.read(metadata).replace("[]", attempts));
     Texts.write(home.resolve("submission/Counter.java"), counter);
 
     runOffline("./run_autograder");
 
-    assertThat(results().get("score").getAsDouble()).isEqualTo(7);
+    assertThat(results().get("score").getAsDouble()).isEqualTo(8);
     assertThat(results().get("output").getAsString())
-        .contains("The total keeps its score of 7", "upload of 2027-02-01T10:00");
+        .contains("Earlier work keeps its score of 8", "upload of 2027-02-01T10:00");
   }
 
+  /// Gradescope passes on the results of the latest upload only.
   @Test
   void eachExercise_keepsItsBestUpload() throws Exception {
-    Path metadata = home.resolve("submission_metadata.json");
-    String attempts =
-        """
-        [{"submission_time": "2027-02-01T10:00:00.087023-07:00", "score": 6.0,
-          "results": {"tests": [{"number": "1.1", "score": 6.0}, {"number": "1.2", "score": 0}]}},
-         {"submission_time": "2027-02-04T10:00:00-07:00", "score": 6.0,
-          "results": {"tests": [{"number": "1.4", "score": 1.0}]}}]\
-        """;
-    Texts.write(metadata, Texts.read(metadata).replace("[]", attempts));
-    Texts.write(home.resolve("submission/Counter.java"), counter);
+    Path file = home.resolve("submission_metadata.json");
+    JsonObject metadata = JsonParser.parseString(Texts.read(file)).getAsJsonObject();
+    JsonArray previous = metadata.getAsJsonArray("previous_submissions");
+    var scores = new ArrayList<Double>();
+    for (String time : List.of("01T10", "04T10", "04T11")) {
+      metadata.addProperty("created_at", "2027-02-" + time + ":00:00.087023-07:00");
+      Texts.write(file, metadata.toString());
+      String source = scores.size() < 2 ? counter.replace("isFull", "hasNoRoom") : counter;
+      Texts.write(home.resolve("submission/Counter.java"), source);
 
-    runOffline("./run_autograder");
+      runOffline("./run_autograder");
 
-    assertThat(results().get("score").getAsDouble()).as("1.2 and 1.4 are late").isEqualTo(7.5);
+      scores.add(results().get("score").getAsDouble());
+      previous.forEach(earlier -> earlier.getAsJsonObject().remove("results"));
+      var attempt = new JsonObject();
+      attempt.add("submission_time", metadata.get("created_at"));
+      attempt.add("score", results().get("score"));
+      attempt.addProperty("autograder_error", false);
+      attempt.add("results", results());
+      previous.add(attempt);
+    }
+
+    assertThat(scores).as("only 1.2 is late").containsExactly(6.0, 6.0, 6.75);
     assertThat(results().get("output").getAsString())
-        .contains("1.1 keeps its score of 6 ", "1.4 keeps its score of 0.75 ");
+        .contains("1.1 keeps its score of 6 from your upload of 2027-02-01T10");
   }
 
   @Test
