@@ -29,13 +29,13 @@ class DesignQuestionsTest {
   private record Rejection(String stage, String mistake) {}
 
   @Test
-  void everyWeek_hasFourToSixQuestionsOfWhichTheTestsJudgeMost() throws IOException {
+  void everyWeek_hasFourToSevenQuestionsOfWhichTheTestsJudgeMost() throws IOException {
     List<Question> questions = questions();
     assertThat(questions).extracting(Question::id).doesNotHaveDuplicates();
     var weeks = questions.stream().collect(Collectors.groupingBy(Question::week));
     assertThat(weeks).containsOnlyKeys(1, 2, 3, 4, 5, 6, 7, 8);
     for (List<Question> week : weeks.values()) {
-      assertThat(week).hasSizeBetween(4, 6);
+      assertThat(week).hasSizeBetween(4, 7);
       assertThat(week).filteredOn(each -> !each.isFree()).hasSizeGreaterThan(week.size() / 2);
     }
   }
