@@ -22,7 +22,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The grader resumes from the `records` folders that releases 1.1.0 to 1.6.0 wrote. The first
+/// The grader resumes from the `records` folders that releases 1.1.0 to 1.7.0 wrote. The first
 /// graded a module, and the others a week. Since 1.6.0, the folder also has the class's rules.
 ///
 /// [ReleasedGradingMaker] made each `released/VERSION/grading.zip` with that release's grader. A
@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
   "1.3.0, 1, week01-week1",
   "1.4.0, 1, week01-week1",
   "1.5.0, 1, week01-week1",
-  "1.6.0, 1, week01-week1"
+  "1.6.0, 1, week01-week1",
+  "1.7.0, 1, week01-week1"
 })
 class ReleasedGradingTest {
   /// The modification time of the unpacked files, which shows whether the grader wrote one again.
@@ -68,7 +69,7 @@ class ReleasedGradingTest {
     }
     folder = new GradingFolder(root);
     // An update brings these lists. In the toy course, every release has the tests' points.
-    for (String list : List.of("released-points", "points/1.4.0", "points/1.5.0", "points/1.6.0")) {
+    for (String list : List.of("released-points", "points/1.4.0", "points/1.5.0", "points/1.6.0", "points/1.7.0")) {
       Texts.write(folder.course().resolve("coursekit/" + list + ".txt"), "");
     }
     records = folder.report().resolve("records");
