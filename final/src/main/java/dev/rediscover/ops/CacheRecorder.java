@@ -1,5 +1,6 @@
 package dev.rediscover.ops;
 
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,10 @@ public final class CacheRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(CacheRecorder.class);
   private static final int STOP_SECONDS = 2;
 
+  /// A recording runs up to three JVMs beside the server. With less memory than this, the kernel
+  /// may kill the server to make room for them.
+  private static final long MIN_MEMORY_GIB = 4;
+
   private static @Nullable Process recorder;
 
   private CacheRecorder() {}
@@ -28,6 +33,13 @@ public final class CacheRecorder {
   public static synchronized void start() {
     String script = System.getProperty(PROPERTY);
     if (script == null) {
+      return;
+    }
+    if (memoryBytes() < MIN_MEMORY_GIB << 30) {
+      LOG.info(
+          "Not recording the AOT cache with less than {} GiB of memory."
+              + " To get one, start once with REDISCOVER_AOT=wait, which needs 1 GiB",
+          MIN_MEMORY_GIB);
       return;
     }
     String cache = System.getProperty(PROPERTY + ".cache", "server");
@@ -40,6 +52,18 @@ public final class CacheRecorder {
       LOG.info("Recording the AOT cache in the background, to speed up later starts");
     } catch (IOException failed) {
       LOG.warn("Cannot record the AOT cache: {}", failed.getMessage());
+    }
+  }
+
+  /// The memory of the machine or cgroup, which `-XX:MaxRAM` can only lower. `-Xmx` does not count,
+  /// because the recorder does not run in this heap.
+  private static long memoryBytes() {
+    long system = JvmMemoryLimits.ofThisJvm().systemBytes();
+    try {
+      long declared = JvmMemoryLimits.sizeOption("MaxRAM");
+      return declared > 0 ? Math.min(system, declared) : system;
+    } catch (IllegalArgumentException noSuchOption) {
+      return system;
     }
   }
 
