@@ -9,7 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -21,31 +21,36 @@ public final class CacheRecording {
   private static final int POLL_MILLIS = 100;
 
   private final Path cache;
+  private final Path folder;
 
-  /// A run of the server, which writes the unfinished cache when it exits.
+  /// A run of the server, which writes `new.aot` in the children's folder when it exits.
   interface Run {
-    void train() throws IOException, InterruptedException;
+    void train(Children children) throws IOException, InterruptedException;
   }
 
-  CacheRecording(Path cache) {
+  CacheRecording(Path cache, Path folder) {
     this.cache = cache;
+    this.folder = folder;
   }
 
-  /// @param arguments `server` or `raft`, `wait` or `background`, the cache, and the command of
-  ///     the recording server
+  /// Exits with status 1 unless the cache exists afterwards.
+  ///
+  /// @param arguments `server` or `raft`, `wait` or `background`, the cache, the temporary folder,
+  ///     and the command of the recording server
   public static void main(String[] arguments) throws IOException, InterruptedException {
     exitWithParent(Long.parseLong(System.getProperty("rediscover.parent", "")));
-    String[] command = Arrays.copyOfRange(arguments, 3, arguments.length);
+    List<String> command = List.of(arguments).subList(4, arguments.length);
     Run run =
         arguments[0].equals("raft")
-            ? () -> RaftTraining.main(command)
-            : () -> Training.main(command);
-    var recording = new CacheRecording(Path.of(arguments[2]));
+            ? children -> RaftTraining.run(command, children)
+            : children -> Training.run(command, children);
+    var recording = new CacheRecording(Path.of(arguments[2]), Path.of(arguments[3]));
     try (var lock = FileChannel.open(recording.file(".lock"), CREATE, WRITE)) {
       if ((arguments[1].equals("wait") ? lock.lock() : lock.tryLock()) != null) {
         recording.record(run);
       }
     }
+    System.exit(Files.exists(recording.cache) ? 0 : 1);
   }
 
   /// A parent that was killed cannot stop this process. It may count as alive until it is reaped,
@@ -69,25 +74,34 @@ public final class CacheRecording {
     }
     FileTime wanted = Files.getLastModifiedTime(file(".for"));
     Files.writeString(file(".log"), "");
-    Files.deleteIfExists(file(".new"));
-    // The JVM leaves these if it is killed.
-    file(".new").toFile().deleteOnExit();
-    file(".new.config").toFile().deleteOnExit();
-    boolean isTrained = false;
-    try {
-      run.train();
-      isTrained = true;
-    } catch (IOException | RuntimeException failed) {
-      System.err.println("The training run has failed: " + failed);
+    deleteAbandonedFolders();
+    try (var children = new Children(folder)) {
+      boolean isTrained = false;
+      try {
+        run.train(children);
+        isTrained = true;
+      } catch (IOException | RuntimeException failed) {
+        System.err.println("The training run has failed: " + failed);
+      }
+      if (isExiting() || !Files.getLastModifiedTime(file(".for")).equals(wanted)) {
+        return;
+      }
+      Path recorded = folder.resolve("new.aot");
+      // The JVM deletes its configuration file only when the cache is complete.
+      if (isTrained && Files.exists(recorded) && !Files.exists(Path.of(recorded + ".config"))) {
+        Files.move(recorded, cache, ATOMIC_MOVE);
+        Files.deleteIfExists(file(".failed"));
+      } else {
+        Files.writeString(file(".failed"), "");
+      }
     }
-    if (isExiting() || !Files.getLastModifiedTime(file(".for")).equals(wanted)) {
-      return;
-    }
-    if (isTrained && Files.exists(file(".new"))) {
-      Files.move(file(".new"), cache, ATOMIC_MOVE);
-      Files.deleteIfExists(file(".failed"));
-    } else {
-      Files.writeString(file(".failed"), "");
+  }
+
+  /// A folder stays if all processes of its recording are killed at once, as by a power failure.
+  private void deleteAbandonedFolders() throws IOException {
+    String names = cache.getFileName() + ".tmp.*";
+    try (var abandoned = Files.newDirectoryStream(cache.resolveSibling("."), names)) {
+      abandoned.forEach(each -> Children.delete(each.toFile()));
     }
   }
 

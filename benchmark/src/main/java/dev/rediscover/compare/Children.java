@@ -1,14 +1,13 @@
 package dev.rediscover.compare;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// The processes that this program has started, and the folder they write into: none outlives it.
 ///
@@ -23,8 +22,16 @@ final class Children implements AutoCloseable {
   private final Thread hook = new Thread(this::killAll);
 
   Children() throws IOException {
-    folder = Files.createTempDirectory("rediscover");
-    Runtime.getRuntime().addShutdownHook(hook);
+    this(Files.createTempDirectory("rediscover"));
+  }
+
+  /// Creates the folder only if the hook that deletes it can still be added.
+  Children(Path folder) throws IOException {
+    this.folder = folder;
+    synchronized (this) {
+      Runtime.getRuntime().addShutdownHook(hook);
+      Files.createDirectories(folder);
+    }
   }
 
   Path folder() {
@@ -49,7 +56,8 @@ final class Children implements AutoCloseable {
 
   /// Asks `process` to end (SIGTERM), and ends it if it has not after so many seconds.
   void end(Process process, int graceSeconds) {
-    process.destroy();
+    // Process.destroy would also close its input, which tells a training server to drop its cache.
+    process.toHandle().destroy();
     try {
       if (!process.waitFor(graceSeconds, TimeUnit.SECONDS)) {
         kill(process).waitFor();
@@ -83,11 +91,19 @@ final class Children implements AutoCloseable {
     ending = true;
     alive.forEach(Process::destroy);
     alive.forEach(process -> end(process, GRACE_SECONDS));
-    try (Stream<Path> files = Files.walk(folder)) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (IOException e) {
+    // Until the folder is gone, another thread can add to it.
+    if (!delete(folder.toFile()) && !delete(folder.toFile())) {
       System.err.println("Cannot remove " + folder + ".");
     }
+  }
+
+  /// Deletes a file or folder, even while another thread does, and returns whether it is gone.
+  static boolean delete(File file) {
+    File[] files = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    for (File each : files == null ? new File[0] : files) {
+      delete(each);
+    }
+    return file.delete() || !file.exists();
   }
 
   @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /// The training run for the AOT cache of Raft mode. The server that records the cache is one of
 /// two members, and is first the leader and then a follower.
 @NullMarked
-public final class RaftTraining {
+final class RaftTraining {
   private static final int WRITES = 300;
   private static final int BATCHED_WRITES = 2_000;
   private static final int DEPTH = 64;
@@ -42,22 +42,21 @@ public final class RaftTraining {
   private RaftTraining() {}
 
   /// @param command the recording server's; `{port}` stands for the port it is to listen on
-  public static void main(String[] command) throws IOException, InterruptedException {
-    List<String> recording = new ArrayList<>(List.of(command));
-    recording.addAll(1, compilerFlags(command[0]));
+  static void run(List<String> command, Children children)
+      throws IOException, InterruptedException {
+    List<String> recording = new ArrayList<>(command);
+    recording.addAll(1, compilerFlags(command.getFirst()));
     List<String> plain =
         recording.stream().filter(word -> !word.startsWith("-XX:AOTCacheOutput")).toList();
-    try (Children children = new Children()) {
-      int port = Copies.freePorts();
-      Process recorder = start(recording, port, port, children);
-      start(plain, port + 1, port, children);
-      for (int leader : List.of(port, port + 1)) {
-        awaitLeader(leader, leader == port ? port + 1 : port, recorder);
-        load(leader);
-      }
-      // The cache is written when the JVM exits.
-      children.end(recorder, GRACE_SECONDS);
+    int port = Copies.freePorts();
+    Process recorder = start(recording, port, port, children);
+    start(plain, port + 1, port, children);
+    for (int leader : List.of(port, port + 1)) {
+      awaitLeader(leader, leader == port ? port + 1 : port, recorder);
+      load(leader);
     }
+    // The cache is written when the JVM exits.
+    children.end(recorder, GRACE_SECONDS);
   }
 
   /// The last matching command wins. The value of `exclude` is a boolean on JDK 25 and a number on
@@ -86,7 +85,10 @@ public final class RaftTraining {
             .set("raft-members", address(firstPort) + " " + address(firstPort + 1))
             .set("raft-election-timeout", "2000");
     return children.start(
-        new ProcessBuilder(member.commandFor(port)).directory(home.toFile()).inheritIO());
+        new ProcessBuilder(member.commandFor(port))
+            .directory(home.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.INHERIT));
   }
 
   private static void awaitLeader(int wanted, int other, Process recorder)

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Starts a server by the command in its arguments, gives it a short load and ends it: the run from
+/// Starts a server by the given command, gives it a short load and ends it: the run from
 /// which the JVM makes a start-up cache.
-public final class Training {
+final class Training {
   private static final int KEYS = 20_000;
   private static final int ROUNDS = 5;
   private static final int DEPTH = 16;
@@ -25,19 +25,21 @@ public final class Training {
   private Training() {}
 
   /// @param command the server's; `{port}` stands for the port it is to listen on
-  public static void main(String[] command) throws IOException, InterruptedException {
-    Contestant server = new Contestant("The server", List.of(command), Map.of());
-    if (!trainAsNode(server)) {
-      train(server, false);
+  static void run(List<String> command, Children children)
+      throws IOException, InterruptedException {
+    Contestant server = new Contestant("The server", command, Map.of());
+    if (!trainAsNode(server, children)) {
+      train(server, false, children);
     }
   }
 
   /// A node of a cluster does all that a server does by itself, and moves slots besides.
   ///
   /// @return false if it can't: one that is made of a learner's layers may know no clusters yet
-  private static boolean trainAsNode(Contestant server) throws InterruptedException {
+  private static boolean trainAsNode(Contestant server, Children children)
+      throws InterruptedException {
     try {
-      train(MoveTraining.node(server), true);
+      train(MoveTraining.node(server), true, children);
       return true;
     } catch (IOException | CannotCompare noNode) {
       System.out.println("Not trained as a node of a cluster: " + noNode.getMessage());
@@ -45,10 +47,9 @@ public final class Training {
     }
   }
 
-  private static void train(Contestant contestant, boolean isNode)
+  private static void train(Contestant contestant, boolean isNode, Children children)
       throws IOException, InterruptedException {
-    try (Children children = new Children();
-        Server server = Server.start(contestant, children)) {
+    try (Server server = Server.start(contestant, children)) {
       try (Connection connection = server.connect()) {
         if (isNode) {
           MoveTraining.begin(connection);

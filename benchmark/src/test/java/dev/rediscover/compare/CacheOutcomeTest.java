@@ -16,40 +16,51 @@ final class CacheOutcomeTest {
   private Path cache;
   private Path unfinished;
   private Path failed;
+  private CacheRecording recording;
 
   @BeforeEach
   void askForACache() throws IOException {
     cache = folder.resolve("a.aot");
-    unfinished = folder.resolve("a.aot.new");
+    unfinished = folder.resolve("a.aot.tmp.2/new.aot");
+    recording = new CacheRecording(cache, unfinished.getParent());
     failed = folder.resolve("a.aot.failed");
     Files.createFile(folder.resolve("a.aot.for"));
   }
 
   @Test
   void failedRunIsMarked_untilOneSucceeds() throws Exception {
-    new CacheRecording(cache)
-        .record(() -> {
-          Files.writeString(unfinished, "half");
-          throw new CannotCompare("The server has exited.");
-        });
+    recording.record(_ -> {
+      Files.writeString(unfinished, "half");
+      throw new CannotCompare("The server has exited.");
+    });
     assertThat(failed).exists();
+    assertThat(unfinished.getParent()).doesNotExist();
     // As on a JVM that ignores the option.
-    new CacheRecording(cache).record(() -> {});
+    recording.record(_ -> {});
     assertThat(cache).doesNotExist();
 
-    new CacheRecording(cache).record(() -> Files.writeString(unfinished, "whole"));
+    recording.record(_ -> Files.writeString(unfinished, "whole"));
     assertThat(failed).doesNotExist();
-    new CacheRecording(cache).record(() -> Files.writeString(unfinished, "again"));
+    recording.record(_ -> Files.writeString(unfinished, "again"));
     assertThat(cache).hasContent("whole");
   }
 
   @Test
+  void cacheOfAJvmThatWasKilledWhileWritingItIsAFailure() throws Exception {
+    recording.record(_ -> {
+      Files.writeString(Path.of(unfinished + ".config"), "");
+      Files.writeString(unfinished, "half");
+    });
+    assertThat(cache).doesNotExist();
+    assertThat(failed).exists();
+  }
+
+  @Test
   void recordingOfABuildThatWasReplacedMeanwhileIsDropped() throws Exception {
-    new CacheRecording(cache)
-        .record(() -> {
-          Files.writeString(unfinished, "old classes");
-          Files.setLastModifiedTime(folder.resolve("a.aot.for"), FileTime.fromMillis(0));
-        });
+    recording.record(_ -> {
+      Files.writeString(unfinished, "old classes");
+      Files.setLastModifiedTime(folder.resolve("a.aot.for"), FileTime.fromMillis(0));
+    });
     assertThat(cache).doesNotExist();
     assertThat(failed).doesNotExist();
   }
