@@ -34,11 +34,14 @@ public final class Compare {
     }
   }
 
-  private static void compare(Options options) throws IOException, InterruptedException {
+  static void compare(Options options) throws IOException, InterruptedException {
+    Contestant ours = withPort(ours(options));
+    Contestant redis = withPort(Contestant.of(Lab.REDIS, options.redis()));
     requireProgram("redis-benchmark", INSTALL_REDIS);
-    Contestant redis = Contestant.of(Lab.REDIS, options.redis());
     requireProgram(redis.command().getFirst(), options.isReport() ? INSTALL_VALKEY : INSTALL_REDIS);
-    Contestant ours = ours(options);
+    if (options.ours() != null) {
+      requireProgram(ours.command().getFirst(), "check the command of --our.");
+    }
     try (Children children = new Children()) {
       try {
         var guard = new LoadGuard(options.maxLoad());
@@ -66,6 +69,7 @@ public final class Compare {
     figures.put("quick", lab.options().quick());
     // Now, so that a file that cannot be written is known before minutes have passed.
     write(figures, lab.options().json());
+    AotCaches.record(lab.options());
     System.out.println(machine.line());
     if (lab.options().quick()) {
       System.out.println("Quick run: these figures are too noisy to quote.");
@@ -118,6 +122,12 @@ public final class Compare {
       throw new CannotCompare("Start this with ./compare, or pass --our COMMAND.");
     }
     return new Contestant(Lab.OURS, List.of(serve, "--port", "{port}", "--save", ""), Map.of());
+  }
+
+  /// @throws CannotCompare if its command does not say where the port goes
+  private static Contestant withPort(Contestant contestant) {
+    var _ = contestant.commandFor(0);
+    return contestant;
   }
 
   static void requireProgram(String program, String advice) {

@@ -213,6 +213,12 @@ final class CompareArguments {
     if (section.equals("all")) {
       return Options.SECTIONS.stream();
     }
+    if (section.matches("[0-9]+\\.[0-9]+")) {
+      throw new CannotCompare(
+          "./compare runs benchmarks. To see your solution beside the reference:\n"
+              + "  ./course compare "
+              + section);
+    }
     if (!Options.SECTIONS.contains(section)) {
       throw new CannotCompare("Unknown section: " + section + ". See ./compare --help.");
     }

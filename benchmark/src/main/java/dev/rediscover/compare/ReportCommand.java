@@ -40,6 +40,7 @@ final class ReportCommand {
     Compare.write(figures, options.json());
     // Refuses a busy machine before the first benchmark.
     lab.guard().run(() -> Thread.sleep(Duration.ofSeconds(1)));
+    AotCaches.record(options);
 
     List<Row.Result> results = measure(lab);
     ReportText text = describe(lab, machine, versions, results);

@@ -56,7 +56,7 @@ final class CollectorChoiceTest {
     Files.copy(REPOSITORY.resolve(source), root.resolve(target));
   }
 
-  /// `./serve` and `./compare` first start one JVM for the build, and one if they wait for a cache.
+  /// `./serve` and `./compare` first start one JVM for the build, and `wait` adds the recorder's.
   @ParameterizedTest
   @CsvSource({
     "serve, JAVA_OPTS=-Xmx64m, Serial Serial",
@@ -64,7 +64,7 @@ final class CollectorChoiceTest {
     "serve, JAVA_TOOL_OPTIONS=-XX:+UseG1GC|REDISCOVER_AOT=wait, G1 G1 G1",
     "serve, JAVA_TOOL_OPTIONS=-XX:+UseG1GC|JAVA_OPTS=-XX:-UseG1GC, G1 Serial",
     "serve, JDK_JAVA_OPTIONS=-XX:+UseG1GC|REDISCOVER_JVM_OPTS=-XX:+UseZGC, G1 Z",
-    "compare, _JAVA_OPTIONS=-XX:+UseParallelGC, Parallel Parallel Parallel",
+    "compare, _JAVA_OPTIONS=-XX:+UseParallelGC, Parallel Parallel",
     "course, JAVA_OPTS=-XX:+UseG1GC, Serial Serial",
     "course, JAVA_TOOL_OPTIONS=-Xmx64m -XX:+UseG1GC -Xss1m, G1 G1",
     "course, JDK_JAVA_OPTIONS=-XX:+UseParallelGC, Parallel Parallel",
