@@ -4,9 +4,10 @@
 # to warm up.
 #
 #   NAME.aot          the cache
-#   NAME.aot.for      the JDK and flags that it is for; a newer jar outdates it
+#   NAME.aot.for      the JDK, flags and jars that it is for; a newer jar outdates it too
 #   NAME.aot.failed   exists if the recording has failed
 #   NAME.aot.log      the output of the last recording
+#   NAME.aot.tmp.PID  the temporary folder of a recording
 
 # Selects the cache "server" or "raft". Raft mode has its own, because the classes of Ratis and gRPC
 # would slow the start of every other server.
@@ -21,23 +22,38 @@ uses_aot() {
   case ${REDISCOVER_AOT:-on} in on | wait) ;; *) return 1 ;; esac
 }
 
-# Deletes a cache that was recorded for another build, JDK or flags. The JVM would not notice a
-# changed jar, and would run the cache's old classes. A new .for file also voids a recording that is
-# in progress.
-discard_old_cache() {
+# Succeeds if the .for file describes this JDK, these flags and this build, and sets wanted to that
+# description. The JVM would not notice a changed jar, and would run the cache's old classes.
+#
+# Dates alone do not survive a copy of the checkout, and reading every library would slow the start.
+# So only our own jars have a checksum, and the server's manifest names the version of the others.
+is_for_this_build() {
   find_collector ''
-  wanted=$(echo "$jdk${collector:+ $collector}"; cat "$jdk/release" "$here/final/jvm-flags")
-  if [ ! -f "$cache.for" ] || [ "$(cat "$cache.for")" != "$wanted" ] ||
-    [ -n "$(find "$jar" "$target/lib" -newer "$cache.for" 2>/dev/null | head -n 1)" ]; then
-    rm -f "$cache" "$cache.failed"
-    echo "$wanted" >"$cache.for"
-  fi
+  wanted=$jdk$collector$(
+    exec <"$jdk/release" 2>/dev/null
+    cd "$here/final" || exit
+    exec cksum - jvm-flags target/rediscover.jar target/lib/rediscover-* target/lib/*-week*
+  ) || true
+  [ "$(cat "$cache.for" 2>/dev/null)" = "$wanted" ] || return 1
+  for built_file in "$jar" "$target/lib" "$target"/lib/*; do
+    # shellcheck disable=SC3013 # POSIX has -nt since 2024, and every shell had it before
+    [ ! "$built_file" -nt "$cache.for" ] || return 1
+  done
 }
 
-# Succeeds if the cache is wanted, can be written and does not exist.
+# Succeeds if the server can use the cache. It writes nothing, so it works in any checkout.
+cache_is_current() {
+  uses_aot && [ -f "$cache" ] && is_for_this_build
+}
+
+# Succeeds if the cache is wanted, can be written and does not exist. It deletes an outdated one, and
+# the new .for file voids a recording that is in progress.
 cache_is_missing() {
   uses_aot && [ -w "$target" ] || return 1
-  discard_old_cache
+  if ! is_for_this_build; then
+    rm -f "$cache" "$cache.failed" "$cache.for" || return 1
+    printf '%s\n' "$wanted" >"$cache.for"
+  fi
   [ ! -f "$cache" ]
 }
 
@@ -54,7 +70,6 @@ explain_failed_recording() {
 # recording it.
 await_cache() {
   cache_is_missing || return 0
-  echo "Recording the AOT cache for faster startup (once per build) ..." >&2
   run_job sh "$here/.mvn/record-cache.sh" "$cache_kind" wait || true
   [ -f "$cache" ] || explain_failed_recording
 }

@@ -65,6 +65,7 @@ final class NodeProcess {
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     // The playground records the cache itself, because a node may be killed at any time.
     command.removeIf(option -> option.startsWith("-D" + CacheRecorder.PROPERTY));
+    command.removeIf(CacheOption::isOutdated);
     command.addAll(
         List.of("-Drediscover.playground=yes", "-cp", System.getProperty("java.class.path"), MAIN));
     command.addAll(flags);

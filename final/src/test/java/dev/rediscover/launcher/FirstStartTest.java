@@ -1,10 +1,13 @@
 package dev.rediscover.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.engine.admission.JvmMemoryLimits;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.FileTrees;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.File;
@@ -13,6 +16,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `./serve` answers before it has an AOT cache, and the recording ends with it. The scripts, the
@@ -38,14 +43,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(900)
 final class FirstStartTest {
   private static final String RECORDER = "CacheRecording.java";
+  private static final String NODE = "-Drediscover.playground=";
+
+  /// An argument of the recorder and of each training server.
+  private static final String SERVER = "--port";
+
+  /// The heap's limit says nothing about the memory beside it, so it does not prevent a recording.
+  private static final String SMALL_HEAP = "-Xmx128m";
 
   private static Path root;
   private static Path target;
+  private static Path temporary;
 
   @BeforeAll
   static void createBuiltCheckout(@TempDir Path folder) throws IOException {
     root = folder.toRealPath().resolve("Ada's course");
     target = root.resolve("final/target");
+    temporary = Files.createDirectory(folder.resolve("tmp"));
     ScriptCopy.into(root);
     String sources = "benchmark/src/main";
     FileTrees.copy(
@@ -74,14 +88,16 @@ final class FirstStartTest {
   }
 
   @BeforeEach
-  void outdateTheCache() throws IOException {
-    Files.deleteIfExists(target.resolve("rediscover.aot.for"));
+  void deleteTheCaches() throws IOException {
+    Files.deleteIfExists(target.resolve("rediscover.aot"));
+    Files.deleteIfExists(target.resolve("rediscover-raft.aot"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"SHUTDOWN", "KILL", "TERM to all"})
   void recordingEndsWithTheServer_andIsNoFailure(String how) {
-    try (ServerProcess server = serve("on")) {
+    assumeEnoughMemory();
+    try (ServerProcess server = serve("on", SMALL_HEAP)) {
       int port = server.port();
       await("the recording server runs", () -> recordingServers() == 1);
       switch (how) {
@@ -95,38 +111,122 @@ final class FirstStartTest {
         // Like Ctrl-C, whose SIGINT a test that runs in the background would ignore.
         default -> processes().forEach(ProcessHandle::destroy);
       }
-      await("no process is left", () -> processes().isEmpty());
+      awaitNothingLeft();
     }
-    assertThat(target.resolve("rediscover.aot")).doesNotExist();
-    assertThat(target.resolve("rediscover.aot.failed")).doesNotExist();
+  }
+
+  /// @param servers the training servers to wait for, or 0 to wait until the cache is being written
+  @ParameterizedTest
+  @CsvSource({"server, KILL, 1", "raft, TERM, 2", "raft, KILL, 0"})
+  void killedRecorderLeavesNothing(String cache, String signal, int servers) {
+    try (ServerProcess recorder = script(List.of(), ".mvn/record-cache.sh", cache, "background")) {
+      await(
+          "the training has got that far",
+          () -> servers == 0 ? isCacheBeingWritten() : children(SERVER).count() > servers);
+      recorder.signal(signal);
+      awaitNothingLeft();
+    } finally {
+      processes().forEach(ProcessHandle::destroyForcibly);
+    }
   }
 
   @Test
-  void serversThatStartTogetherShareOneRecording_whichALaterStartUses() {
-    try (ServerProcess first = serve("on");
-        ServerProcess second = serve("on")) {
+  void serverWithLittleMemoryDoesNotRecord_andSaysHowToGetACache() {
+    assumeTrue(Runtime.version().feature() == 25, "later JDKs retire -XX:MaxRAM");
+    try (ServerProcess server = serve("on", "-XX:MaxRAM=4095m -Xmx8g")) {
+      server.port();
+      server.signal("TERM");
+      assertThat(server.exitCode()).isZero();
+      assertThat(server.output())
+          .contains("less than 4 GiB", "REDISCOVER_AOT=wait")
+          .doesNotContain("Recording the AOT cache");
+    }
+  }
+
+  @Test
+  void serversThatStartTogetherShareOneRecording_whichALaterStartUses() throws IOException {
+    assumeEnoughMemory();
+    // As after a SIGKILL of every process of a recording.
+    Path abandoned = Files.createDirectories(target.resolve("rediscover.aot.tmp.1/server"));
+    try (ServerProcess first = serve("on", SMALL_HEAP);
+        ServerProcess second = serve("on", SMALL_HEAP)) {
       first.port();
       second.port();
       await(
           "one recorder has left the work to the other",
           () -> recordingServers() == 1 && children(RECORDER).count() == 1);
-      try (ServerProcess later = serve("wait")) {
+      // With AOTMode=on, the JVM refuses to start unless it can use the cache.
+      try (ServerProcess later = serve("wait", "-XX:AOTMode=on")) {
         later.port();
         assertThat(later.output()).doesNotContain("Could not record");
         assertThat(has(ProcessHandle.of(later.pid()).orElseThrow(), "-XX:AOTCache=")).isTrue();
         await("only the servers are left", () -> processes().size() == 3);
       }
     }
+    assertThat(abandoned).doesNotExist();
+    assertThat(leftovers()).containsExactly("rediscover.aot");
   }
 
-  /// With `AOTMode=on`, the JVM refuses to start unless it can use the cache.
-  private static ServerProcess serve(String mode) {
-    var command = new ArrayList<>(List.of("env", "REDISCOVER_AOT=" + mode));
+  /// As when a node is restarted after a rebuild. The JVM ignores this empty cache.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void playgroundGivesItsNodesTheCache_unlessAJarIsNewer(boolean isOutdated, @TempDir Path folder)
+      throws IOException {
+    Path cache = Files.createFile(folder.resolve("own.aot"));
+    if (isOutdated) {
+      Files.setLastModifiedTime(cache, FileTime.fromMillis(1));
+    }
+    String option = "-XX:AOTCache=" + cache;
+    List<String> variables = List.of("REDISCOVER_AOT=off", "JAVA_OPTS=" + option);
+    String port = "--port=" + FreePorts.series(1, 1);
+    String dir = "--dir=" + root.resolve("nodes");
+    try (var _ = script(variables, "serve", "--raft", "1", port, "--admin-port=0", dir)) {
+      await("the node runs", () -> children(NODE).findAny().isPresent());
+      assertThat(children(NODE)).allMatch(node -> has(node, option) != isOutdated);
+    }
+    await("no process is left", () -> processes().isEmpty());
+  }
+
+  private static ServerProcess serve(String mode, String jvmOptions) {
+    List<String> variables = List.of("REDISCOVER_AOT=" + mode, "JAVA_OPTS=" + jvmOptions);
+    return script(variables, "serve", "--port", "0", "--save", "");
+  }
+
+  private static ServerProcess script(List<String> variables, String name, String... arguments) {
+    var command = new ArrayList<>(List.of("env", "REDISCOVER_AOT=on", "REDISCOVER_BUILD="));
+    command.add("REDISCOVER_PREPARED=no");
     command.add("JAVA_HOME=" + System.getProperty("java.home"));
-    command.add("JAVA_OPTS=" + (mode.equals("wait") ? "-XX:AOTMode=on" : ""));
-    command.addAll(List.of("REDISCOVER_BUILD=", "REDISCOVER_PREPARED=no"));
-    command.addAll(List.of("sh", root.resolve("serve").toString(), "--port", "0", "--save", ""));
+    command.add("JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary);
+    command.addAll(variables);
+    command.addAll(List.of("sh", root.resolve(name).toString()));
+    command.addAll(List.of(arguments));
     return ServerProcess.begin(command);
+  }
+
+  private static void assumeEnoughMemory() {
+    assumeTrue(JvmMemoryLimits.ofThisJvm().systemBytes() >= 4L << 30, "needs 4 GiB of memory");
+  }
+
+  private static void awaitNothingLeft() {
+    await("no process is left", () -> processes().isEmpty());
+    assertThat(leftovers()).isEmpty();
+  }
+
+  /// Temporary files, caches and marks of a failure.
+  private static List<String> leftovers() {
+    return Stream.concat(
+            Stream.of(temporary.toFile().list()),
+            Stream.of(target.toFile().list())
+                .filter(name -> name.matches(".*\\.aot(?!\\.(for|log|lock)$).*")))
+        .toList();
+  }
+
+  /// The recorder's child, the training server, has started the JVM that writes the cache.
+  private static boolean isCacheBeingWritten() {
+    return children(RECORDER)
+        .flatMap(ProcessHandle::children)
+        .flatMap(ProcessHandle::children)
+        .anyMatch(each -> each.info().command().orElse("").endsWith("/java"));
   }
 
   /// The recorder has this option among its arguments too.
