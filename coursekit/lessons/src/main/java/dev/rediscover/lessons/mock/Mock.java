@@ -223,7 +223,7 @@ public final class Mock {
     }
     return String.format(
         Locale.ROOT,
-        "So far: %s, %d of 100 points. Your history is in kept/mock.txt.",
+        "So far: %s, %d%%. Your history is in kept/mock.txt.",
         answers == 1 ? "1 answer" : answers + " answers",
         100 * allSaid / all);
   }

@@ -224,7 +224,7 @@ class MockTest {
         .contains("You took 3:20; the target is 4 minutes.", "  2  a piece in each operation\n");
     assertThat(mock("2"))
         .isEqualTo(
-            "2 of 3.\nSo far: 1 answer, 66 of 100 points. Your history is in kept/mock.txt.");
+            "2 of 3.\nSo far: 1 answer, 66%. Your history is in kept/mock.txt.");
     assertThatThrownBy(() -> mock("4")).hasMessageContaining("has 3 points");
   }
 
@@ -400,7 +400,7 @@ class MockTest {
     assertThat(mock("hard")).contains("A cache, 25 minutes");
     assertThatThrownBy(() -> mock("design,chess")).hasMessageEndingWith("design rounds are: feed");
     mock("design");
-    assertThat(mock("0")).contains("2 answers, 60 of 100 points");
+    assertThat(mock("0")).contains("2 answers, 60%");
     assertThat(Place.read(root.resolve("kept/mock.txt"))).startsWith(old);
   }
 
