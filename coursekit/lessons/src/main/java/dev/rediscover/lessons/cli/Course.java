@@ -50,9 +50,10 @@ public final class Course {
     commands.keySet().removeIf(name -> isOne && !name.equals(first));
     commands.forEach((name, factory) -> {
       var command = new CommandLine(factory.get());
-      // Everything after a lab's name belongs to the lab, and every flag of serve to the server.
+      // Everything after a lab's name belongs to the lab, and every flag of serve to the server,
+      // also in `mock debug serve`.
       command.setStopAtPositional(name.equals("lab") || name.equals("serve"));
-      command.setUnmatchedOptionsArePositionalParams(name.equals("serve"));
+      command.setUnmatchedOptionsArePositionalParams(name.equals("serve") || name.equals("mock"));
       command.getCommandSpec().usageMessage().sortOptions(false).abbreviateSynopsis(true);
       parser.addSubcommand(name, command);
     });

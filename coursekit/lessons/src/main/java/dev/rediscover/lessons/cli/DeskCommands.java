@@ -7,6 +7,7 @@ import dev.rediscover.lessons.desk.Reset;
 import dev.rediscover.lessons.mock.Mock;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.update.Update;
+import dev.rediscover.lessons.workspace.DeskError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,9 @@ final class DeskCommands {
 
   @Command(name = "mock", description = "Practice interview questions.")
   static final class MockCommand implements Runnable {
-    private final Path root;
+    private static final String DEBUG_TOOL = "dev.rediscover.project.proof.DebugTool";
+
+    private final Context context;
 
     @Parameters(
         paramLabel = "WORD",
@@ -105,16 +108,31 @@ final class DeskCommands {
                 + " for the round's next prompt, and facts for the interviewer's answers; sheet"
                 + " with a design, or with coding and a drill, to print it for a friend; interview"
                 + " for both rounds; answer for the model answer; a number to record how many of"
-                + " its points you covered, or after a round one number per part.")
+                + " its points you covered, or after a round one number per part. debug, optionally"
+                + " with a level, starts a debugging round: debug check runs its failing check,"
+                + " debug serve its server with the flags that follow, and next tests your fix.")
     private List<String> words = new ArrayList<>();
 
     MockCommand(Context context) {
-      root = context.catalog().root();
+      this.context = context;
     }
 
     @Override
     public void run() {
-      Mock.main(new String[] {root.toString(), words.isEmpty() ? "true" : String.join(",", words)});
+      List<String> request = words.stream().takeWhile(word -> !word.startsWith("-")).toList();
+      String wanted = request.isEmpty() ? "true" : String.join(",", request);
+      List<String> flags = words.subList(request.size(), words.size());
+      DeskError.tell(() ->
+          Mock.run(context.catalog().root(), wanted, flags, this::runDebugTool)
+              .forEach(System.out::println));
+    }
+
+    private boolean runDebugTool(List<String> arguments) {
+      Catalog catalog = context.catalog();
+      var main = new ArrayList<>(List.of(DEBUG_TOOL));
+      main.addAll(arguments);
+      Path reference = catalog.reference(catalog.project());
+      return LabCommand.run(catalog, context.options(), reference, main, catalog.root()) == 0;
     }
   }
 

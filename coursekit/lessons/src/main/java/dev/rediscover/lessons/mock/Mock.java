@@ -19,18 +19,17 @@ import java.util.stream.Stream;
 /// An interviewer: `mvn -Dmock` asks a question of the course and starts a clock, `-Dmock=answer` says what a good
 /// answer has, and `-Dmock=3` notes that three points of it were in yours.
 public final class Mock {
-  private static final int ROUND_MINUTES = 45;
-
   private final Path root;
   private final List<Question> questions;
   private final List<Round> designs;
   private final List<Round> drills;
   private final MockRecord record;
+  private final DebugRounds debugging;
   private final LongSupplier clock;
   private final Random random;
 
   /// @param clock the seconds since 1970
-  Mock(Path root, LongSupplier clock, Random random) {
+  Mock(Path root, LongSupplier clock, Random random, Predicate<List<String>> debugTool) {
     this.root = root;
     this.clock = clock;
     this.random = random;
@@ -38,22 +37,45 @@ public final class Mock {
     designs = DesignRound.read(root);
     drills = CodingRound.read(root, questions);
     record = new MockRecord(root);
+    debugging = new DebugRounds(root, record, clock, debugTool);
   }
 
   /// @param arguments the repository, and what is wanted: `true`, `answer`, `interview`, `next`, `facts`,
   ///     numbers, `design`, `sheet` or `coding` with an optional name, or a topic and a level
   public static void main(String[] arguments) {
-    DeskError.tell(() -> {
-      LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
-      var mock = new Mock(Path.of(arguments[0]), seconds, new Random());
-      System.out.println(String.join(System.lineSeparator(), mock.run(arguments[1])));
-    });
+    Predicate<List<String>> noTool =
+        _ -> {
+          throw new DeskError("A debugging round needs the launcher: " + CourseCommand.of("mock"));
+        };
+    DeskError.tell(() ->
+        run(Path.of(arguments[0]), arguments[1], List.of(), noTool).forEach(System.out::println));
   }
 
   /// What to show.
-  List<String> run(String wanted) {
+  ///
+  /// @param serverFlags the flags that follow `debug serve`
+  /// @param debugTool runs the project's `DebugTool`, and returns whether it succeeded
+  public static List<String> run(
+      Path root, String wanted, List<String> serverFlags, Predicate<List<String>> debugTool) {
+    LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
+    return new Mock(root, seconds, new Random(), debugTool).run(wanted, serverFlags);
+  }
+
+  List<String> run(String wanted, List<String> serverFlags) {
     var words = new ArrayList<>(List.of(wanted.toLowerCase(Locale.ROOT).split("[ ,+]+")));
-    if (wanted.equals("answer")) {
+    if (!serverFlags.isEmpty() && !words.equals(List.of("debug", "serve"))) {
+      throw new DeskError(
+          "Unknown option "
+              + serverFlags.getFirst()
+              + ". For help: "
+              + CourseCommand.of("mock", "--help"));
+    } else if (words.remove("debug")) {
+      return debugging.run(words, serverFlags, random);
+    } else if (debugging.isRunning() && wanted.matches("facts|next|answer")) {
+      return debugging.step(wanted, elapsed());
+    } else if (debugging.isRunning() && words.size() > 1 && wanted.matches("[\\d ,+]+")) {
+      throw new DeskError("Give one number, for example: " + CourseCommand.of("mock", "4"));
+    } else if (wanted.equals("answer")) {
       return currentRound().map(this::review).or(this::movedAnswer).orElseGet(this::answer);
     } else if (wanted.equals("next")) {
       return next(runningRound());
@@ -196,7 +218,8 @@ public final class Mock {
   }
 
   private List<String> note(int said) {
-    boolean hasChecklist = currentRound().isEmpty() && movedAnswer().isEmpty();
+    boolean hasChecklist =
+        currentRound().isEmpty() && movedAnswer().isEmpty() && !debugging.isRunning();
     int points = hasChecklist ? asked().points().size() : record.last().points();
     if (said > points) {
       throw new DeskError(
@@ -293,7 +316,7 @@ public final class Mock {
         pick(
             drills,
             Round::title,
-            each -> words.isEmpty() ? each.minutes() <= ROUND_MINUTES : each.isAbout(words));
+            each -> words.isEmpty() ? each.minutes() <= Round.MINUTES : each.isAbout(words));
     if (drill == null) {
       String named = words.isEmpty() ? "" : " named \"" + String.join(" ", words) + "\"";
       throw new DeskError("There are no drills" + named + " in " + root.resolve("exercises"));

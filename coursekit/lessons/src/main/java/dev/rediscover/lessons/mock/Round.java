@@ -23,6 +23,8 @@ record Round(
     List<String> facts,
     List<Phase> phases,
     List<String> nextSteps) {
+  /// The usual length of a round.
+  static final int MINUTES = 45;
 
   /// A part of the round, planned from minute `from` to minute `to`.
   ///

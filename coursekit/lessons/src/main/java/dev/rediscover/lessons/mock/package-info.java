@@ -1,2 +1,2 @@
-/// `./course mock`: interview questions, coding rounds and design rounds.
+/// `./course mock`: interview questions, and coding, debugging and design rounds.
 package dev.rediscover.lessons.mock;

@@ -198,7 +198,8 @@ class MockTest {
   }
 
   private String mock(String wanted) {
-    return String.join("\n", new Mock(root, () -> now, new Random(1)).run(wanted));
+    return String.join(
+        "\n", new Mock(root, () -> now, new Random(1), _ -> false).run(wanted, List.of()));
   }
 
   @Test
@@ -223,8 +224,7 @@ class MockTest {
     assertThat(mock("answer"))
         .contains("You took 3:20; the target is 4 minutes.", "  2  a piece in each operation\n");
     assertThat(mock("2"))
-        .isEqualTo(
-            "2 of 3.\nSo far: 1 answer, 66%. Your history is in kept/mock.txt.");
+        .isEqualTo("2 of 3.\nSo far: 1 answer, 66%. Your history is in kept/mock.txt.");
     assertThatThrownBy(() -> mock("4")).hasMessageContaining("has 3 points");
   }
 

@@ -3,7 +3,6 @@ package dev.rediscover.project.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.project.harness.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,12 +77,8 @@ class DesignQuestionsTest {
 
   private static Set<Rejection> rejections() throws IOException, ClassNotFoundException {
     var rejections = new HashSet<Rejection>();
-    for (Path file : FileBytes.list(SourceTree.module().resolve("proof/wrong-solutions"))) {
-      for (var entry : SourceTree.readEntries("wrong-solutions/" + file.getFileName(), "mistake")) {
-        String stage = value(entry, "caught by").split(" ", 2)[0];
-        rejections.add(new Rejection(stage, value(entry, "mistake")));
-      }
-    }
+    WrongSolution.all()
+        .forEach(each -> rejections.add(new Rejection(each.stage(), each.mistake())));
     for (var entry : SourceTree.readEntries("raft/edits.txt", "mistake")) {
       String test = "dev.rediscover.project.raft." + value(entry, "killed by").split("#", 2)[0];
       String stage = Class.forName(test).getAnnotation(Exercise.class).value();

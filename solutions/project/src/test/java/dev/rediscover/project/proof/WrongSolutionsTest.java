@@ -2,14 +2,12 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageFailure;
 import dev.rediscover.project.harness.StageRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -30,20 +28,15 @@ class WrongSolutionsTest {
 
   @TempDir static Path classes;
 
-  private static List<List<SourceTree.Instruction>> entries() throws IOException {
-    var entries = new ArrayList<List<SourceTree.Instruction>>();
-    for (Path file : FileBytes.list(SourceTree.module().resolve("proof/wrong-solutions"))) {
-      String name = "wrong-solutions/" + file.getFileName();
-      if (Checks.LONG_PROOFS || !file.endsWith("week8-host.txt")) {
-        entries.addAll(SourceTree.readEntries(name, "mistake"));
-      }
-    }
-    return entries;
+  private static List<WrongSolution> entries() throws IOException {
+    return WrongSolution.all().stream()
+        .filter(entry -> Checks.LONG_PROOFS || !entry.file().equals("week8-host.txt"))
+        .toList();
   }
 
   @Test
   void everyStage_hasAWrongSolution() throws Exception {
-    assertThat(entries().stream().map(entry -> entry.get(1).value().split(" ")[0]))
+    assertThat(entries().stream().map(WrongSolution::stage))
         .containsAll(Checks.all().stream().map(Checks.Check::stage).toList());
   }
 
@@ -53,11 +46,11 @@ class WrongSolutionsTest {
     List<Checks.Check> checks = Checks.all();
     var raftJobs = new LinkedHashMap<String, Callable<?>>();
     var otherJobs = new LinkedHashMap<String, Callable<?>>();
-    for (List<SourceTree.Instruction> entry : entries()) {
-      String caughtBy = entry.get(1).value();
+    for (WrongSolution entry : entries()) {
+      String caughtBy = entry.caughtBy();
       Path directory = classes.resolve("" + (raftJobs.size() + otherJobs.size()));
       var jobs = caughtBy.startsWith("p8.") ? raftJobs : otherJobs;
-      String mistake = caughtBy.split(" ")[0] + " " + entry.getFirst().value();
+      String mistake = entry.stage() + " " + entry.mistake();
       jobs.put(
           mistake,
           () -> {
@@ -72,20 +65,15 @@ class WrongSolutionsTest {
   }
 
   private static void attempt(
-      String mistake,
-      List<SourceTree.Instruction> entry,
-      Checks.Check check,
-      SourceTree reference,
-      Path directory)
+      String mistake, WrongSolution entry, Checks.Check check, SourceTree reference, Path directory)
       throws IOException, ReflectiveOperationException {
-    boolean checksScreen = entry.get(3).name().equals("shows");
-    SourceTree wrong = reference.edited(entry.subList(checksScreen ? 4 : 3, entry.size()));
+    SourceTree wrong = reference.edited(entry.edits());
     ServerCommand server = Checks.build(wrong.changedSince(reference), true, directory);
     try (StageRun run = Checks.newRun(server, LIMIT)) {
       Optional<StageFailure> outcome = check.run(run);
-      expectCaught(mistake, outcome, entry.get(2).value());
-      if (checksScreen) {
-        assertThat(outcome.orElseThrow().getMessage()).containsPattern(entry.get(3).value());
+      expectCaught(mistake, outcome, entry.rule());
+      if (!entry.shows().isEmpty()) {
+        assertThat(outcome.orElseThrow().getMessage()).containsPattern(entry.shows());
       }
     }
   }

@@ -1,0 +1,84 @@
+package dev.rediscover.project.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.mock.DebugCase;
+import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.project.harness.ServerCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/// The cases of the debugging round agree with the wrong solutions and the pages.
+class DebugCasesTest {
+  private static final Path ROOT = ServerCommand.repository();
+  static final List<DebugCase> CASES = DebugCase.read(ROOT);
+
+  private static SourceTree reference;
+
+  @BeforeAll
+  static void readReference() throws IOException {
+    reference = SourceTree.afterWeek(DebugFolder.WEEK);
+  }
+
+  @Test
+  void eachLevel_hasFiveDistinctCases() {
+    assertThat(
+            CASES.stream().collect(Collectors.groupingBy(DebugCase::level, Collectors.counting())))
+        .isEqualTo(Map.of("easy", 5L, "medium", 5L, "hard", 5L));
+    assertThat(CASES).extracting(DebugCase::id).doesNotHaveDuplicates();
+    assertThat(CASES).extracting(DebugCase::mistake).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @FieldSource("CASES")
+  void wrongSolution_changesOneClassAndLeavesNoMark(DebugCase bug) throws IOException {
+    WrongSolution wrong = WrongSolution.named(bug.mistake());
+    assertThat(wrong.stage()).matches("p[2-6]\\.\\d");
+    Map<String, String> changed = reference.edited(wrong.edits()).changedSince(reference).files();
+    assertThat(changed).hasSize(1);
+    changed.forEach((name, text) -> {
+      // Trailing space, a long line, an odd indent, a stray blank line, or a block on one line.
+      assertThat(text).doesNotContainPattern("(?m) $|^.{101}|^(  )* \\S|[{\n]\n\n|\n\n *}|; }");
+      if (bug.level().equals("hard")) {
+        assertThat(text).as(name + " implements no command").doesNotContain("commands.add(");
+      }
+      assertThat(bug.report()).doesNotContain(name);
+    });
+  }
+
+  @ParameterizedTest
+  @FieldSource("CASES")
+  void case_hasAShortReportAndALesson(DebugCase bug) {
+    assertThat(bug.report().split("(?<=\\.) ")).hasSizeBetween(2, 3);
+    assertThat(ROOT.resolve(bug.lesson())).isRegularFile();
+  }
+
+  @Test
+  void assistantsRules_areShort_andHaveTheSectionThatARoundCopies() throws IOException {
+    String rules = Files.readString(ROOT.resolve("AGENTS.md"));
+    assertThat(rules.split("\\s+")).hasSizeLessThan(800);
+    assertThat(LessonPage.parse(rules).section("Rules for a debugging round").text())
+        .contains("solutions/")
+        .doesNotContain("](");
+  }
+
+  @Test
+  void roundsPom_usesTheVersionsThatTheCourseHasDownloaded() throws IOException {
+    String pom = Files.readString(SourceTree.module().resolve("proof/debugging-pom.txt"));
+    assertThat(Files.readString(ROOT.resolve("pom.xml")).replaceAll("\\s", ""))
+        .contains("<jspecify.version>" + versionOf("jspecify", pom) + "<")
+        .contains("maven-compiler-plugin</artifactId><version>" + versionOf("plugin", pom) + "<");
+  }
+
+  private static String versionOf(String artifact, String pom) {
+    return pom.replaceFirst("(?s).*" + artifact + "</artifactId>\\s*<version>([^<]+).*", "$1");
+  }
+}
