@@ -64,11 +64,19 @@ class SyllabusPageTest {
         followUps += parts.getFirst();
       }
       assertThat(Integer.parseInt(row.group(2))).as(row.group()).isEqualTo(sum);
-      int reading = row.group(3).startsWith(" none ") ? 0 : parts.get(1);
-      int design = parts.stream().skip(2).mapToInt(Integer::intValue).sum();
+      int middle = parts.get(row.group(3).startsWith(" Debugging round") ? 2 : 1);
+      int reading = row.group(3).startsWith(" none ") ? 0 : middle;
+      int design = parts.stream().skip(3).mapToInt(Integer::intValue).sum();
       int rest = followUps + reading + (row.group(3).endsWith(" none |") ? 0 : design);
       assertThat(sum + rest).as(row.group()).isLessThan(180);
     }
+  }
+
+  @Test
+  void interviewPlanHasTwoDebuggingRounds_oneOfThemAssisted() {
+    assertThat(find("\\| Debugging round: `\\w+`, ([^|]+) \\|", PAGE))
+        .extracting(row -> row.group(1))
+        .containsExactly("alone", "with an assistant");
   }
 
   /// A day that leaves its question to the mock could draw that of another day.
