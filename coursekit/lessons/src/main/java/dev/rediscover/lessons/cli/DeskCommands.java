@@ -7,7 +7,6 @@ import dev.rediscover.lessons.desk.Reset;
 import dev.rediscover.lessons.mock.Mock;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.update.Update;
-import dev.rediscover.lessons.workspace.DeskError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,9 +121,7 @@ final class DeskCommands {
       List<String> request = words.stream().takeWhile(word -> !word.startsWith("-")).toList();
       String wanted = request.isEmpty() ? "true" : String.join(",", request);
       List<String> flags = words.subList(request.size(), words.size());
-      DeskError.tell(() ->
-          Mock.run(context.catalog().root(), wanted, flags, this::runDebugTool)
-              .forEach(System.out::println));
+      Mock.run(context.catalog().root(), wanted, flags, this::runDebugTool);
     }
 
     private boolean runDebugTool(List<String> arguments) {

@@ -2,9 +2,9 @@ package dev.rediscover.lessons.mock;
 
 import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.workspace.DeskError;
-import dev.rediscover.lessons.workspace.Place;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,128 +12,78 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/// The debugging rounds, each with a numbered folder in `kept/debug`.
+/// Starts debugging rounds, and runs the commands of the current one.
 ///
-/// The mock's history forgets a round without a score, so `rounds.txt` lists each round's folder
-/// and case. That file exists once the candidate has seen the warning.
+/// @param tool runs the project's `DebugTool` on the terminal, and returns whether it succeeded
 @NullMarked
-final class DebugRounds {
-  private static final String FOLDER = "kept/debug/";
-
-  private final Path root;
-  private final Path log;
-  private final MockRecord record;
-  private final LongSupplier clock;
-  private final Predicate<List<String>> tool;
-
-  /// @param tool runs the project's `DebugTool` on the terminal, and returns whether it succeeded
-  DebugRounds(Path root, MockRecord record, LongSupplier clock, Predicate<List<String>> tool) {
-    this.root = root;
-    this.record = record;
-    this.clock = clock;
-    this.tool = tool;
-    log = root.resolve(FOLDER + "rounds.txt");
-  }
-
+record DebugRounds(Path root, MockRecord record, Predicate<List<String>> tool) {
   /// Whether the mock has asked nothing else since it started a debugging round.
   boolean isRunning() {
-    MockRecord.Line last = record.last();
-    return last != null && last.question().startsWith(DebugScreens.TITLE);
+    return record.last() != null && record.last().question().startsWith(DebugRound.TITLE);
   }
 
-  /// Runs `mock debug` with the words that follow it.
-  List<String> run(List<String> words, List<String> serverFlags, Random random) {
-    if (words.equals(List.of("check")) || words.equals(List.of("serve"))) {
-      require(words.getFirst(), latest(), serverFlags);
-      return List.of();
+  /// Starts one of the least played cases whose level or name is given.
+  List<String> start(List<String> words, Random random, long second) {
+    var rounds = new ArrayList<>(DebugCase.read(root).stream().map(this::nextAttempt).toList());
+    rounds.removeIf(round -> !List.of(round.bug().id(), round.bug().level()).containsAll(words));
+    if (rounds.isEmpty()) {
+      throw new DeskError("No case matches " + words + ". Try easy, medium or hard.");
+    } else if (!Files.exists(root.resolve(DebugRound.FOLDERS))) {
+      Unchecked.run(() -> Files.createDirectories(root.resolve(DebugRound.FOLDERS)));
+      return List.of(
+          "A debugging round shows you the project track's reference solution to week 6.",
+          "Nothing has started. If that is fine with you, run the same command again.");
     }
-    var cases = new ArrayList<>(cases());
-    cases.removeIf(bug -> !List.of(bug.id(), bug.level()).containsAll(words));
-    if (cases.isEmpty()) {
-      throw new DeskError(
-          "No case matches \"" + String.join(" ", words) + "\". Try easy, medium or hard.");
-    } else if (!Files.exists(log)) {
-      FileBytes.write(log, "");
-      return DebugScreens.WARNING;
-    }
-    List<String> played = rounds().stream().map(DebugScreens::bug).map(DebugCase::id).toList();
-    Collections.shuffle(cases, random);
-    cases.sort(Comparator.comparingInt(bug -> Collections.frequency(played, bug.id())));
-    return start(cases.getFirst(), played.size() + 1);
-  }
-
-  private List<String> start(DebugCase bug, int firstNumber) {
-    int number = firstNumber;
-    while (Files.exists(root.resolve(FOLDER + number))) {
-      number++;
-    }
-    var round = new DebugScreens(bug, FOLDER + number);
-    require("create", round, List.of());
+    Collections.shuffle(rounds, random);
+    DebugRound round = Collections.min(rounds, Comparator.comparingInt(DebugRound::attempt));
+    runTool("create", round, List.of());
+    Path folder = root.resolve(round.folder());
     // An assistant that is started in the folder does not see the repository's instructions.
-    LessonPage rules =
-        LessonPage.read(root.resolve("AGENTS.md")).section("Rules for a debugging round");
-    FileBytes.write(root.resolve(round.folder()).resolve("AGENTS.md"), rules.text());
-    FileBytes.write(root.resolve(round.folder()).resolve("README.md"), round.readme());
-    FileBytes.write(log, Place.read(log) + round.folder() + " " + bug.id() + "\n");
-    record.asked(round.title(), DebugScreens.CHECKLIST.size(), clock.getAsLong());
+    var rules = LessonPage.read(root.resolve("AGENTS.md")).section("Rules for a debugging round");
+    FileBytes.write(folder.resolve("AGENTS.md"), rules.text());
+    FileBytes.write(folder.resolve("README.txt"), String.join("\n", round.opening()) + "\n");
+    record.asked(round.title(), DebugRound.CHECKLIST.size(), second);
     return round.opening();
   }
 
-  /// Runs `mock facts`, `mock next` or `mock answer`, this many seconds into the round.
-  List<String> step(String word, long seconds) {
-    DebugScreens round = latest();
-    require(word, round, List.of());
-    return switch (word) {
-      case "next" ->
-          List.of(
-              "Solved. " + MockText.took(seconds, Round.MINUTES),
-              "To compare your fix and score the round: " + CourseCommand.of("mock", "answer"));
-      case "answer" -> round.review(seconds);
-      default -> List.of();
-    };
+  /// The history forgets a round without a score, and the candidate may delete a folder.
+  private DebugRound nextAttempt(DebugCase bug) {
+    var round = new DebugRound(bug, 1);
+    List<String> history = record.lines().stream().map(MockRecord.Line::question).toList();
+    while (history.contains(round.title()) || Files.exists(root.resolve(round.folder()))) {
+      round = new DebugRound(bug, round.attempt() + 1);
+    }
+    return round;
   }
 
-  private void require(String action, DebugScreens round, List<String> flags) {
+  /// Runs `check`, `serve`, `facts`, `next` or `answer`.
+  List<String> step(String action, List<String> serverFlags, long second) {
+    String none = "No debugging round is running. Run: " + CourseCommand.of("mock", "debug");
+    String title = isRunning() ? record.last().question() : "";
+    DebugRound round =
+        DebugCase.read(root).stream()
+            .filter(bug -> title.startsWith(DebugRound.TITLE + bug.id() + ","))
+            .map(bug -> new DebugRound(bug, Integer.parseInt(title.replaceAll("\\D", ""))))
+            .findFirst()
+            .orElseThrow(() -> new DeskError(none));
+    long seconds = Math.max(0, second - record.last().second());
+    runTool(action, round, serverFlags);
+    if (action.equals("next")) {
+      String review = "To compare and score your fix: " + CourseCommand.of("mock", "answer");
+      return List.of("Solved. " + MockText.took(seconds, Round.MINUTES), review);
+    }
+    return action.equals("answer") ? round.review(seconds) : List.of();
+  }
+
+  private void runTool(String action, DebugRound round, List<String> flags) {
     var arguments = new ArrayList<>(List.of(action, round.folder(), round.bug().mistake()));
     arguments.addAll(flags);
     if (!tool.test(arguments)) {
-      throw new DeskError(
-          action.matches("check|facts|next")
-              ? "Not solved yet. Your copy is in " + round.folder() + "."
-              : "The command did not complete.");
+      boolean isCheck = action.matches("check|facts|next");
+      throw new DeskError(isCheck ? "Not solved yet." : "The command did not complete.");
     }
-  }
-
-  private List<DebugCase> cases() {
-    if (!Files.exists(root.resolve(DebugCase.FILE))) {
-      throw new DeskError(
-          "This repository has no source of the project's reference solution,\n"
-              + "so the debugging round is not available.");
-    }
-    return DebugCase.read(root);
-  }
-
-  private List<DebugScreens> rounds() {
-    List<DebugCase> cases = cases();
-    return (Files.exists(log) ? Place.read(log) : "")
-        .lines()
-        .flatMap(line ->
-            cases.stream()
-                .filter(bug -> line.endsWith(" " + bug.id()))
-                .map(bug -> new DebugScreens(bug, line.substring(0, line.indexOf(' ')))))
-        .toList();
-  }
-
-  private DebugScreens latest() {
-    List<DebugScreens> rounds = rounds();
-    if (rounds.isEmpty() || !Files.isDirectory(root.resolve(rounds.getLast().folder()))) {
-      throw new DeskError(
-          "No debugging round has a folder to work in. Run: " + CourseCommand.of("mock", "debug"));
-    }
-    return rounds.getLast();
   }
 }

@@ -37,42 +37,36 @@ public final class Mock {
     designs = DesignRound.read(root);
     drills = CodingRound.read(root, questions);
     record = new MockRecord(root);
-    debugging = new DebugRounds(root, record, clock, debugTool);
+    debugging = new DebugRounds(root, record, debugTool);
   }
 
   /// @param arguments the repository, and what is wanted: `true`, `answer`, `interview`, `next`, `facts`,
   ///     numbers, `design`, `sheet` or `coding` with an optional name, or a topic and a level
   public static void main(String[] arguments) {
-    Predicate<List<String>> noTool =
-        _ -> {
-          throw new DeskError("A debugging round needs the launcher: " + CourseCommand.of("mock"));
-        };
-    DeskError.tell(() ->
-        run(Path.of(arguments[0]), arguments[1], List.of(), noTool).forEach(System.out::println));
+    run(Path.of(arguments[0]), arguments[1], List.of(), _ -> false);
+  }
+
+  /// The same with the flags of `debug serve`, and the tool that only `./course` can start.
+  public static void run(
+      Path root, String wanted, List<String> serverFlags, Predicate<List<String>> debugTool) {
+    DeskError.tell(() -> {
+      LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
+      var mock = new Mock(root, seconds, new Random(), debugTool);
+      mock.run(wanted, serverFlags).forEach(System.out::println);
+    });
   }
 
   /// What to show.
-  ///
-  /// @param serverFlags the flags that follow `debug serve`
-  /// @param debugTool runs the project's `DebugTool`, and returns whether it succeeded
-  public static List<String> run(
-      Path root, String wanted, List<String> serverFlags, Predicate<List<String>> debugTool) {
-    LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
-    return new Mock(root, seconds, new Random(), debugTool).run(wanted, serverFlags);
-  }
-
   List<String> run(String wanted, List<String> serverFlags) {
     var words = new ArrayList<>(List.of(wanted.toLowerCase(Locale.ROOT).split("[ ,+]+")));
     if (!serverFlags.isEmpty() && !words.equals(List.of("debug", "serve"))) {
-      throw new DeskError(
-          "Unknown option "
-              + serverFlags.getFirst()
-              + ". For help: "
-              + CourseCommand.of("mock", "--help"));
+      throw new DeskError("Unknown option: " + serverFlags.getFirst());
     } else if (words.remove("debug")) {
-      return debugging.run(words, serverFlags, random);
+      return String.join(" ", words).matches("check|serve")
+          ? debugging.step(words.getFirst(), serverFlags, clock.getAsLong())
+          : debugging.start(words, random, clock.getAsLong());
     } else if (debugging.isRunning() && wanted.matches("facts|next|answer")) {
-      return debugging.step(wanted, elapsed());
+      return debugging.step(wanted, List.of(), clock.getAsLong());
     } else if (debugging.isRunning() && words.size() > 1 && wanted.matches("[\\d ,+]+")) {
       throw new DeskError("Give one number, for example: " + CourseCommand.of("mock", "4"));
     } else if (wanted.equals("answer")) {

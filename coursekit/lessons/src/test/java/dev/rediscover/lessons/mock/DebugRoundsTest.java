@@ -40,7 +40,7 @@ class DebugRoundsTest {
   void firstRequest_onlyWarns() {
     assertThat(mock("debug")).contains("reference solution", "Nothing has started");
     assertThat(calls).isEmpty();
-    assertThat(mock("debug")).contains("45 minutes", "kept/debug/1");
+    assertThat(mock("debug")).contains("45 minutes", "kept/debug/");
   }
 
   @Test
@@ -49,13 +49,21 @@ class DebugRoundsTest {
     assertThat(mock("debug,locked-out"))
         .contains("rate limiter", "mock debug check", "mock debug serve")
         .doesNotContain("INCR");
-    assertThat(root.resolve("kept/debug/1/README.md")).content().contains("rate limiter");
-    assertThat(root.resolve("kept/debug/1/AGENTS.md")).content().endsWith("Stay here.\n\n");
+    assertThat(root.resolve("kept/debug/locked-out-1/README.txt"))
+        .content()
+        .contains("rate limiter");
+    assertThat(root.resolve("kept/debug/locked-out-1/AGENTS.md"))
+        .content()
+        .endsWith("Stay here.\n\n");
 
     mock("debug,serve", "--proxy", "A:1,B:2");
     assertThat(calls.getLast())
         .containsExactly(
-            "serve", "kept/debug/1", "clears the deadline in INCR", "--proxy", "A:1,B:2");
+            "serve",
+            "kept/debug/locked-out-1",
+            "clears the deadline in INCR",
+            "--proxy",
+            "A:1,B:2");
     succeeds = false;
     assertThatThrownBy(() -> mock("next")).hasMessageStartingWith("Not solved yet");
     succeeds = true;
@@ -78,28 +86,28 @@ class DebugRoundsTest {
           .allSatisfy(screen ->
               assertThat(screen.lines()).hasSizeLessThan(18).allMatch(l -> l.length() <= 80));
     }
-    assertThat(titles).doesNotHaveDuplicates();
-    assertThat(titles.subList(0, 5)).allMatch(title -> title.contains("(hard)"));
+    assertThat(titles).doesNotHaveDuplicates().allMatch(title -> title.contains("attempt 1"));
+    assertThat(titles.subList(0, 5)).allMatch(title -> title.contains(", hard, "));
   }
 
   @Test
-  void newRound_neverReusesAFolder() {
+  void newRound_neverReusesAFolder_norRepeatsAScoredCaseWhoseFolderIsGone() {
     mock("debug");
-    FileBytes.write(root.resolve("kept/debug/1/README.md"), "mine");
-    assertThat(mock("debug")).contains("kept/debug/2");
-    assertThat(mock("debug")).contains("kept/debug/3");
-    assertThat(root.resolve("kept/debug/1/README.md")).hasContent("mine");
+    mock("debug,locked-out");
+    FileBytes.write(root.resolve("kept/debug/locked-out-1/README.txt"), "mine");
+    assertThat(mock("debug,locked-out")).contains("kept/debug/locked-out-2");
+    assertThat(root.resolve("kept/debug/locked-out-1/README.txt")).hasContent("mine");
+    mock("3");
+    TemporaryFiles.delete(root.resolve("kept/debug/locked-out-2"));
+    assertThat(mock("debug,locked-out")).contains("attempt 3");
   }
 
   @Test
   void badRequests_getAMessage() {
     assertThatThrownBy(() -> mock("debug,check")).hasMessageContaining("No debugging round");
     assertThatThrownBy(() -> mock("debug,tough")).hasMessageContaining("No case matches");
-    assertThatThrownBy(() -> mock("debug", "--port")).hasMessageContaining("Unknown option --port");
-    mock("debug");
-    mock("debug");
-    TemporaryFiles.delete(root.resolve("kept/debug/1"));
-    assertThatThrownBy(() -> mock("next")).hasMessageContaining("No debugging round");
+    assertThatThrownBy(() -> mock("debug", "--port"))
+        .hasMessageContaining("Unknown option: --port");
   }
 
   @Test
@@ -108,7 +116,7 @@ class DebugRoundsTest {
     for (String wanted : List.of("debug", "debug,check")) {
       assertThatThrownBy(() -> mock(wanted))
           .isInstanceOf(DeskError.class)
-          .hasMessageContaining("no source of the project's reference");
+          .hasMessageContaining("need the project's reference");
     }
   }
 }

@@ -59,19 +59,6 @@ final class Checks {
     ///
     /// @throws TestAbortedException if the check is [NotJudged], or skipped outside CI
     Optional<StageFailure> run(StageRun run) throws ReflectiveOperationException {
-      try {
-        return attempt(run);
-      } catch (NotJudged busy) {
-        throw busy;
-      } catch (TestAbortedException skip) {
-        String message = this + " was skipped: " + skip.getMessage();
-        assumeTrue("true".equals(System.getenv("CI")), message);
-        throw new AssertionError(message, skip);
-      }
-    }
-
-    /// The same, but a skipped check throws its own exception, also in CI.
-    Optional<StageFailure> attempt(StageRun run) throws ReflectiveOperationException {
       Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
       constructor.setAccessible(true);
       method.setAccessible(true);
@@ -88,7 +75,12 @@ final class Checks {
       } catch (InvocationTargetException e) {
         return switch (e.getCause()) {
           case StageFailure failure -> Optional.of(failure);
-          case TestAbortedException skip -> throw skip;
+          case NotJudged busy -> throw busy;
+          case TestAbortedException skip -> {
+            String message = this + " was skipped: " + skip.getMessage();
+            assumeTrue("true".equals(System.getenv("CI")), message);
+            throw new AssertionError(message, e);
+          }
           default -> throw e;
         };
       }

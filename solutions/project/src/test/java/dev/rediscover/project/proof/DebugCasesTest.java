@@ -25,7 +25,7 @@ class DebugCasesTest {
 
   @BeforeAll
   static void readReference() throws IOException {
-    reference = SourceTree.afterWeek(DebugFolder.WEEK);
+    reference = SourceTree.afterWeek(DebugTool.WEEK);
   }
 
   @Test
@@ -33,7 +33,10 @@ class DebugCasesTest {
     assertThat(
             CASES.stream().collect(Collectors.groupingBy(DebugCase::level, Collectors.counting())))
         .isEqualTo(Map.of("easy", 5L, "medium", 5L, "hard", 5L));
-    assertThat(CASES).extracting(DebugCase::id).doesNotHaveDuplicates();
+    assertThat(CASES)
+        .extracting(DebugCase::id)
+        .doesNotHaveDuplicates()
+        .allMatch(id -> id.matches("[a-z-]+"));
     assertThat(CASES).extracting(DebugCase::mistake).doesNotHaveDuplicates();
   }
 

@@ -1,32 +1,23 @@
 package dev.rediscover.project.proof;
 
+import module java.base;
+
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.workspace.DeskError;
 import dev.rediscover.lessons.workspace.Place;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The candidate's copy of the server in a debugging round.
 record DebugFolder(Path path) {
-  /// The server of this week is complete except for Raft, so it needs no library at run time.
-  static final int WEEK = 6;
-
   /// Writes the sources as a Maven project whose files all have the same modification time.
   void create(SourceTree server) throws IOException {
     server.files().forEach((name, text) -> FileBytes.write(source(server.pathOf(name)), text));
     String pom = Place.read(SourceTree.module().resolve("proof/debugging-pom.txt"));
-    FileBytes.write(path.resolve("pom.xml"), pom.replace("NUMBER", "" + path.getFileName()));
+    FileBytes.write(path.resolve("pom.xml"), pom.replace("FOLDER", "" + path.getFileName()));
     // Maven would otherwise find the course's .mvn folder, and apply its options.
     Files.createDirectories(path.resolve(".mvn"));
     FileTime now = FileTime.from(Instant.now());
@@ -38,23 +29,34 @@ record DebugFolder(Path path) {
   }
 
   Path source(String name) {
-    return path.resolve(SourcePaths.MAIN).resolve(name);
+    return path.resolve("src/main/java").resolve(name);
   }
 
-  /// Compiles the sources as they are now into the directory `classes`.
-  void compile(Path classes) throws IOException {
+  /// Returns a temporary directory, so a check does not replace the classes of a running server.
+  Path compile() throws IOException {
     var sources = new TreeMap<String, String>();
-    new ModuleSources(List.of(source("")))
-        .files()
-        .forEach((name, file) -> sources.put(name, Place.read(file)));
+    ModuleSources.of(path).files().forEach((name, file) -> sources.put(name, Place.read(file)));
     if (sources.isEmpty()) {
-      throw new DeskError("There are no sources in " + source("") + ".");
+      throw new DeskError("There are no sources in " + path + ".");
     }
     var annotations = List.of(JavaCommand.locationOf(NullMarked.class).toFile());
     MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(sources, annotations);
     if (!compiled.error().isEmpty()) {
       throw new DeskError("Your copy does not compile:\n" + compiled.error());
     }
+    Path classes = Files.createTempDirectory("rediscover-debug-");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> TemporaryFiles.delete(classes)));
     MemoryCompiler.write(compiled.classes(), classes);
+    return classes;
+  }
+
+  void serve(List<String> flags) throws IOException, ReflectiveOperationException {
+    // Of two values for a flag, the server takes the last.
+    Object args =
+        Stream.concat(Stream.of("--dir", "" + path), flags.stream()).toArray(String[]::new);
+    try (var loader = new URLClassLoader(JavaCommand.urls(List.of(compile())), null)) {
+      Class<?> main = loader.loadClass("dev.rediscover.project.Main");
+      main.getMethod("main", String[].class).invoke(null, args);
+    }
   }
 }

@@ -30,7 +30,12 @@ class DebugToolTest {
 
   private String run(String action, String mistake) throws Exception {
     var lines = new ArrayList<String>();
-    DebugTool.run(List.of(action, folder.toString(), mistake), lines::add);
+    try {
+      new DebugTool(new DebugFolder(folder), WrongSolution.named(mistake), lines::add)
+          .run(action, List.of());
+    } catch (DeskError e) {
+      throw new DeskError(String.join("\n", lines) + "\n" + e.getMessage());
+    }
     return String.join("\n", lines);
   }
 
@@ -71,7 +76,8 @@ class DebugToolTest {
   @Test
   void round_isSolvedOnlyByAFixThatBreaksNothingElse() throws Exception {
     run("create", INCR);
-    assertThatThrownBy(() -> run("facts", INCR)).hasMessageContaining("  rule      INCR keeps");
+    assertThatThrownBy(() -> run("facts", INCR))
+        .hasMessageContaining("  rule      p2.5: INCR keeps");
     assertThatThrownBy(() -> run("next", INCR)).message().doesNotContain("INCR keeps");
 
     editStringOps("KeyRecord.NO_DEADLINE", "database.deadlineOf(key)");
@@ -81,11 +87,11 @@ class DebugToolTest {
     editStringOps("deadlineOf(key)", "deadline(key)");
     editStringOps("Math.addExact(", "Long.sum(");
     assertThat(run("check", INCR)).contains("passes");
-    assertThatThrownBy(() -> run("next", INCR)).hasMessageContaining("  check     p1.4 ");
+    assertThatThrownBy(() -> run("next", INCR)).hasMessageContaining("  rule      p1.4: ");
 
     editStringOps("Long.sum(", "Math.addExact(");
     assertThat(run("next", INCR)).contains("p1.1 to p2.5");
     assertThat(run("answer", INCR))
-        .contains("StringOps.java:", "- database.setString(", "KeyRecord.NO_DEADLINE");
+        .contains("StringOps.java", "- database.setString(", "KeyRecord.NO_DEADLINE");
   }
 }

@@ -1,9 +1,8 @@
 package dev.rediscover.project.proof;
 
+import module java.base;
+
 import dev.rediscover.lessons.FileBytes;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// An entry of `proof/wrong-solutions`.
