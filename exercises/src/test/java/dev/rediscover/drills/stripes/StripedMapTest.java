@@ -170,6 +170,69 @@ class StripedMapTest {
     check.expect(1_000, "the size").got(map.size());
   }
 
+  /// A key that runs some work whenever the map asks for its hash code.
+  private record SlowKey(int value, Runnable onHash) {
+    SlowKey(int value) {
+      this(value, () -> {});
+    }
+
+    @Override
+    public int hashCode() {
+      onHash.run();
+      return value;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof SlowKey key && key.value == value;
+    }
+  }
+
+  /// `HashMap` reads its table before it asks for the hash code, so this race needs no luck.
+  @Test
+  @SeeHint(1)
+  void get_thatIsOvertakenByAResize_findsItsKey() throws InterruptedException {
+    var single = new StripedMap<SlowKey, Integer>(1);
+    single.update(new SlowKey(-1), _ -> 5);
+    var writers = new ArrayList<Thread>();
+    Runnable grow =
+        () -> {
+          if (writers.size() < 4) {
+            var keys = IntStream.range(0, 100 << (2 * writers.size())).mapToObj(SlowKey::new);
+            writers.add(start(() -> keys.forEach(key -> single.update(key, _ -> 0))));
+            getsThrough(writers.getLast());
+          }
+        };
+    Integer found = single.get(new SlowKey(-1, grow));
+    for (Thread writer : writers) {
+      writer.join();
+    }
+    rule("get finds a present key while other threads insert keys")
+        .did("1 stripe", "set a key to 5", "thread A starts to get that key")
+        .did("other threads insert keys", "thread A continues")
+        .expect(5)
+        .got(found);
+  }
+
+  @LargeTest
+  @Test
+  @SeeHint(1)
+  void get_duringManyInserts_findsItsKey() throws InterruptedException {
+    var single = new StripedMap<Integer, Integer>(1);
+    single.update(-1, _ -> 5);
+    Thread writer =
+        start(() -> IntStream.range(0, 100_000).forEach(key -> single.update(key, _ -> 0)));
+    Integer found = single.get(-1);
+    while (writer.isAlive() && Integer.valueOf(5).equals(found)) {
+      found = single.get(-1);
+    }
+    writer.join();
+    rule("get finds a present key while other threads insert keys")
+        .did("1 stripe", "set -1 to 5", "another thread inserts 100,000 keys", "meanwhile, get -1")
+        .expect(5)
+        .got(found);
+  }
+
   @Test
   void keys_areComparedWithEquals() {
     var strings = new StripedMap<String, Integer>(7);
