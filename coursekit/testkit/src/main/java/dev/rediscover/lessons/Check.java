@@ -9,6 +9,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// One check and its story: the rule that is judged, what was done, what must come and what came.
 ///
@@ -26,6 +27,12 @@ import java.util.function.Predicate;
 public final class Check {
   /// Longer stories are cut at the front.
   private static final int STEPS_MAX = 12;
+
+  /// The start of a note that says what a number counts, and so follows it without a comma.
+  private static final Pattern UNIT =
+      Pattern.compile(
+          "(bits|bytes|ms|times|calls|comparisons|operations|syncs|requests|keys|elements|records"
+              + "|false positives|found|completed|of)\\b");
 
   /// Something that a check runs.
   @FunctionalInterface
@@ -173,7 +180,8 @@ public final class Check {
     }
     boolean typed = accepts == null && Show.show(expectedValue).equals(Show.show(actual));
     String came = typed ? Show.showWithType(actual) : Show.show(actual);
-    throw failed(expected(typed), note.isEmpty() ? came : came + ", " + note, actual, null);
+    String separator = actual instanceof Number && UNIT.matcher(note).lookingAt() ? " " : ", ";
+    throw failed(expected(typed), note.isEmpty() ? came : came + separator + note, actual, null);
   }
 
   private String expected(boolean typed) {

@@ -35,6 +35,14 @@ class CheckTest {
   }
 
   @Test
+  void got_aNumberWithAUnit_hasNoCommaBetweenThem() {
+    assertThat(message(() -> rule("small").expect(1).got(480212, "bytes per key")))
+        .contains("got       480212 bytes per key");
+    assertThat(message(() -> rule("small").expect(1).got(2, "the size")))
+        .contains("got       2, the size");
+  }
+
+  @Test
   void got_another_tellsTheStory() {
     assertThat(
             message(() ->
