@@ -199,7 +199,7 @@ step mutants-server mutants
 
 step wrong-servers mutants
   paths "${paths_of[project]}"
-  tests WrongSolutionsTest
+  tests WrongSolutionsTest DebugToolTest
 
 step released-programs compatibility
   paths "${tools_on_releases[@]}" {final,plugin-api,benchmark}/src/main '*/workshop/serve'

@@ -29,13 +29,13 @@ final class HandoutPages {
 
   /// The headings of the sections that need the solution source or the system design labs.
   private static final List<String> SOURCE_SECTIONS =
-      List.of("Starting at a later week", "System design labs");
+      List.of("Starting at a later week", "System design labs", "Debugging rounds");
 
   /// Matches in a sentence, list item or table row that needs the solution source or a design.
   private static final Pattern NEEDS_SOURCE =
       Pattern.compile(
           "course (compare|handout|grade|reset p\\d)|--reference|-D(compare|start|handout)\\b"
-              + "|-Pgrade|course mock design"
+              + "|-Pgrade|course mock (design|debug)"
               + "|they want the solution|\\]\\([^)]*solutions/"
               + "|solution modules|`solution-\\.\\.\\.`");
 

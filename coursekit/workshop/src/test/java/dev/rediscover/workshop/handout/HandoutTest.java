@@ -218,7 +218,7 @@ class HandoutTest {
           .content(StandardCharsets.UTF_8)
           .doesNotContain("-Dcompare", "-Dstart=", "Design note\n\n<details>")
           .doesNotContain("course compare", "course reset p", "course grade", "--reference")
-          .doesNotContain("course mock design", "course test system-design")
+          .doesNotContain("course mock design", "course mock debug", "course test system-design")
           .doesNotContainPattern("solutions/\\S*/src");
     }
     assertThat(CommandCheck.check(handout)).isEmpty();
