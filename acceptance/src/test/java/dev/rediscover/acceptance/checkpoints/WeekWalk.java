@@ -164,7 +164,7 @@ final class WeekWalk {
     return new Screen(result.output());
   }
 
-  /// Every core page of weeks 1 to 3 must have a session.
+  /// Every core page of weeks 1 to 3 must have a session, and the screen points to any that exists.
   private void requireEndOfExercise(String id, String page) throws IOException {
     int session = page.indexOf("\n## On your server");
     if (week <= 3 || session >= 0) {
@@ -172,6 +172,10 @@ final class WeekWalk {
           .as(screen.text())
           .startsWith(clone.path(week, id + "-*.md") + "#on-your-server");
       assertThat(Transcript.read(page.substring(session))).as("the session").isNotEmpty();
+    } else if (page.contains("\n## See it run")) {
+      assertThat(screen.pages())
+          .as(screen.text())
+          .startsWith(clone.path(week, id + "-*.md") + "#see-it-run");
     }
     if (id.equals(corePath.getLast())) {
       requireEndOfWeek(screen);

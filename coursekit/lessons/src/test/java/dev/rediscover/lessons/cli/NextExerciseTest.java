@@ -104,6 +104,15 @@ class NextExerciseTest {
   }
 
   @Test
+  void finishedExercise_leadsToItsSession_underEitherHeading() throws IOException {
+    CoursePages.record(week1, 100, "1.5", "1.5");
+    assertThat(board()).contains("1.5-locking.md#on-your-server").doesNotContain("#see-it-run");
+    CoursePages.record(catalog.root().resolve("week05-sharding"), 200, "6.7", "6.7");
+    assertThat(board())
+        .contains("try it    week05-sharding/week6/6.7-failover-protocol.md#see-it-run");
+  }
+
+  @Test
   void finishedOptionalExercise_leadsBackToTheCorePath() throws IOException {
     Path module = catalog.root().resolve("week03-replication");
     CoursePages.record(module, 100, "3.4", "3.0", "3.1", "3.2", "3.3", "3.4", "3.5");

@@ -22,6 +22,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchedWeekTest {
   /// The screen, and the runs that were asked for.
@@ -368,11 +370,12 @@ class WatchedWeekTest {
     }
   }
 
-  @Test
-  void sessionAndWrapUp_stayOnTheScreen_untilTheNextKey() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"On your server", "See it run"})
+  void sessionAndWrapUp_stayOnTheScreen_untilTheNextKey(String heading) throws IOException {
     writeWeeks();
     Files.writeString(
-        module.resolve("week7/7.1-page.md"), "\n## On your server\n", StandardOpenOption.APPEND);
+        module.resolve("week7/7.1-page.md"), "\n## " + heading + "\n", StandardOpenOption.APPEND);
     WatchedWeek week = watched("7.1");
     for (List<String> move : List.of(List.of("7.1", "7.4"), List.of("7.4", "8.1"))) {
       week.printed("the board");

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Decides what a learner does next, for the boards, watch mode and the commands' defaults.
 ///
-/// A finished exercise leads to its page's session on the learner's server, and then to the next
+/// A finished exercise leads to its page's session on the learner's code, and then to the next
 /// core exercise. Between two weeks come the wrap-up and the introduction, and after the last week
 /// the final projects. Optional exercises are only offered. The path never returns to an earlier
 /// week, because the learner may have skipped it on purpose.
@@ -32,7 +32,8 @@ public final class CoursePath {
   /// The page that follows the last week, relative to the repository.
   public static final String FINAL_PROJECTS = ProjectTrack.MODULE + "/final-projects.md";
 
-  private static final String SESSION = "On your server";
+  /// The headings of a page's session. If it has both, the first one applies.
+  private static final List<String> SESSIONS = List.of("On your server", "See it run");
 
   /// An unfinished exercise on the path.
   public record Stop(Path module, String exercise) {
@@ -136,12 +137,14 @@ public final class CoursePath {
 
   private List<String> session() {
     String page = Lesson.read(module).of(position).place();
-    LessonPage section = LessonPage.readOrEmpty(module.resolve(page)).section(SESSION);
-    return open.contains(position) || section.isEmpty()
-        ? List.of()
-        : List.of(
-            position + " is done.",
-            row("try it", module, page + "#" + Lesson.anchor(section.title())));
+    LessonPage text = LessonPage.readOrEmpty(module.resolve(page));
+    return SESSIONS.stream()
+        .map(text::section)
+        .filter(section -> !open.contains(position) && !section.isEmpty())
+        .findFirst()
+        .map(section -> row("try it", module, page + "#" + Lesson.anchor(section.title())))
+        .map(row -> List.of(position + " is done.", row))
+        .orElse(List.of());
   }
 
   /// The introduction of a week in which the learner has not finished anything.

@@ -42,6 +42,12 @@ final class HandoutPages {
   /// Matches in a sentence that announces week 7's checkpoint on the server.
   private static final Pattern NEEDS_SERVER = Pattern.compile("three real processes");
 
+  /// Matches in a `See it run` section that starts the server, or reuses an earlier page's.
+  private static final Pattern RUNS_SERVER =
+      Pattern.compile("course serve|\\.md#see-it-run|#local-playground");
+
+  private static final Pattern RUNS_LAB = Pattern.compile("course lab (?!connect)");
+
   /// A command line whose lab runs on the student's code instead.
   private static final Pattern LAB_ON_REFERENCE =
       Pattern.compile("(?m)^((?:\\$ )?\\./course lab) --reference");
@@ -85,10 +91,20 @@ final class HandoutPages {
   private static String withoutServer(String page) {
     String labs = "`./course lab` lists the programs that run your code without it.\n\n";
     String text = without(NEEDS_SERVER, section("Run your own Raft").matcher(page).replaceAll(""));
+    text =
+        section("(?:On your server|See it run)")
+            .matcher(text)
+            .replaceAll(session -> needsServer(session) ? "$1" + NO_SERVER + labs : "$0");
     return section("(?:1\\. Run the finished server|4\\. Run your own Redis)")
-        .matcher(section("On your server").matcher(text).replaceAll("$1" + NO_SERVER + labs))
+        .matcher(text)
         .replaceAll("$1" + NO_SERVER)
         .replaceAll("(?m)^\\| `\\./(?:course )?serve` \\|.*\n", "");
+  }
+
+  private static boolean needsServer(MatchResult session) {
+    return session.group(1).contains("On your server")
+        || (RUNS_SERVER.matcher(session.group()).find()
+            && !RUNS_LAB.matcher(session.group()).find());
   }
 
   private static String withoutSolutions(String original) {

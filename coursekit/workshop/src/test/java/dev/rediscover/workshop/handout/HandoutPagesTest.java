@@ -55,6 +55,14 @@ class HandoutPagesTest {
   }
 
   @Test
+  void sessionOfAnExercise_isSkippedOnlyIfItNeedsTheServer() {
+    assertThat(edited.keySet())
+        .filteredOn(path -> edited.get(path).contains("## See it run\n\nSkip this step"))
+        .map(path -> Path.of(path).getFileName().toString().substring(0, 3))
+        .containsExactly("4.2", "4.3", "4.5", "4.6", "4.7", "4.8", "6.6", "6.7");
+  }
+
+  @Test
   void designMode_hasOnlyTheQuestionsOfReleasedWeeks() {
     String path = "vibing-history/design-mode.md";
     Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
