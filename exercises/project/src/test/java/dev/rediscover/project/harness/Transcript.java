@@ -3,6 +3,7 @@ package dev.rediscover.project.harness;
 import dev.rediscover.history.Anomaly;
 import dev.rediscover.history.Operation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,21 +88,16 @@ final class Transcript {
     return this;
   }
 
-  /// Keeps the last other requests on the same key, which usually include the write that was lost.
+  /// Keeps the last other requests on the same keys, which usually include the write that was lost.
   private void pinRelated(Step request) {
-    String key = key(request);
+    List<String> keys = RequestKeys.of(request.text());
     var seen = new HashSet<>(Set.of(request.text()));
     exchanges.reversed().stream()
-        .filter(other -> !key.isEmpty() && key(other.request()).equals(key))
         .filter(other -> other.request().nanos() < request.nanos())
+        .filter(other -> !Collections.disjoint(keys, RequestKeys.of(other.request().text())))
         .filter(other -> seen.add(other.request().text()))
         .limit(RELATED_REQUESTS)
         .forEach(other -> pinned.addAll(other.steps()));
-  }
-
-  private static String key(Step request) {
-    String[] words = request.text().replace("\\r\\n\"", "").split(" ", 3);
-    return words.length < 2 ? "" : words[1];
   }
 
   /// Marks the reply that no order explains, and the last write acknowledged before its request.

@@ -32,6 +32,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A failure shows its cause, however long the check ran, and saves what it does not show.
 class ReadableFailureTest {
@@ -86,6 +88,35 @@ class ReadableFailureTest {
         .contains("GET noise-b", "! c4 > GET grape");
     assertThat(file(failure, "saved", "server.log")).contains("the test restarts server");
     assertThat(failure.row("timeline")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          MIGRATE 127.0.0.1 7001 k 0 5000           | INCR k         | true
+          MIGRATE 127.0.0.1 7001 other 0 5000       | INCR k         | false
+          SET k 1                                   | MIGRATE 127.0.0.1 7001 k 0 5000 | true
+          DEL other k                               | GET k          | true
+          RPUSH k a                                 | BLPOP other k 0 | true
+          BLPOP other 0                             | GET 0          | false
+          SET other k                               | GET k          | false
+          ECHO k                                    | GET k          | false
+          SUBSCRIBE other k                         | PUBLISH k news | true
+          SET "a b" 1                               | GET "a b"      | true
+          SET "a c" 1                               | GET "a b"      | false
+          "watch other k\\r\\n"                     | "GET k\\r\\n"  | true
+          "*2\\r\\n$4\\r\\nINCR\\r\\n$1\\r\\nk\\r\\n" | GET k          | true
+          """)
+  void earlierRequest_isKeptIfItSharesAKey(String earlier, String failing, boolean isKept) {
+    run.sent("c1", earlier);
+    run.received("c1", "OK");
+    "abcdefghijklmnopqrst".chars().forEach(letter -> run.note("noise " + (char) letter));
+    run.sent("c2", failing);
+    run.received("c2", "wrong");
+    String steps = run.failure("right", "wrong").row("did");
+    assertThat(steps.contains("c1 > " + earlier)).as(steps).isEqualTo(isKept);
   }
 
   @Test
