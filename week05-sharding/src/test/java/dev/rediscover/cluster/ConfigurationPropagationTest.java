@@ -39,6 +39,7 @@ class ConfigurationPropagationTest {
   }
 
   @Test
+  @SeeHint(13)
   void oldPrimary_stepsDown() {
     b.claim('r', 6, 10, 19);
     checkRole(b, 'b', "replica of r", "a primary that loses its last slot follows the claimant");
@@ -48,6 +49,7 @@ class ConfigurationPropagationTest {
   }
 
   @Test
+  @SeeHint(13)
   void sibling_followsTheWinner() {
     r.replica('s', 'b', 0);
     r.claim('s', 6, 10, 19);

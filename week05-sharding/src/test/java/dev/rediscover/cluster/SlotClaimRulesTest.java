@@ -51,18 +51,7 @@ class SlotClaimRulesTest {
   }
 
   @Test
-  void primaryAndReplica_followByTheSameRule() {
-    for (char myself : new char[] {'b', 'r'}) {
-      for (Range range : RANGES) {
-        for (long epoch = 2; epoch <= 4; epoch++) {
-          checkFollowing(myself, range, epoch, false);
-          checkFollowing(myself, range, epoch, true);
-        }
-      }
-    }
-  }
-
-  @Test
+  @SeeHint(13)
   void lastSlot_canGoInALaterClaim() {
     for (char myself : new char[] {'b', 'r'}) {
       var node = new FailoverFixture(myself);
@@ -75,6 +64,18 @@ class SlotClaimRulesTest {
           .got(node.role(myself));
       node.claim('q', 7, 10, 10);
       node.check("a repeated claim changes nothing").expect(List.of()).got(node.dataEffects);
+    }
+  }
+
+  @Test
+  void primaryAndReplica_followByTheSameRule() {
+    for (char myself : new char[] {'b', 'r'}) {
+      for (Range range : RANGES) {
+        for (long epoch = 2; epoch <= 4; epoch++) {
+          checkFollowing(myself, range, epoch, false);
+          checkFollowing(myself, range, epoch, true);
+        }
+      }
     }
   }
 
