@@ -32,7 +32,8 @@ public sealed interface Rpc {
   }
 
   /// The answer to [AppendEntries]. The last three fields are hints from your follower to your
-  /// leader after a rejection. The tests never read them, so pass 0 for those that you do not need.
+  /// leader after a rejection. In the project track, the tests never read them, so pass 0 for those
+  /// that you do not need. In the guided track, exercise 7.2 specifies their values.
   ///
   /// @param matchIndex on success, the index up to which the log is known to match the leader's
   /// @param rejectedIndex the `prevLogIndex` of the rejected request
