@@ -104,14 +104,16 @@ class ScreenFitTest {
     String size = columns + "x" + rows;
     String output = test("1.3", 2, 1, Map.of("rediscover.screen", size, "debug", debug));
     assertThat(inView(output, columns, rows))
-        .containsSubsequence("the chain returns one", "expected  1", "got       2", "next: 1.3");
+        .containsSubsequence("the chain returns one", "expected  1", "got       2", "next: 1.3")
+        .contains("  blame     ./course blame 1.3\n");
+    assertThat(output.lines().filter(line -> line.endsWith("a step of a long history")))
+        .hasSize(30);
   }
 
   @Test
   void tallTerminal_showsTheWholeReportAndTheBoard() {
     assertThat(test("1.3", 2, 1, Map.of("rediscover.screen", "120x70")))
-        .contains("Week 1", "  check  ")
-        .doesNotContain("replay shows");
+        .containsSubsequence("the chain returns one", "  did  ", "  check  ", "Week 1");
   }
 
   @Test

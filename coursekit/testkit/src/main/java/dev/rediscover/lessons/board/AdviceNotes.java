@@ -34,7 +34,9 @@ final class AdviceNotes {
           .firstFailure()
           .ifPresent(check -> {
             lines.add("");
-            lines.addAll(story.lines(first, check, screen.room() - screen.height(lines)));
+            Report report = story.report(first, check, screen.room() - screen.height(lines), false);
+            lines.addAll(0, report.evidence());
+            lines.addAll(report.verdict());
           });
     }
     return List.copyOf(lines);

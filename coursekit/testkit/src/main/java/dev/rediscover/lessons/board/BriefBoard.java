@@ -30,12 +30,21 @@ record BriefBoard(RunResult run, Lesson lesson, Surroundings around) {
   }
 
   /// Omits the row `test`, because a report has its `replay`, and watch mode tests on every save.
-  /// The methods below a report take one row.
   static List<String> withoutTest(List<String> next) {
     return next.stream()
         .filter(line -> !line.startsWith(Layout.row("test", "")))
-        .map(line -> line.replaceFirst("(?s)^(  edit [^\n]*\\)),\n.*", "$1, …"))
+        .map(BriefBoard::withoutPlaces)
         .toList();
+  }
+
+  /// The methods below a report lose their files and lines, unless they fit into one row.
+  private static String withoutPlaces(String line) {
+    String label = Layout.row("edit", "");
+    if (!line.startsWith(label) || !line.contains(",\n") || !line.contains("(")) {
+      return line;
+    }
+    String names = line.substring(label.length()).replaceAll("\\([^()]*\\)", "");
+    return Layout.row("edit", names.replaceAll("\\s+", " "));
   }
 
   /// One result for each failing exercise, or else the first that is open, or else the last.

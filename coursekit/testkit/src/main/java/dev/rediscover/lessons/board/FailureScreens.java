@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,8 @@ record FailureScreens(
 
   private record Failure(ExerciseResult exercise, CheckResult check) {}
 
-  /// The reports that have yet to be printed and then the board, so that all fit the screen. The
-  /// run has a failure.
+  /// The reports that have yet to be printed and then the board, so that the first report's verdict
+  /// stays in view. The run has a failure.
   ///
   /// @param warnings what to keep if `brief` has to replace the board
   List<String> above(List<String> board, List<String> warnings, List<String> brief) {
@@ -48,11 +49,17 @@ record FailureScreens(
       end = new ArrayList<>(warnings);
       end.addAll(withoutRepeats(brief, report));
     }
-    if (rows(report) + rows(end) > room && story.mustFitScreen()) {
-      List<String> again = shortened(first, warnings, withoutRepeats(brief, report));
-      // A screen that is too small for the essential rows gains nothing from a second copy.
-      if (!isPrinted || rows(again) < rows(report) + rowsBelow + rows(end)) {
-        return again;
+    int verdictRows = rows(story.report(first.exercise(), first.check()).verdict()) + 1;
+    if (verdictRows + rows(end) > room) {
+      List<String> last = withoutRepeats(brief, report);
+      Report tight = tightened(first, warnings, last);
+      var lines = new ArrayList<>(isPrinted ? List.of() : tight.evidence());
+      List<String> again =
+          Stream.of(warnings, tight.verdict(), List.of(""), last).flatMap(List::stream).toList();
+      // A screen that is too small for the verdict gains nothing from a second copy.
+      if (!isPrinted || rows(again) < verdictRows + rowsBelow + rows(end)) {
+        lines.addAll(again);
+        return lines;
       }
     }
     List<String> reports = run.isWatched() ? report : reports(faults, room - rows(end));
@@ -62,14 +69,10 @@ record FailureScreens(
   }
 
   /// Makes room for the warnings, which scroll off first if they take half of the screen.
-  private List<String> shortened(Failure failure, List<String> warnings, List<String> brief) {
+  private Report tightened(Failure failure, List<String> warnings, List<String> brief) {
     int room = screen.room() - rows(brief) - 1;
     room -= rows(warnings) < room / 2 ? rows(warnings) : 0;
-    var lines = new ArrayList<>(warnings);
-    lines.addAll(story.lines(failure.exercise(), failure.check(), room));
-    lines.add("");
-    lines.addAll(brief);
-    return lines;
+    return story.report(failure.exercise(), failure.check(), room, true);
   }
 
   private static List<String> withoutRepeats(List<String> lines, List<String> report) {

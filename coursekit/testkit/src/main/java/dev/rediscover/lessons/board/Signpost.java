@@ -6,6 +6,8 @@ import dev.rediscover.lessons.Hints;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Told;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -38,6 +40,19 @@ record Signpost(RunResult run, Lesson lesson, String exercise, CheckResult check
     return owner().stream()
         .map(id -> Layout.row("owner", id + " " + lesson.of(id).title() + " must uphold this rule"))
         .toList();
+  }
+
+  /// The command that finds the faulty method. It substitutes the reference, so it serves only the
+  /// weeks' coding exercises, and not in a handout that lacks their reference.
+  List<String> blameRow(Layers layers) {
+    Path reference = run.folder().resolveSibling("solutions").resolve(run.module());
+    if (ExerciseId.week(exercise) == 0
+        || ExerciseId.isQuestion(exercise)
+        || !Files.exists(reference.resolve("src/main"))) {
+      return List.of();
+    }
+    String command = CourseCommand.of("blame", own()) + CourseCommand.options(layers.flags());
+    return List.of(Layout.row("blame", command));
   }
 
   /// The hint's title and the command that shows it. Empty if the page lacks the hint, as a

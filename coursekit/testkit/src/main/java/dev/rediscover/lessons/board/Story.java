@@ -3,11 +3,12 @@ package dev.rediscover.lessons.board;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.EditTarget;
+import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Message;
 import dev.rediscover.lessons.Outcome;
-import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.Told;
 import dev.rediscover.lessons.retired.RetiredExercises;
 import java.security.CodeSource;
@@ -17,14 +18,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// One failed check as the reader sees it: what was done, what was expected, what came, the rule,
 /// where to read and how to replay it. Frames only where they are the learner's.
 public final class Story {
   private static final int FRAMES_MAX = 8;
 
-  /// A blank row, the status and the methods to edit, and one row that says which check is running.
-  private static final int ROWS_BELOW = 4;
+  /// A blank row, the status, and one row that says which check is running.
+  private static final int ROWS_BELOW = 3;
 
   private final RunResult run;
   private final Lesson lesson;
@@ -39,12 +41,24 @@ public final class Story {
 
   /// The block of `check`, which is the `number`-th of its exercise.
   public List<String> lines(ExerciseResult exercise, CheckResult check) {
-    // The row `next` follows as well, except in watch mode.
-    return lines(exercise, check, screen.room() - ROWS_BELOW - (run.isWatched() ? 0 : 1));
+    return report(exercise, check).lines();
   }
 
-  /// The same in at most `rowsMax` rows, unless it is a replay or its essential rows need more.
-  List<String> lines(ExerciseResult exercise, CheckResult check, int rowsMax) {
+  /// The report whose verdict leaves room for the rows that follow it on the screen.
+  Report report(ExerciseResult exercise, CheckResult check) {
+    String target = new Signpost(run, lesson, exercise.id(), check).target();
+    List<EditTarget> methods =
+        run.learners() ? EditTarget.of(run.folder(), lesson, target) : List.of();
+    String edit = methods.stream().map(EditTarget::name).collect(Collectors.joining(", "));
+    // The row `next` follows as well, except in watch mode.
+    int below = ROWS_BELOW + screen.height(Layout.row("edit", edit)) + (run.isWatched() ? 0 : 1);
+    return report(exercise, check, screen.room() - below, true);
+  }
+
+  /// The report whose verdict takes at most `rowsMax` rows.
+  ///
+  /// @param isRequired false for an advisory check, in which `blame` would find no failure
+  Report report(ExerciseResult exercise, CheckResult check, int rowsMax, boolean isRequired) {
     var lines = new ArrayList<String>();
     int number = exercise.checks().indexOf(check) + 1;
     var signpost = new Signpost(run, lesson, exercise.id(), check);
@@ -57,7 +71,6 @@ public final class Story {
             : Message.rows(thrown);
     String method = suspect(thrown);
     var headline = Headline.of(check, withStory(check.story(), rows), method);
-    lines.add(Layout.headline(head, headline.text(), tail));
     var details = new ArrayList<>(headline.rows());
     if (!check.invocation().isEmpty()) {
       details.addFirst(new CheckFailed.Row("case", check.invocation()));
@@ -91,6 +104,9 @@ public final class Story {
         // With advice, the test's hint might concern another method.
         lines.addAll(signpost.hintRow());
       }
+      if (isRequired) {
+        lines.addAll(signpost.blameRow(layers));
+      }
     }
     if (!layers.mine().isEmpty()) {
       lines.add(
@@ -99,25 +115,11 @@ public final class Story {
     String flags = layers.flags() + own(thrown);
     String replay = CourseCommand.replay(run.module(), signpost.own(), check.testName(), flags);
     lines.add(Layout.row("replay", replay));
-    List<String> whole = new ArrayList<>(lines);
-    whole.add(1, Layout.row("check", place(thrown, check)));
-    whole.addAll(1, details.stream().map(Layout::row).toList());
-    if (!mustFitScreen() || screen.height(whole) <= rowsMax) {
-      return whole;
-    }
-    // The row `check` goes first, because `replay` names the test too.
-    List<CheckFailed.Row> fitted =
-        new ShortReport(screen, method).fit(details, rowsMax - screen.height(lines));
-    lines.addAll(1, fitted.stream().map(Layout::row).toList());
-    return lines;
-  }
-
-  /// A replay names its test, and so shows the whole report.
-  boolean mustFitScreen() {
-    // The project's options also leave out tests, without naming any.
-    boolean isStages =
-        ProjectTrack.isModule(run.folder()) && System.getProperty("test", "").isEmpty();
-    return run.learners() && (isStages || !run.namesTests());
+    details.add(new CheckFailed.Row("check", place(thrown, check)));
+    String title = Layout.headline(head, headline.text(), tail);
+    return run.learners()
+        ? Report.fitted(title, details, lines, screen, rowsMax)
+        : Report.whole(title, details, lines);
   }
 
   /// What was done, then `rows`, then the rule, unless `rows` has its own steps or rule.
@@ -148,7 +150,7 @@ public final class Story {
   }
 
   private static boolean isDiagnosis(CheckFailed.Row row) {
-    return ShortReport.isDrawing(row) || isAdvice(row);
+    return row.label().equals(FailureDrawing.LABEL) || isAdvice(row);
   }
 
   private static boolean isAdvice(CheckFailed.Row row) {

@@ -373,21 +373,20 @@ class BoardTest {
   }
 
   @Test
-  void tallReport_isShortenedToTheScreen_andItsReplayIsWhole() {
+  void tallReport_endsWithItsVerdict_alsoInAReplay() {
     RunResult run = run(WEEK, true, Toys.Tall.class);
     var replay = new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.ALL);
 
-    String text = new Board(replay.selectedBy(TestSelection.parse("", "1.2")), LESSON).text();
-    assertThat(ScreenSize.DEFAULT.height(text.strip())).isLessThan(24);
-    assertThat(text)
-        .containsSubsequence("a long history", "replay shows", "step 12 ", "first line")
-        .containsSubsequence("last line", "Tall#history", "✗ 1.2", "next: 1.2")
-        .doesNotContain("step 1 ");
-    assertThat(new Board(replay, LESSON).text()).contains("step 1 ").doesNotContain("replay shows");
+    for (RunResult each : List.of(replay, replay.selectedBy(TestSelection.parse("", "1.2")))) {
+      String text = new Board(each, LESSON).text();
+      assertThat(text).containsSubsequence("step 1 ", "step 12 ", "a long history", "last line");
+      assertThat(ScreenSize.DEFAULT.height(text.substring(text.indexOf('✗')).strip()))
+          .isLessThan(24);
+    }
   }
 
   @Test
-  void tallReport_isRepeated_onlyIfOtherOutputPushesItOutOfView() {
+  void verdict_isRepeated_onlyIfOtherOutputPushesItOutOfView() {
     RunResult run = run(WEEK, true, Toys.Tall.class);
     var focused =
         new RunResult(WEEK, true, true, run.exercises(), 1, 1, 0, TestSelection.parse("", "1.2"));
@@ -395,7 +394,9 @@ class BoardTest {
     var board = new Board(focused, LESSON);
 
     assertThat(board.text(check, 1)).contains("✗ 1.2", "next: 1.2").doesNotContain("replay");
-    assertThat(board.text(check, 7)).containsSubsequence("a long history", "replay", "next: 1.2");
+    assertThat(board.text(check, 7))
+        .containsSubsequence("a long history", "replay", "next: 1.2")
+        .doesNotContain("step 12 ");
     assertThat(ScreenSize.DEFAULT.height(board.text(check, 7).strip())).isLessThan(24);
   }
 

@@ -133,7 +133,8 @@ class ProjectBoardTest {
         var run = new RunResult(module, true, true, results, 0, 0, 0, selection);
         String text = new Board(run, Lesson.read(module)).text();
         assertThat(text).contains("the machine was busy").doesNotContain("Week 1");
-        assertThat(ScreenSize.DEFAULT.height(text.strip())).isLessThan(24);
+        String verdict = text.substring(Math.max(0, text.indexOf('✗')));
+        assertThat(ScreenSize.DEFAULT.height(verdict.strip())).isLessThan(24);
       }
     } finally {
       System.clearProperty(ProjectTrack.WATCHED);

@@ -2,22 +2,93 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.board.Board;
+import dev.rediscover.lessons.board.CheckResult;
+import dev.rediscover.lessons.board.ExerciseResult;
+import dev.rediscover.lessons.board.RunResult;
+import dev.rediscover.lessons.board.Surroundings;
 import dev.rediscover.project.harness.OutputExcerpt;
+import dev.rediscover.project.harness.ServerCommand;
+import dev.rediscover.project.harness.StageRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 
-/// The failure screen keeps the message of the last stack trace, in the format of each runtime.
+/// The board keeps the message of the last stack trace, in the format of each runtime. The server
+/// is a shell script that prints the trace and exits.
+@DisabledOnOs(OS.WINDOWS)
 class OutputExcerptTest {
   private static final String CHATTER = "accepted a client\n".repeat(30) + "last line";
 
-  private static String excerpt(String output) {
-    String excerpt = OutputExcerpt.of(output + CHATTER, 10);
-    assertThat(excerpt).endsWith("last line").containsPattern("… \\d+ lines");
-    assertThat(excerpt.lines().count()).isLessThanOrEqualTo(14);
-    return excerpt;
+  @TempDir Path folder;
+
+  /// Everything that the board prints after the first check of p1.1.
+  private String board(String output) throws Exception {
+    Path trace = Files.writeString(folder.resolve("trace"), output);
+    Path script = Files.writeString(folder.resolve("server"), "cat '" + trace + "'; exit 1");
+    Checks.Check first = Checks.all().getFirst();
+    var check = new CheckResult(MethodSource.from(first.method()), first.method().getName());
+    try (StageRun run = Checks.newRun(ServerCommand.of("sh", script.toString()), Checks.LIMIT)) {
+      check.ended(first.run(run).orElseThrow(), "");
+    }
+    Path module = ServerCommand.repository().resolve(ProjectTrack.MODULE);
+    var stages = List.of(new ExerciseResult("p1.1", List.of(check)));
+    var run = new RunResult(module, true, true, stages, 1, 1, 0, TestSelection.parse("", "p1.1"));
+    return new Board(run, Lesson.read(module), Surroundings.NONE).text();
+  }
+
+  /// The server's output as the board shows it, in one line.
+  private String excerpt(String output) throws Exception {
+    String board = board(output + CHATTER);
+    String start = "server exited with status 1:";
+    String excerpt = board.substring(board.indexOf(start) + start.length(), board.indexOf('✗'));
+    assertThat(excerpt.strip()).endsWith("last line").containsPattern("… \\d+ lines");
+    return excerpt.strip().replaceAll("\\s+", " ");
   }
 
   @Test
-  void java_keepsTheLastMessageItsOwnFramesAndTheRootCause() {
+  void nodeServerThatRejectsAFlag_leavesItsMessageAndTheAdviceOnTheScreen() throws Exception {
+    String trace =
+        """
+        node:internal/util/parse_args/parse_args:107
+              throw new ERR_PARSE_ARGS_UNKNOWN_OPTION(
+              ^
+
+        TypeError [ERR_PARSE_ARGS_UNKNOWN_OPTION]: Unknown option '--bind'
+            at checkOptionUsage (node:internal/util/parse_args/parse_args:107:13)
+            at node:internal/util/parse_args/parse_args:381:9
+            at Array.forEach (<anonymous>)
+            at parseArgs (node:internal/util/parse_args/parse_args:378:3)
+            at Object.<anonymous> (/app/server.js:3:20)
+        %s    at node:internal/main/run_main_module:28:49 {
+          code: 'ERR_PARSE_ARGS_UNKNOWN_OPTION'
+        }
+
+        Node.js v20.20.2
+        """;
+    String loader = "    at Module.load (node:internal/modules/cjs/loader:1266:32)\n".repeat(4);
+    String board = board(trace.replace("%s", loader));
+    List<String> rows = board.replaceAll("(.{80})(?=.)", "$1\n").lines().toList();
+    String screen = String.join(" ", rows.subList(rows.size() - 23, rows.size()));
+    assertThat(screen.replaceAll(" +", " "))
+        .containsSubsequence(
+            "Unknown option '--bind'",
+            "✗ p1.1 the server starts",
+            "got the process exited with status 1",
+            "ignore each --name value pair that it does not know. Many argument parsers exit",
+            "next: p1.1");
+  }
+
+  @Test
+  void java_keepsTheLastMessageItsOwnFramesAndTheRootCause() throws Exception {
     String trace =
         """
         java.io.IOException: earlier
@@ -40,7 +111,7 @@ class OutputExcerptTest {
   }
 
   @Test
-  void node_keepsTheFirstLineOfALongMessage() {
+  void node_keepsTheFirstLineOfALongMessage() throws Exception {
     String trace =
         """
         Error: Cannot find module 'resp'
@@ -55,7 +126,7 @@ class OutputExcerptTest {
   }
 
   @Test
-  void go_keepsThePanicAndItsLocation() {
+  void go_keepsThePanicAndItsLocation() throws Exception {
     String trace =
         """
         panic: runtime error: invalid memory address or nil pointer dereference
@@ -70,7 +141,7 @@ class OutputExcerptTest {
   }
 
   @Test
-  void rust_keepsThePanicAndNotAFrameOfItsBacktrace() {
+  void rust_keepsThePanicAndNotAFrameOfItsBacktrace() throws Exception {
     String trace =
         """
         thread 'main' panicked at src/main.rs:4:5:
@@ -85,7 +156,7 @@ class OutputExcerptTest {
   }
 
   @Test
-  void python_keepsTheInnermostFrameAndTheMessage() {
+  void python_keepsTheInnermostFrameAndTheMessage() throws Exception {
     String trace =
         """
         Traceback (most recent call last):
