@@ -29,8 +29,7 @@ public final class Repository {
   private static boolean isOurs(Path folder) {
     String name = folder.getFileName().toString();
     String inside = root().relativize(folder).toString().replace('\\', '/');
-    boolean learners =
-        inside.matches("kept|(week[^/]*|exercises)/src/(main|given)|.*/src/starter");
+    boolean learners = inside.matches("kept|(week[^/]*|exercises)/src/(main|given)|.*/src/starter");
     boolean isHidden = name.startsWith(".") && !inside.equals(".mvn");
     return !learners && !name.equals("target") && !isHidden;
   }

@@ -83,7 +83,8 @@ public final class Autograder {
     UploadHistory.Score score = history.score();
     results.addProperty("score", Double.valueOf(Grades.number(score.total())));
     results.addProperty("output", score.notes() + results.get("output").getAsString());
-    results.add("extra_data", GradescopeMetadata.GSON.toJsonTree(new ExtraData(history.versions())));
+    results.add(
+        "extra_data", GradescopeMetadata.GSON.toJsonTree(new ExtraData(history.versions())));
   }
 
   private static void prepare(Path home) throws IOException {

@@ -25,7 +25,9 @@ record GradescopeMetadata(
     @Nullable List<Attempt> previousSubmissions) {
   static final GradescopeMetadata NONE = new GradescopeMetadata(null, null, null, null);
   static final Gson GSON =
-      new GsonBuilder().setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
+      new GsonBuilder()
+          .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
+          .create();
 
   record Assignment(@Nullable String dueDate) {}
 
@@ -57,7 +59,8 @@ record GradescopeMetadata(
     }
   }
 
-  record Results(@Nullable String output, @Nullable List<Test> tests, @Nullable ExtraData extraData) {}
+  record Results(
+      @Nullable String output, @Nullable List<Test> tests, @Nullable ExtraData extraData) {}
 
   /// What [UploadHistory] stores in the results.
   record ExtraData(@Nullable List<Version> versions) {}
@@ -76,7 +79,8 @@ record GradescopeMetadata(
     if (!Files.exists(file)) {
       return NONE;
     }
-    return Objects.requireNonNullElse(GSON.fromJson(Texts.read(file), GradescopeMetadata.class), NONE);
+    return Objects.requireNonNullElse(
+        GSON.fromJson(Texts.read(file), GradescopeMetadata.class), NONE);
   }
 
   Optional<Instant> submitted() {

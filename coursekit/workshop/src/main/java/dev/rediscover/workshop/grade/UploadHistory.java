@@ -32,7 +32,8 @@ final class UploadHistory {
 
   /// Up to 1.7.0, this sentence was all that the results said of earlier versions.
   private static final Pattern KEPT_BY_OLD_RELEASE =
-      Pattern.compile("(?m)^Exercise (\\S+) keeps its score of (\\S+) from your upload of (\\S+)\\.$");
+      Pattern.compile(
+          "(?m)^Exercise (\\S+) keeps its score of (\\S+) from your upload of (\\S+)\\.$");
 
   /// @param notes lines for the student, on the points that come from earlier uploads
   record Score(double total, String notes) {}
@@ -92,7 +93,8 @@ final class UploadHistory {
       return new Score(total, notes.toString());
     }
     Attempt first = unexplained.getFirst();
-    return new Score(estimateFromTotals(), kept("Earlier work", total(first), first.submissionTime()));
+    return new Score(
+        estimateFromTotals(), kept("Earlier work", total(first), first.submissionTime()));
   }
 
   /// The versions do not explain a total if a later upload failed to run and so lost them, or if it
@@ -155,6 +157,10 @@ final class UploadHistory {
 
   private static String kept(String what, double points, String time) {
     return String.format(
-        Locale.ROOT, "%s keeps its score of %s from your upload of %s.%n", what, Grades.number(points), time);
+        Locale.ROOT,
+        "%s keeps its score of %s from your upload of %s.%n",
+        what,
+        Grades.number(points),
+        time);
   }
 }

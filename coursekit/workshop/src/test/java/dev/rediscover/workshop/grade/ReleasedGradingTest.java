@@ -69,7 +69,9 @@ class ReleasedGradingTest {
     }
     folder = new GradingFolder(root);
     // An update brings these lists. In the toy course, every release has the tests' points.
-    for (String list : List.of("released-points", "points/1.4.0", "points/1.5.0", "points/1.6.0", "points/1.7.0")) {
+    for (String list :
+        List.of(
+            "released-points", "points/1.4.0", "points/1.5.0", "points/1.6.0", "points/1.7.0")) {
       Texts.write(folder.course().resolve("coursekit/" + list + ".txt"), "");
     }
     records = folder.report().resolve("records");

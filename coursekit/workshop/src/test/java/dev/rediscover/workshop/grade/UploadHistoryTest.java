@@ -97,7 +97,8 @@ class UploadHistoryTest {
   void scoreThat170GotWrong_isCorrectedByTheNextUpload() {
     record(time(1, 10), 10, false, "{}");
     record(time(3, 10), 10, false, "{}");
-    String tests = "[{\"number\": \"1.1\", \"score\": 10.0}, {\"number\": \"1.2\", \"score\": 2.0}]";
+    String tests =
+        "[{\"number\": \"1.1\", \"score\": 10.0}, {\"number\": \"1.2\", \"score\": 2.0}]";
     record(time(3, 11), 10, false, "{\"tests\": " + tests + "}");
     assertThat(upload(time(5, 10), 10, 2)).isEqualTo(11.6);
   }
