@@ -121,6 +121,7 @@ final class RaftTraining {
       }
       connection.load(BATCHED_WRITES, DEPTH);
       connection.call("INFO");
+      TrainingCommands.send(connection);
     }
   }
 }

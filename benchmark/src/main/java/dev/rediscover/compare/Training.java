@@ -56,6 +56,7 @@ final class Training {
         }
         load(connection);
         replay(connection);
+        TrainingCommands.send(connection);
       }
       if (isNode) {
         MoveTraining.run(server, contestant, children);
