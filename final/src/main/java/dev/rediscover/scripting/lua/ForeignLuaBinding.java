@@ -62,9 +62,8 @@ final class ForeignLuaBinding implements LuaBinding {
       throw new RespError("OOM not enough memory for a Lua interpreter");
     }
     heap = new LuaHeap(main, quota, arena);
-    LuaLayoutCheck.run(main);
-    dispatcher =
-        LuaCApi.upcall(MethodHandles.lookup(), this, "dispatch", LuaCApi.C_FUNCTION, arena);
+    LuaLayoutCheck.run(main, arena);
+    dispatcher = NativeCalls.upcall(MethodHandles.lookup(), this, "dispatch", arena);
     for (String library : List.of("base", "table", "string", "math", "debug")) {
       LuaCApi.pushClosure(main, LuaCApi.address("luaopen_" + library), 0);
       if (!call(main, 0, 0, 0)) {
@@ -83,9 +82,10 @@ final class ForeignLuaBinding implements LuaBinding {
     pushString(state, bytes, 0, bytes.length);
   }
 
-  /// The C function behind every Java function, whose number is the closure's upvalue.
-  @SuppressWarnings("UnusedMethod") // Called by Lua.
-  private int dispatch(long state) {
+  /// The C function behind every Java function, whose number is the closure's upvalue. Lua passes
+  /// only the state.
+  @SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // Called by Lua.
+  private long dispatch(long state, long second, long third, long fourth) {
     long jumpTarget = NativeMemory.getLong(state + JUMP_TARGET);
     NativeMemory.setLong(state + JUMP_TARGET, 0);
     heap.suspend();

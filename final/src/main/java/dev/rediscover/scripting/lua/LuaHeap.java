@@ -74,8 +74,7 @@ final class LuaHeap {
     }
     LuaCApi.gc(state, GC_SET_STEP, WHOLE_CYCLE);
     nativeAllocator = LuaCApi.getAllocator(state, 0);
-    meteredAllocator =
-        LuaCApi.upcall(MethodHandles.lookup(), this, "allocate", LuaCApi.ALLOCATOR, arena);
+    meteredAllocator = NativeCalls.upcall(MethodHandles.lookup(), this, "allocate", arena);
   }
 
   long usedBytes() {

@@ -1,7 +1,6 @@
 package dev.rediscover.scripting.lua;
 
-import dev.rediscover.bytes.Slice;
-import java.lang.foreign.MemorySegment;
+import java.lang.foreign.Arena;
 import org.jspecify.annotations.NullMarked;
 
 /// Verifies that [LuaLayout] finds values where the C API has put them, so that a different build
@@ -10,12 +9,13 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: engine.
 @NullMarked
 final class LuaLayoutCheck {
-  private static final double NUMBER = 2.5;
+  private static final int NUMBER = 25;
+  private static final String NAME = "layout";
 
   private LuaLayoutCheck() {}
 
   /// Checks a new interpreter, whose stack is empty before and afterwards.
-  static void run(long state) {
+  static void run(long state, Arena arena) {
     LuaCApi.createTable(state, 1, 4);
     require(
         LuaLayout.getTop(state) == 1 && LuaLayout.type(LuaLayout.slot(state, 1)) == LuaStack.TABLE);
@@ -24,15 +24,14 @@ final class LuaLayoutCheck {
     long table = LuaLayout.value(LuaLayout.slot(state, 1));
 
     LuaLayout.push(state, LuaStack.NUMBER, Double.doubleToRawLongBits(NUMBER));
-    require(LuaCApi.toNumber(state, 2) == NUMBER);
+    require(LuaCApi.toInteger(state, 2) == NUMBER);
     LuaCApi.rawSetIndex(state, 1, 1);
     require(
         LuaLayout.element(table, 2) == LuaLayout.ABSENT && isNumber(LuaLayout.element(table, 1)));
 
-    byte[] name = Slice.of("layout").toBytes();
-    LuaCApi.pushBytes(state, MemorySegment.ofArray(name), name.length);
+    LuaCApi.pushBytes(state, arena.allocateFrom(NAME).address(), NAME.length());
     long key = LuaLayout.slot(state, 2);
-    require(LuaLayout.stringLength(key) == name.length);
+    require(LuaLayout.stringLength(key) == NAME.length());
     long string = LuaLayout.value(key);
     LuaLayout.pushCopy(state, LuaLayout.element(table, 1));
     LuaCApi.rawSet(state, 1);
