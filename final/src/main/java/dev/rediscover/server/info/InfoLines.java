@@ -1,8 +1,5 @@
 package dev.rediscover.server.info;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-
 /// The text of INFO while it is written: `name:value` and a line end, again and again.
 ///
 /// Thread: engine.
@@ -62,10 +59,23 @@ public final class InfoLines {
     return fixed(value, 2) + UNITS.charAt(unit);
   }
 
-  /// A number with so many digits behind the point. `String.format` does it too, but takes a hundred times as
-  /// long until it's compiled, and clients wait while somebody asks for INFO.
+  /// Formats a number of up to 2^62 with 1 to 15 decimals, rounding half up. Every client
+  /// waits during INFO, and both `String.format` and `BigDecimal` take milliseconds on first use.
   public static String fixed(double value, int digits) {
-    return new BigDecimal(value).setScale(digits, RoundingMode.HALF_UP).toPlainString();
+    double size = Math.abs(value);
+    if (Double.isNaN(size) || size > 0x1p62) {
+      throw new IllegalArgumentException("out of range for INFO: " + value);
+    }
+    long scale = (long) Math.pow(10, digits);
+    long whole = (long) size;
+    double fraction = size - (double) whole;
+    long units = (long) (fraction * (double) scale);
+    // A separately rounded product could turn a value just below a tie into one.
+    if (Math.fma(fraction, (double) scale, -0.5 - (double) units) >= 0) {
+      units++;
+    }
+    String sign = value < 0 && (whole > 0 || units > 0) ? "-" : "";
+    return sign + (whole + units / scale) + "." + Long.toString(scale + units % scale).substring(1);
   }
 
   @Override
