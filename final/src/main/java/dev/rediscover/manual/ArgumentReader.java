@@ -5,10 +5,6 @@ import dev.rediscover.command.Argument.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads what a command wants behind its name:
 ///
@@ -30,13 +26,7 @@ import java.util.stream.Stream;
 ///
 /// Thread: one.
 final class ArgumentReader {
-  private static final Pattern WORD =
-      Pattern.compile(
-          " *([\\[\\](){}|]|\\+?\\.\\.\\.|[@!][0-9.]+|[a-z0-9:/_~-]+=|[A-Z][A-Z0-9-]*|\"[^\"]*\"|[a-z-]+[0-9]?)");
-
-  private static final Predicate<String> TOKEN =
-      Pattern.compile("[A-Z][A-Z0-9-]*|\"[^\"]*\"").asMatchPredicate();
-  private static final Predicate<String> TYPE = Pattern.compile("[a-z].*[^=]").asMatchPredicate();
+  private static final Type[] TYPES = Type.values();
 
   private final List<String> words;
   private int at;
@@ -47,26 +37,12 @@ final class ArgumentReader {
 
   /// @throws IllegalArgumentException if it is not in the notation
   static List<Argument> read(String text) {
-    ArgumentReader reader = new ArgumentReader(words(text));
+    ArgumentReader reader = new ArgumentReader(SyntaxWords.split(text));
     List<Argument> arguments = new ArrayList<>();
     while (reader.at < reader.words.size()) {
       arguments.add(reader.argument());
     }
     return List.copyOf(arguments);
-  }
-
-  private static List<String> words(String text) {
-    List<String> words = new ArrayList<>();
-    Matcher word = WORD.matcher(text);
-    while (word.lookingAt()) {
-      words.add(word.group(1));
-      word.region(word.end(), text.length());
-    }
-    String rest = text.substring(word.regionStart());
-    if (!rest.isBlank()) {
-      throw new IllegalArgumentException("unexpected text: " + rest);
-    }
-    return words;
   }
 
   private Argument argument() {
@@ -80,7 +56,7 @@ final class ArgumentReader {
 
   private Argument one(boolean isOptional) {
     String name = name();
-    String token = TOKEN.test(peek()) ? next().replace("\"", "") : null;
+    String token = isToken(peek()) ? next().replace("\"", "") : null;
     Type type = Type.PURE_TOKEN;
     int keySpec = Argument.NO_KEY_SPEC;
     List<Argument> parts = List.of();
@@ -90,7 +66,7 @@ final class ArgumentReader {
     } else if (accepts("{")) {
       type = Type.BLOCK;
       parts = block();
-    } else if (TYPE.test(peek())) {
+    } else if (isType(peek())) {
       String what = next();
       int number = Character.digit(what.charAt(what.length() - 1), 10);
       type = type(number < 0 ? what : what.substring(0, what.length() - 1));
@@ -107,9 +83,9 @@ final class ArgumentReader {
         default -> again = note;
       }
     }
-    String[] names = name.split("~");
+    int tilde = name.indexOf('~');
     return new Argument(
-        names[0],
+        tilde < 0 ? name : name.substring(0, tilde),
         type,
         keySpec,
         token,
@@ -119,7 +95,7 @@ final class ArgumentReader {
         !again.isEmpty(),
         again.startsWith("+"),
         parts,
-        names[names.length - 1]);
+        name.substring(tilde + 1));
   }
 
   /// Reads an argument's name. The short forms leave their token or type to be read next.
@@ -129,7 +105,7 @@ final class ArgumentReader {
       return next().substring(0, word.length() - 1);
     } else if (word.isEmpty() || !Character.isLetter(word.charAt(0))) {
       throw new IllegalArgumentException("invalid name: " + word);
-    } else if (!TOKEN.test(word) && !word.equals("key") && !word.equals("pattern")) {
+    } else if (!isToken(word) && !word.equals("key") && !word.equals("pattern")) {
       words.set(at, "string");
     }
     return word.toLowerCase(Locale.ROOT);
@@ -153,10 +129,20 @@ final class ArgumentReader {
   }
 
   private static Type type(String name) {
-    return Stream.of(Type.values())
-        .filter(type -> type.redisName().equals(name))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("unknown type: " + name));
+    for (Type type : TYPES) {
+      if (type.redisName().equals(name)) {
+        return type;
+      }
+    }
+    throw new IllegalArgumentException("unknown type: " + name);
+  }
+
+  private static boolean isToken(String word) {
+    return !word.isEmpty() && (word.charAt(0) == '"' || Character.isUpperCase(word.charAt(0)));
+  }
+
+  private static boolean isType(String word) {
+    return word.length() > 1 && Character.isLowerCase(word.charAt(0)) && !word.endsWith("=");
   }
 
   private String peek() {

@@ -93,6 +93,12 @@ final class ManualTest {
         "a=text",
         "COUNT text",
         "a=string ;",
+        "a=string ..",
+        "a=string +",
+        "a=string @",
+        "a=\"open",
+        "=string",
+        "a=key12",
         "]"
       })
   void read_whatIsNoNotation_isRefused(String text) {
