@@ -14,11 +14,13 @@ final class ColdSection implements Section {
   private static final long REQUESTS = 100_000;
 
   /// One start of one server: the way to its first PING, then runs of SET, one after the other.
-  private record Start(double millis, double cpuMillis, List<Measurement> runs) {
+  private record Start(
+      double millis, double cpuMillis, double scriptMillis, List<Measurement> runs) {
     Map<String, Object> figures() {
       return Map.of(
           "firstPingMillis", millis,
           "firstPingCpuMillis", cpuMillis,
+          "firstScriptMillis", scriptMillis,
           "runs", runs.stream().map(Measurement::figures).toList());
     }
   }
@@ -44,18 +46,19 @@ final class ColdSection implements Section {
     }
     return List.of(
         lab.ours().named("ours"),
-        lab.ours().named("ours, no AOT cache").with("REDISCOVER_AOT", "off"),
+        lab.ours().named("ours, no AOT cache").withoutCache(),
         lab.redis());
   }
 
   private static Start start(Lab lab, Contestant contestant)
       throws IOException, InterruptedException {
+    double scriptMillis = FirstScript.millis(lab, contestant);
     try (Server server = lab.start(contestant)) {
       List<Measurement> runs = new ArrayList<>();
       for (int i = 0; i < RUNS; i++) {
         runs.add(lab.benchmark().run(server, BenchmarkTest.named("SET"), DEPTH, REQUESTS));
       }
-      return new Start(server.firstReplyMillis(), server.firstReplyCpuMillis(), runs);
+      return new Start(server.firstReplyMillis(), server.firstReplyCpuMillis(), scriptMillis, runs);
     }
   }
 
@@ -65,6 +68,7 @@ final class ColdSection implements Section {
             "server",
             "first PING, ms",
             "CPU until then, ms",
+            "first script, ms",
             "requests/s, 1st 100k",
             "CPU µs per SET: 1st 100k",
             "2nd",
@@ -75,6 +79,7 @@ final class ColdSection implements Section {
             name,
             Spread.of(list, Start::millis).text(0),
             Spread.of(list, Start::cpuMillis).text(0),
+            Spread.of(list, Start::scriptMillis).text(1),
             Figure.thousands(Spread.of(list, s -> s.runs().getFirst().perSecond()).median()),
             micros(list, 0),
             micros(list, 1),
@@ -88,7 +93,8 @@ final class ColdSection implements Section {
                     lab.options().pairs())
                 + "from the start of the process to its answer to the first PING.",
             "Then four runs of `redis-benchmark -t set -n 100000 -P 16`, without a warm-up: "
-                + "the JVM compiles meanwhile, and that CPU counts.");
+                + "the JVM compiles meanwhile, and that CPU counts.",
+            FirstScript.METHOD);
     Map<String, Object> figures = new LinkedHashMap<>();
     starts.forEach((name, list) -> figures.put(name, list.stream().map(Start::figures).toList()));
     return new Report("Cold", notes, table, figures);

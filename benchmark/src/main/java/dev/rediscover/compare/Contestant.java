@@ -25,6 +25,11 @@ record Contestant(String name, List<String> command, Map<String, String> environ
     return new Contestant(name, command, more);
   }
 
+  /// Starts `./serve` as the embedded server and the archives run.
+  Contestant withoutCache() {
+    return with("REDISCOVER_AOT", "off");
+  }
+
   /// With a setting on its command line, in the place of one that is there already.
   Contestant set(String setting, String value) {
     List<String> words = new ArrayList<>(command);

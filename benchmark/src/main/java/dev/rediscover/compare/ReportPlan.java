@@ -142,7 +142,13 @@ final class ReportPlan {
             "CPU per BullMQ job, first 20,000 jobs of a new server",
             "µs",
             ScriptsSection.FIRST_JOBS),
-        Row.of(SCRIPTS, "CPU per BullMQ job, after 100,000 jobs", "µs", ScriptsSection.LATER_JOBS));
+        Row.of(SCRIPTS, "CPU per BullMQ job, after 100,000 jobs", "µs", ScriptsSection.LATER_JOBS),
+        Row.of(SCRIPTS, "First EVAL of a new server", "ms", ScriptsSection.FIRST_SCRIPT),
+        Row.of(
+            SCRIPTS,
+            "First EVAL of a new server, no AOT cache",
+            "ms",
+            ScriptsSection.FIRST_SCRIPT_UNCACHED));
   }
 
   private static Step start() {

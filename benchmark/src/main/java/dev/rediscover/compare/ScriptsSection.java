@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// The server's CPU time per Lua script and per BullMQ job.
+/// The server's CPU time per Lua script and per BullMQ job, and the latency of the first script.
 @NullMarked
 final class ScriptsSection implements Section {
+  static final String FIRST_SCRIPT = "first script: reply, ms";
+  static final String FIRST_SCRIPT_UNCACHED = "first script, no AOT cache: reply, ms";
   static final String FIRST_JOBS = "BullMQ job in a new server: CPU, µs";
   static final String LATER_JOBS = "BullMQ job after a warm-up: CPU, µs";
 
   private static final int DEPTH = 16;
-
-  private static final String GET = "return redis.call('GET', KEYS[1])";
 
   private static final String RATE_LIMITER =
       """
@@ -62,13 +62,16 @@ final class ScriptsSection implements Section {
       for (Server server : both) {
         lab.benchmark().run(server, BenchmarkTest.named("SET"), DEPTH, 2L * Benchmark.KEYS);
       }
-      Workload get = eval(lab, 100_000 * scale, GET, "key:__rand_int__");
+      Workload get = eval(lab, 100_000 * scale, FirstScript.GET, "key:__rand_int__");
       findings.add(measure(lab, both, "EVAL with one GET", 0.8, get));
       Workload limiter = eval(lab, 32_000 * scale, RATE_LIMITER, "rate:__rand_int__", "100", "10");
       findings.add(measure(lab, both, "rate limiter script", 0.9, limiter));
       Workload codecs = eval(lab, 24_000 * scale, CODECS, "job:__rand_int__", JOB);
       findings.add(measure(lab, both, "cjson + cmsgpack script", 1.0, codecs));
     }
+    findings.add(firstScript(lab, FIRST_SCRIPT, lab.ours()));
+    findings.add(firstScript(lab, FIRST_SCRIPT_UNCACHED, lab.ours().withoutCache()));
+    notes.add(FirstScript.METHOD);
     if (BullMqLoad.isInstalled()) {
       findings.add(firstJobs(lab, lab.options().quick() ? 1000 : 20_000));
       findings.add(laterJobs(lab, lab.options().quick() ? 2000 : 100_000, 2000 * scale));
@@ -79,6 +82,16 @@ final class ScriptsSection implements Section {
     }
     Map<String, Object> figures = Map.of("rows", findings.stream().map(Finding::figures).toList());
     return new Report("Scripts", notes, Finding.table(findings), figures, findings);
+  }
+
+  private static Finding firstScript(Lab lab, String name, Contestant ours)
+      throws IOException, InterruptedException {
+    lab.say(name + " ...");
+    return Finding.alternating(
+        lab,
+        new Quantity(name, 2, Goal.NONE),
+        () -> FirstScript.millis(lab, ours),
+        () -> FirstScript.millis(lab, lab.redis()));
   }
 
   /// Starts a new server for each run, so the result includes the JIT compiler's work.

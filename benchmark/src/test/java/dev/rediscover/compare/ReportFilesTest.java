@@ -44,6 +44,8 @@ class ReportFilesTest {
             "Long setup.",
             "(images/performance.svg)",
             "| CPU per BullMQ job, first 20,000 jobs of a new server | 2.00 µs | 1.00 µs |",
+            "| First EVAL of a new server | 2.00 ms | 1.00 ms |",
+            "| First EVAL of a new server, no AOT cache | 2.00 ms | 1.00 ms |",
             "| CPU per BullMQ job, after 100,000 jobs | 2.00 µs | 1.00 µs | 2.00 (0.50-4.00) |")
         .doesNotContain(ReportText.QUICK);
     assertThat(readme)
