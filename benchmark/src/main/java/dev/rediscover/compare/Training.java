@@ -1,6 +1,7 @@
 package dev.rediscover.compare;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,12 +23,18 @@ final class Training {
 
   private static final int GRACE_SECONDS = 600;
 
+  /// A later JVM compiles at once what the training has compiled. The first script makes the JDK's
+  /// class generator hot, and compiling that would slow down every start.
+  private static final String UNCOMPILED = "-XX:CompileCommand=exclude,jdk.internal.classfile.*::*";
+
   private Training() {}
 
   /// @param command the server's; `{port}` stands for the port it is to listen on
   static void run(List<String> command, Children children)
       throws IOException, InterruptedException {
-    Contestant server = new Contestant("The server", command, Map.of());
+    List<String> recording = new ArrayList<>(command);
+    recording.add(1, UNCOMPILED);
+    Contestant server = new Contestant("The server", recording, Map.of());
     if (!trainAsNode(server, children)) {
       train(server, false, children);
     }
