@@ -7,7 +7,6 @@ import dev.rediscover.resp.Words;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.ValueType;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -41,9 +40,12 @@ public final class Waiters {
 
   private final Map<WaitingClient, Waiter> byClient = new IdentityHashMap<>();
 
+  /// Not `Comparator.comparingLong`, whose serializable lambda the AOT cache cannot hold.
   private final TreeSet<Waiter> byDeadline =
-      new TreeSet<>(
-          Comparator.comparingLong(Waiter::deadlineMillis).thenComparingLong(Waiter::number));
+      new TreeSet<>((a, b) ->
+          a.deadlineMillis() == b.deadlineMillis()
+              ? Long.compare(a.number(), b.number())
+              : Long.compare(a.deadlineMillis(), b.deadlineMillis()));
 
   /// The queues of keys that have changed, oldest change first.
   private final Queue<KeyQueue<Waiter>> ready = new ArrayDeque<>();

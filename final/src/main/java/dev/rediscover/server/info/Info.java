@@ -1,7 +1,6 @@
 package dev.rediscover.server.info;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +32,7 @@ public final class Info {
           "Keyspace");
 
   private final Map<String, InfoSection> sections =
-      new TreeMap<>(Comparator.comparingInt(Info::rank).thenComparing(Comparator.naturalOrder()));
+      new TreeMap<>((a, b) -> rank(a) == rank(b) ? a.compareTo(b) : rank(a) - rank(b));
 
   private static int rank(String title) {
     return REDIS_ORDER.contains(title) ? REDIS_ORDER.indexOf(title) : REDIS_ORDER.size();

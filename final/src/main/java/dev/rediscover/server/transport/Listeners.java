@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,8 @@ public final class Listeners {
     List<BindAddress> addresses =
         words.stream()
             .map(BindAddress::resolve)
-            .sorted(Comparator.comparing(address -> !ListeningSockets.isDualStack(address)))
+            .sorted((a, b) ->
+                Boolean.compare(ListeningSockets.isDualStack(b), ListeningSockets.isDualStack(a)))
             .toList();
     if (wantedPort == 0 || wantedPort == port) {
       // An old address may be in the way of a new one, as 127.0.0.1 is of *.
