@@ -155,16 +155,30 @@ final class FirstStartTest {
       await(
           "one recorder has left the work to the other",
           () -> recordingServers() == 1 && children(RECORDER).count() == 1);
+      Path classes = root.resolveSibling("classes.log");
       // With AOTMode=on, the JVM refuses to start unless it can use the cache.
-      try (ServerProcess later = serve("wait", "-XX:AOTMode=on")) {
+      try (ServerProcess later = serve("wait", "-XX:AOTMode=on -Xlog:class+load:" + classes)) {
         later.port();
         assertThat(later.output()).doesNotContain("Could not record");
         assertThat(has(ProcessHandle.of(later.pid()).orElseThrow(), "-XX:AOTCache=")).isTrue();
+        assertFirstUsesAreCached(later, classes);
         await("only the servers are left", () -> processes().size() == 3);
       }
     }
     assertThat(abandoned).doesNotExist();
     assertThat(leftovers()).containsExactly("rediscover.aot");
+  }
+
+  private static void assertFirstUsesAreCached(ServerProcess server, Path classes) {
+    assertThat(target.resolve("rediscover.aot.log")).content().doesNotContain("Not trained");
+    try (Wire wire = server.connect(server.port())) {
+      wire.ask("COMMAND", "DOCS", "GET");
+      wire.ask("CLIENT", "INFO");
+      wire.ask("EVAL", "return 1", "0");
+    }
+    for (String name : List.of(".ArgumentReader", ".ClientLine", ".LuaCApi")) {
+      assertThat(classes).content().contains(name + " source: shared objects file");
+    }
   }
 
   /// As when a node is restarted after a rebuild. The JVM ignores this empty cache.
