@@ -46,13 +46,13 @@ class DebugRoundsTest {
   @Test
   void round_fromTheReportToTheScore() {
     mock("debug");
-    assertThat(mock("debug,locked-out"))
+    assertThat(mock("debug,support-calls"))
         .contains("rate limiter", "mock debug check", "mock debug serve")
         .doesNotContain("INCR");
-    assertThat(root.resolve("kept/debug/locked-out-1/README.txt"))
+    assertThat(root.resolve("kept/debug/support-calls-1/README.txt"))
         .content()
         .contains("rate limiter");
-    assertThat(root.resolve("kept/debug/locked-out-1/AGENTS.md"))
+    assertThat(root.resolve("kept/debug/support-calls-1/AGENTS.md"))
         .content()
         .endsWith("Stay here.\n\n");
 
@@ -60,7 +60,7 @@ class DebugRoundsTest {
     assertThat(calls.getLast())
         .containsExactly(
             "serve",
-            "kept/debug/locked-out-1",
+            "kept/debug/support-calls-1",
             "clears the deadline in INCR",
             "--proxy",
             "A:1,B:2");
@@ -93,13 +93,13 @@ class DebugRoundsTest {
   @Test
   void newRound_neverReusesAFolder_norRepeatsAScoredCaseWhoseFolderIsGone() {
     mock("debug");
-    mock("debug,locked-out");
-    FileBytes.write(root.resolve("kept/debug/locked-out-1/README.txt"), "mine");
-    assertThat(mock("debug,locked-out")).contains("kept/debug/locked-out-2");
-    assertThat(root.resolve("kept/debug/locked-out-1/README.txt")).hasContent("mine");
+    mock("debug,support-calls");
+    FileBytes.write(root.resolve("kept/debug/support-calls-1/README.txt"), "mine");
+    assertThat(mock("debug,support-calls")).contains("kept/debug/support-calls-2");
+    assertThat(root.resolve("kept/debug/support-calls-1/README.txt")).hasContent("mine");
     mock("3");
-    TemporaryFiles.delete(root.resolve("kept/debug/locked-out-2"));
-    assertThat(mock("debug,locked-out")).contains("attempt 3");
+    TemporaryFiles.delete(root.resolve("kept/debug/support-calls-2"));
+    assertThat(mock("debug,support-calls")).contains("attempt 3");
   }
 
   @Test
