@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +21,7 @@ final class Draft {
   private final Random random;
   private final List<String> lines = new ArrayList<>();
   private final List<String> steps = new ArrayList<>();
-  private boolean isSet;
+  private boolean isFair = true;
 
   Draft(Random random) {
     this.random = random;
@@ -74,14 +75,21 @@ final class Draft {
 
   /// Says whether a letter belongs to an answer that is a set.
   void include(String letter, boolean inRight, boolean inWrong) {
-    isSet = true;
     answer.addAll(inRight ? List.of(letter) : List.of());
     mistaken.addAll(inWrong ? List.of(letter) : List.of());
   }
 
-  Question done() {
-    String order = isSet ? " List the letters in any order." : " Give the answers in order.";
-    String text = String.join("\n", lines) + order;
-    return new Question(text, steps, Answer.of(answer, isSet), Answer.of(mistaken, isSet));
+  /// Discards the case unless the condition holds. A detail that the question does not state must
+  /// decide the answer on every sheet or on none, which `FairnessTest` checks.
+  void require(boolean condition) {
+    isFair &= condition;
+  }
+
+  /// The question, unless it is unfair or tests nothing, because its answer is empty or the
+  /// misconception would reach it too.
+  Optional<Question> done(Form form) {
+    String text = String.join("\n", lines) + "\n" + form.instruction();
+    return Optional.of(new Question(text, steps, form.print(answer), form.print(mistaken)))
+        .filter(drawn -> isFair && !answer.isEmpty() && !drawn.answer().equals(drawn.mistaken()));
   }
 }

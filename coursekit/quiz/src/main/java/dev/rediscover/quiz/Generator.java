@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -11,10 +12,10 @@ import org.jspecify.annotations.NullMarked;
 
 /// Draws questions on one idea, and answers them by running the reference solution.
 ///
-/// @param lesson the core exercise that teaches it, such as `1.2`
+/// @param lesson the core exercise, such as `1.2`, that teaches the rules which decide the answer
 /// @param misconception completes the sentence "This would be the answer if ..."
 @NullMarked
-record Generator(String lesson, String misconception, Case drawing) {
+record Generator(String lesson, String misconception, Form form, Case drawing) {
   private static final int DRAWS_MAX = 1000;
 
   interface Case {
@@ -41,19 +42,18 @@ record Generator(String lesson, String misconception, Case drawing) {
     }
   }
 
-  /// The question on a sheet. It draws again if the answer is empty or the misconception would
-  /// reach it too, so that no student gets a case that tests nothing.
+  /// The question on a sheet: the first case that [Draft#done] accepts.
   Question question(long seed, int sheet) throws IOException {
     long mixed = new SplittableRandom(seed).nextLong() + ((long) sheet << 32) + lesson.hashCode();
     var random = new Random(new SplittableRandom(mixed).nextLong());
     for (int draws = 0; draws < DRAWS_MAX; draws++) {
       var draft = new Draft(random);
       drawing.draw(draft);
-      Question drawn = draft.done();
-      if (!draft.answer.isEmpty() && !drawn.answer().equals(drawn.mistaken())) {
-        return drawn;
+      Optional<Question> drawn = draft.done(form);
+      if (drawn.isPresent()) {
+        return drawn.get();
       }
     }
-    throw new IllegalStateException(lesson + ": no case exposes the misconception");
+    throw new IllegalStateException(lesson + ": no fair case exposes the misconception");
   }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /// One case of a [Generator].
 ///
 /// @param text a paragraph on each line. Indented lines form a table and must not be wrapped.
-/// @param answer the result of the reference solution
+/// @param answer the result of the reference solution, as the form prints it
 /// @param mistaken the result under the generator's misconception
 @NullMarked
-record Question(String text, List<String> steps, Answer answer, Answer mistaken) {}
+record Question(String text, List<String> steps, String answer, String mistaken) {}

@@ -28,7 +28,7 @@ final class Quiz {
     if (args.length == 3) {
       System.exit(ask(generators, seed, args[0] + " quiz " + args[1] + " --seed " + seed) ? 0 : 1);
     }
-    var sheets = new Sheets(generators, seed, Integer.parseInt(args[3]));
+    Sheets sheets = Sheets.draw(generators, seed, Integer.parseInt(args[3]));
     try {
       Files.writeString(Path.of(args[5]), sheets.key(), UTF_8, CREATE_NEW);
       Files.writeString(Path.of(args[4]), sheets.questions(), UTF_8, CREATE_NEW);
@@ -37,6 +37,7 @@ final class Quiz {
       System.exit(1);
     }
     System.out.println("Sheets: " + args[4] + "\nKey:    " + args[5]);
+    System.out.println(Sheets.CHECK);
   }
 
   private static boolean ask(List<Generator> generators, long seed, String command)

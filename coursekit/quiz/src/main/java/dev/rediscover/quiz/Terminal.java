@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Asks questions on a screen of 80 by 24 characters.
@@ -27,24 +28,39 @@ record Terminal(Path root, BufferedReader in, PrintStream out, boolean pauses) {
       out.println();
       print("Question " + ++number + " of " + generators.size());
       print(question.text());
-      out.print("Your answer, or Enter to see it: ");
-      String typed = in.readLine();
-      if (typed == null) {
+      Optional<String> given = answer(generator.form());
+      if (given.isEmpty()) {
         return false;
       }
-      right += question.answer().matches(typed) ? 1 : 0;
-      explain(generator, question, typed);
+      right += question.answer().equals(given.get()) ? 1 : 0;
+      explain(generator, question, given.get());
     }
     out.println();
     print("You answered " + right + " of " + generators.size() + " correctly.");
     return true;
   }
 
-  private void explain(Generator generator, Question question, String typed) throws IOException {
+  /// Asks until the answer is readable or blank. Returns nothing if the input ends first.
+  private Optional<String> answer(Form form) throws IOException {
+    while (true) {
+      out.print("Your answer, or Enter to see it: ");
+      String typed = in.readLine();
+      if (typed == null) {
+        return Optional.empty();
+      }
+      Optional<String> given = typed.isBlank() ? Optional.of("") : form.read(typed);
+      if (given.isPresent()) {
+        return given;
+      }
+      print("That answer could not be read, so it does not count.\n" + form.instruction());
+    }
+  }
+
+  private void explain(Generator generator, Question question, String given) throws IOException {
     out.println();
-    String verdict = question.answer().matches(typed) ? "Correct. " : "Not correct. ";
-    print((typed.isBlank() ? "" : verdict) + "The answer is: " + question.answer().text());
-    if (!typed.isBlank() && question.mistaken().matches(typed)) {
+    String verdict = question.answer().equals(given) ? "Correct. " : "Not correct. ";
+    print((given.isEmpty() ? "" : verdict) + "The answer is: " + question.answer());
+    if (question.mistaken().equals(given)) {
       print("Your answer would be right if " + generator.misconception() + ".");
     }
     question.steps().forEach(step -> out.println(wrapped("  " + step, "    ")));

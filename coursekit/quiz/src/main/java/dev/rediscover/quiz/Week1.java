@@ -14,8 +14,13 @@ final class Week1 {
   private static final List<String> KEYS = List.of("A B C D E F G H I J K L".split(" "));
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("1.2", "every insert went into the new array", Week1::rehash),
-          new Generator("1.3", "the cursor counted up by one", Week1::scan));
+          new Generator(
+              "1.2",
+              "every insert went into the new array",
+              new Form.Letters(12, true),
+              Week1::rehash),
+          new Generator(
+              "1.3", "the cursor counted up by one", new Form.Letters(12, true), Week1::scan));
 
   private static void rehash(Draft draft) {
     var hash = new SipHash(draft.between(0, 1 << 30), 0);
@@ -27,17 +32,34 @@ final class Week1 {
         not started. These are the last four bits of each key's hash:\
         """);
     showHashes(draft, hash);
-    draft.say("A client inserts I, J, K and L in this order. Nothing else advances the rehash.");
+    draft.say(
+        """
+        A client inserts I, J, K and L in this order. Each insert first takes one rehash step, and \
+        nothing else does. The first step only allocates the new array. Each later step skips any \
+        empty buckets, and then migrates one bucket.\
+        """);
     draft.say("Which of the 12 keys are then in the new array of 16 buckets?");
+    boolean isAnyInsertedInNew = false;
     for (String key : KEYS.subList(8, 12)) {
       dict.insert(Slice.of(key), Slice.of(""));
+      if (isInNew(dict, hash, key)) {
+        isAnyInsertedInNew = true;
+        // Its old bucket was migrated, and not only skipped.
+        var earlier = KEYS.stream().limit(8);
+        draft.require(earlier.anyMatch(k -> oldBucket(hash, k) == oldBucket(hash, key)));
+      }
       var inNew = KEYS.stream().limit(dict.size()).filter(k -> isInNew(dict, hash, k)).toList();
       draft.step(
           "Insert %s: after its step, moved is %d. Its old bucket is %d. New array: %s",
-          key, 8 - dict.bucketsLeft(), hash.hash(Slice.of(key)) & 7, inNew);
+          key, 8 - dict.bucketsLeft(), oldBucket(hash, key), inNew);
     }
+    draft.require(isAnyInsertedInNew && dict.bucketsLeft() > 0);
     KEYS.forEach(key -> draft.include(key, isInNew(dict, hash, key), isInNew(dict, hash, key)));
     draft.mistaken.addAll(KEYS.subList(8, 12));
+  }
+
+  private static long oldBucket(SipHash hash, String key) {
+    return hash.hash(Slice.of(key)) & 7;
   }
 
   private static boolean isInNew(Dict dict, SipHash hash, String key) {
@@ -68,9 +90,13 @@ final class Week1 {
       long next = dict.scan(cursor, handle -> visited.add(keyOf(dict, handle)));
       draft.step("scan(%d) visits %s, finds %s, returns %d.", cursor, bits(cursor), visited, next);
       visited.forEach(key -> draft.include(key, true, false));
+      draft.require(call > 0 || !visited.isEmpty());
       cursor = next;
       dict.scan(first + call, handle -> draft.mistaken.add(keyOf(dict, handle)));
     }
+    // The sixth bucket has keys too, so that one call too many is a wrong answer on every sheet.
+    String sixth = bits(cursor);
+    draft.require(KEYS.stream().anyMatch(key -> bits(hash.hash(Slice.of(key))).equals(sixth)));
   }
 
   /// A table with these keys and no rehash in progress.

@@ -6,6 +6,7 @@ import dev.rediscover.net.LocalClient;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -16,23 +17,23 @@ import org.jspecify.annotations.NullMarked;
 final class Week2 {
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("2.1", "EXPIRE ignored its option", Week2::ttl),
-          new Generator("2.4", "only writes counted as accesses", Week2::lru));
+          new Generator(
+              "2.1", "EXPIRE ignored its option", new Form.Numbers(2, List.of()), Week2::ttl),
+          new Generator(
+              "2.4", "only writes counted as accesses", new Form.Letters(7, false), Week2::lru));
 
   private static void ttl(Draft draft) {
     var client = new LocalClient();
     var unconditional = new LocalClient();
     long start = client.nowMillis();
     var commands = new ArrayList<String>();
-    commands.add(draft.oneOf(List.of("INCR k", "SET k 7")));
-    for (String option : draft.shuffled(List.of("GT", "LT", "NX", "XX")).subList(0, 3)) {
-      commands.add("EXPIRE k " + draft.between(10, 60) + " " + option);
-    }
-    commands = new ArrayList<>(draft.shuffled(commands));
-    commands.addFirst("SET k 1 EX " + draft.between(30, 60));
-    commands.add(3, "TTL k");
-    commands.add("TTL k");
-    draft.say("A client sends these commands to an empty server, at exactly these times:");
+    draft.shuffled(List.of(withTtl(draft), withoutTtl(draft))).forEach(commands::addAll);
+    draft.say(
+        """
+        A SET replaces or clears the key's TTL. A client sends these commands to an empty server, \
+        at exactly these times:\
+        """);
+    var deadlines = new HashSet<Long>();
     for (String command : commands) {
       long second = (client.nowMillis() - start) / 1000;
       draft.row("%2d s   %s", second, command);
@@ -43,12 +44,36 @@ final class Week2 {
       draft.step("%d s: %s replies %s; %s.", second, command, reply, state);
       if (command.startsWith("TTL")) {
         draft.append(reply, other);
+      } else if (!command.equals("SET k 7")) {
+        // No two commands ask for the same deadline.
+        draft.require(
+            deadlines.add(second + Long.parseLong(command.replaceAll(".* (\\d+).*", "$1"))));
       }
-      long pause = 1000L * draft.between(2, 9);
+      long pause = 1000L * draft.between(5, 9);
       client.pass(pause);
       unconditional.pass(pause);
     }
     draft.say("What do the two TTL commands reply?");
+  }
+
+  /// The first EXPIRE asks for a shorter TTL than SET did, but for a later deadline, because at
+  /// least five seconds have passed. The other two are refused, and the key never expires.
+  private static List<String> withTtl(Draft draft) {
+    int ttl = draft.between(40, 60);
+    boolean isGt = draft.between(0, 1) == 0;
+    String close = "EXPIRE k " + (ttl - draft.between(1, 3)) + (isGt ? " GT" : " LT");
+    String far =
+        "EXPIRE k " + (isGt ? draft.between(70, 90) + " LT" : draft.between(10, 12) + " GT");
+    List<String> refused = draft.shuffled(List.of(far, expire(draft, "NX")));
+    return List.of("SET k 1 EX " + ttl, close, refused.get(0), refused.get(1), "TTL k");
+  }
+
+  private static List<String> withoutTtl(Draft draft) {
+    return List.of("SET k 7", expire(draft, "XX"), expire(draft, "NX"), "TTL k");
+  }
+
+  private static String expire(Draft draft, String option) {
+    return "EXPIRE k " + draft.between(20, 60) + " " + option;
   }
 
   private static void lru(Draft draft) {
@@ -61,8 +86,9 @@ final class Week2 {
     draft.say(
         """
         A cache with exact LRU has room for four keys, none of which has a TTL. When a SET adds a \
-        fifth key, one key is evicted at once. A GET of a missing key stores nothing. The cache \
-        starts empty and runs these commands in their numbered order:\
+        fifth key, one key is evicted at once. A SET of an existing key counts as an access, and a \
+        GET of a missing key stores nothing. The cache starts empty and runs these commands in \
+        their numbered order:\
         """);
     for (int i = 0; i < 4; i++) {
       draft.row(

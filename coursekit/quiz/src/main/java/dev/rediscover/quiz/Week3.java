@@ -11,6 +11,7 @@ import dev.rediscover.persistence.MemoryFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -21,15 +22,24 @@ import org.jspecify.annotations.NullMarked;
 final class Week3 {
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("3.1", "every acknowledged write were durable", Week3::everysec),
-          new Generator("3.2", "recovery kept every complete command", Week3::recovery));
+          new Generator(
+              "3.1",
+              "every acknowledged write were durable",
+              new Form.Numbers(2, List.of("kill -9", "power loss")),
+              Week3::everysec),
+          new Generator(
+              "3.2",
+              "recovery kept every complete command",
+              new Form.Numbers(3, List.of()),
+              Week3::recovery));
 
   private static void everysec(Draft draft) throws IOException {
     draft.say(
         """
-        A new server runs with appendfsync everysec. Its fsync interval is 1000 ms, and its first \
-        batch has an fsync. The engine calls poll at every multiple of 100 ms, after any command \
-        of that moment, and each batch finishes at once. A client sends:\
+        A new server runs with appendfsync everysec, and its first batch has an fsync. The engine \
+        calls poll at every multiple of 100 ms, after any command of that moment. A poll starts an \
+        fsync if the last one is at least 1000 ms old and a command has arrived since. Each batch \
+        finishes at once. A client sends:\
         """);
     var log = new AppendLog(new LogFile("aof", new MemoryFile(""), 0, 0), FsyncPolicy.EVERYSEC);
     var valueUpTo = new TreeMap<Long, Integer>();
@@ -64,22 +74,28 @@ final class Week3 {
   }
 
   private static void recovery(Draft draft) throws IOException {
-    var commands = new ArrayList<>(List.of("SELECT 0"));
-    for (String name : draft.shuffled(List.of("SET", "MULTI SET SET EXEC", "MULTI SET EXEC"))) {
-      for (String word : name.split(" ")) {
-        String pair = " " + Draft.letter(draft.between(0, 6)) + " " + draft.between(1, 200);
-        commands.add(word.equals("SET") ? word + pair : word);
-      }
-    }
+    var groups = new ArrayList<>(List.of("SELECT", "SET"));
+    groups.addAll(draft.shuffled(List.of("SET", "MULTI SET SET EXEC", "MULTI SET EXEC")));
     draft.say("An AOF without checksum lines holds these commands, which end at these offsets:");
     var file = new StringBuilder();
     var ends = new TreeSet<Integer>();
-    for (String command : commands) {
-      ends.add(file.append(resp(command)).length());
-      draft.row("%3d   %s", file.length(), command);
+    var cuts = new ArrayList<Integer>();
+    String cutInExec = draft.oneOf(List.of("MULTI SET SET EXEC", "MULTI SET EXEC"));
+    for (String group : groups) {
+      String[] names = group.split(" ");
+      int torn = group.equals(cutInExec) || names.length == 1 ? names.length - 1 : names.length - 2;
+      for (int i = 0; i < names.length; i++) {
+        String pair = " " + Draft.letter(draft.between(0, 6)) + " " + draft.between(1, 200);
+        String command = names[i] + Map.of("SET", pair, "SELECT", " 0").getOrDefault(names[i], "");
+        ends.add(file.append(resp(command)).length());
+        draft.row("%3d   %s", file.length(), command);
+        if (i == torn) {
+          cuts.add(file.length() - draft.between(3, 9));
+        }
+      }
     }
-    Stream<Integer> cut = draft.shuffled(List.copyOf(ends.tailSet(24))).stream().limit(3).sorted();
-    List<Integer> lengths = cut.map(end -> end - draft.oneOf(List.of(0, 1, 5, 9))).toList();
+    // Each sheet has a torn SET outside a transaction, one inside, and a torn EXEC.
+    List<Integer> lengths = draft.shuffled(cuts.subList(2, 5));
     draft.say(
         """
         A crash leaves only the start of the file. How many bytes does recovery keep in each of \

@@ -6,6 +6,7 @@ import dev.rediscover.replication.PrimaryEffects;
 import dev.rediscover.replication.PrimarySettings;
 import dev.rediscover.replication.Replica;
 import dev.rediscover.replication.WriteStream;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,8 +18,16 @@ final class Week4 {
 
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("4.8", "the old ID stayed valid after the promotion", Week4::psync),
-          new Generator("4.5", "WAIT counted sent bytes instead of ACKs", Week4::waiting));
+          new Generator(
+              "4.8",
+              "the old ID stayed valid after the promotion",
+              new Form.Letters(6, true),
+              Week4::psync),
+          new Generator(
+              "4.5",
+              "WAIT counted sent bytes instead of ACKs",
+              new Form.Numbers(3, List.of()),
+              Week4::waiting));
 
   private static void psync(Draft draft) {
     int first = 10 * draft.between(15, 30);
@@ -36,19 +45,19 @@ final class Week4 {
         backlog now covers the offsets %d to %d, and %d is its own offset. Six replicas send:\
         """,
         OLD, promoted, NEW, first, end, end);
-    int later = promoted + draft.between(9, 90);
-    var bytes = List.of(first, first + 1, promoted + 1, promoted + 2, later, end + 1, end + 2);
-    bytes = draft.shuffled(bytes);
-    for (int i = 0; i < 6; i++) {
-      int asked = bytes.get(i);
-      String id = asked > end ? NEW : draft.oneOf(List.of(OLD, OLD, OLD, OLD, NEW, "02be"));
+    // Each sheet has all four kinds of request, and none is near a boundary.
+    var kinds = List.of(0, 1, 2, 3, draft.between(0, 3), draft.between(1, 2));
+    List<Integer> starts = List.of(first - 100, first, promoted, promoted);
+    int i = 0;
+    for (int kind : draft.shuffled(kinds)) {
+      int asked = starts.get(kind) + draft.between(11, 89);
+      String id = kind == 3 ? NEW : OLD;
       String name = Draft.letter(i);
       draft.row("%s: PSYNC %s %d", name, id, asked);
       primary.psync(0, i, id, asked);
-      boolean resumes = primary.replica(0, i).state() == Replica.State.ONLINE;
+      boolean resumes = primary.replica(0, i++).state() == Replica.State.ONLINE;
       boolean isHeld = stream.backlog().holds(asked - 1);
-      String known = id.equals(NEW) ? "current ID" : "unknown ID";
-      String history = id.equals(OLD) ? "old ID, shared up to " + promoted : known;
+      String history = id.equals(OLD) ? "old ID, shared up to " + promoted : "current ID";
       String where = (asked - 1) + (isHeld ? " is in" : " is outside");
       String reply = resumes ? "+CONTINUE" : "+FULLRESYNC";
       draft.step("%s: offset %s the backlog; %s: %s", name, where, history, reply);
@@ -73,8 +82,10 @@ final class Week4 {
       draft.row(
           "%-7s   %17d   %19d   %s", Draft.letter(i), sent, acked, i == gone ? "closed" : "up");
     }
+    // No write ends exactly at an ACK, and the closed replica has acknowledged at least one.
+    List<Integer> writes = draft.distinct(3, 5, 12).stream().map(n -> 50 * n - 20).toList();
+    draft.require(primary.replica(0, gone).acked() > Collections.min(writes));
     primary.closed(gone);
-    List<Integer> writes = draft.distinct(3, 5, 12).stream().map(n -> 50 * n).toList();
     draft.say(
         """
         The last writes of three clients end at the offsets %d, %d and %d. Each client now sends \

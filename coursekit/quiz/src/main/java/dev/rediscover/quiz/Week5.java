@@ -4,6 +4,7 @@ import dev.rediscover.sharding.Answers;
 import dev.rediscover.sharding.Circle;
 import dev.rediscover.sharding.Consistency;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
@@ -13,11 +14,25 @@ import org.jspecify.annotations.NullMarked;
 final class Week5 {
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("5.2", "a token owned the keys that follow it", Week5::join),
-          new Generator("5.5", "a repeated response counted again", Week5::quorum));
+          new Generator(
+              "5.2",
+              "a token owned the keys that follow it",
+              new Form.Letters(8, true),
+              Week5::join),
+          new Generator(
+              "5.5",
+              "a repeated response counted again",
+              new Form.Numbers(2, List.of("response", "version")),
+              Week5::quorum));
 
   private static void join(Draft draft) {
-    List<Integer> tokens = draft.distinct(8, 0, 99);
+    List<Integer> positions = draft.distinct(16, 0, 99);
+    List<Integer> tokens = positions.subList(0, 8);
+    List<Integer> hashes = positions.subList(8, 16);
+    // A key wraps around to n4, and would otherwise stay with the node that has the last token.
+    int last = Collections.max(tokens);
+    draft.require(tokens.indexOf(Collections.min(tokens)) >= 6 && tokens.indexOf(last) < 6);
+    draft.require(Collections.max(hashes) > last);
     draft.say("A hash ring has the positions 0 to 99, and three nodes with two tokens each:");
     Circle ring = Circle.EMPTY;
     Circle mirrored = Circle.EMPTY;
@@ -30,10 +45,9 @@ final class Week5 {
       }
     }
     var keys = new StringJoiner("   ");
-    List<Integer> hashes = draft.distinct(8, 0, 99);
     for (int i = 0; i < hashes.size(); i++) {
       String key = Draft.letter(i);
-      int hash = draft.between(0, 7) == 0 ? draft.oneOf(tokens) : hashes.get(i);
+      int hash = hashes.get(i);
       keys.add(key + " " + hash);
       String before = ring.without("n4").ownerOf(hash);
       String after = ring.ownerOf(hash);
@@ -47,7 +61,8 @@ final class Week5 {
   }
 
   private static void quorum(Draft draft) {
-    int replicas = draft.between(4, 7);
+    // N is even, so half of the replicas are never a quorum.
+    int replicas = draft.oneOf(List.of(4, 6));
     int needed = Consistency.QUORUM.of(replicas);
     var senders = new ArrayList<>(draft.distinct(replicas, 1, replicas));
     while (senders.size() < 9) {
@@ -64,7 +79,13 @@ final class Week5 {
     var answers = new Answers(needed);
     var messages = new Answers(needed);
     int number = 0;
-    for (int sender : draft.shuffled(senders)) {
+    List<Integer> arrivals = draft.shuffled(senders);
+    // The result is neither the first nor the last version that counts, nor the highest of all.
+    var counted = arrivals.stream().distinct().limit(needed).map(n -> versions.get(n - 1)).toList();
+    int newest = Collections.max(counted);
+    draft.require(newest != counted.getFirst() && newest != counted.getLast());
+    draft.require(newest < Collections.max(versions));
+    for (int sender : arrivals) {
       int version = versions.get(sender - 1);
       draft.row("%d. n%d has version %d", ++number, sender, version);
       if (messages.add("message " + number, version)) {

@@ -3,8 +3,12 @@ package dev.rediscover.quiz;
 import dev.rediscover.project.raft.Rpc.AppendEntriesReply;
 import dev.rediscover.project.raft.Rpc.RequestVote;
 import dev.rediscover.project.raft.Rpc.RequestVoteReply;
+import dev.rediscover.raftnode.EntryLog;
 import dev.rediscover.raftnode.IsolatedNode;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -17,16 +21,26 @@ final class Week7 {
 
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("7.1", "the longer log were the more up-to-date", Week7::election),
-          new Generator("7.3", "a majority were enough to commit any entry", Week7::commit));
+          new Generator(
+              "7.1",
+              "the longer log were the more up-to-date",
+              new Form.Letters(5, true),
+              Week7::election),
+          new Generator(
+              "7.3",
+              "a majority were enough to commit any entry",
+              new Form.Numbers(4, List.of()),
+              Week7::commit));
 
   private static void election(Draft draft) {
     long[][] logs = history(draft);
     draft.say(
         """
         The five nodes of a Raft cluster are followers in term 5, and can all reach each other. \
-        Their logs have entries of these terms, from index 1 on:\
+        A candidate votes for itself. The logs have entries of these terms, from index 1 on:\
         """);
+    var winningTerms = new HashSet<Long>();
+    var losingTerms = new HashSet<Long>();
     for (int node : NODES) {
       String name = Draft.letter(node);
       long[] log = logs[node];
@@ -38,19 +52,28 @@ final class Week7 {
           name, log[log.length - 1], log.length, voters, wins ? "wins" : "loses");
       long notLonger = Arrays.stream(logs).filter(other -> other.length <= log.length).count();
       draft.include(name, wins, wins(notLonger));
+      (wins ? winningTerms : losingTerms).add(log[log.length - 1]);
     }
+    // No node needs the vote of an equal log, and some node loses only because its log is shorter.
+    draft.require(draft.answer.size() == 3 && !Collections.disjoint(winningTerms, losingTerms));
     draft.say("Which nodes would win if no other node were a candidate in term 6?");
   }
 
-  /// Logs that Raft can reach: each term has a legitimate leader, which replicates only a part.
+  /// Logs that Raft can reach. The leader of term 2 is cut off with a long log. Each later term has
+  /// a legitimate leader among the other four nodes, which replicates only a part of its entries.
   private static long[][] history(Draft draft) {
     long[][] logs = {{1}, {1}, {1}, {1}, {1}};
-    for (long term = 2; term <= 5; term++) {
-      int leader = draft.oneOf(NODES.stream().filter(n -> wins(voters(logs, n).size())).toList());
+    List<Integer> nodes = draft.shuffled(NODES);
+    logs[nodes.getFirst()] = Arrays.copyOf(new long[] {1, 2, 2, 2, 2, 2, 2}, draft.between(5, 7));
+    for (long term = 3; term <= 5; term++) {
+      List<Integer> connected = draft.shuffled(nodes.subList(1, 5));
+      int leader =
+          connected.stream().filter(n -> wins(voters(logs, n).size())).findFirst().orElseThrow();
       int known = logs[leader].length;
-      long[] log = Arrays.copyOf(logs[leader], known + draft.between(1, 3));
+      long[] log = Arrays.copyOf(logs[leader], known + (term == 4 ? 3 : draft.between(1, 2)));
       Arrays.fill(log, known, log.length, term);
-      for (int follower : draft.distinct(draft.between(0, 2), 0, 4)) {
+      for (int follower :
+          draft.shuffled(connected).subList(0, term == 4 ? 4 : draft.between(0, 2))) {
         logs[follower] = Arrays.copyOf(log, draft.between(known + 1, log.length));
       }
       logs[leader] = log;
@@ -83,37 +106,46 @@ final class Week7 {
 
   private static void commit(Draft draft) {
     LongStream old = LongStream.generate(() -> draft.between(1, 4)).limit(draft.between(3, 5));
-    IsolatedNode leader = candidate(3, old.sorted().toArray());
-    long term = leader.log().lastTerm();
-    IsolatedNode.entries(term, term).forEach(leader.log()::append);
-    int last = (int) leader.log().lastIndex();
+    long[] inherited = old.sorted().toArray();
+    EntryLog log = leader(inherited).log();
+    int last = (int) log.lastIndex();
     draft.say(
         """
-        Node A leads term %d of a five-node Raft cluster. Its commitIndex is 0, and so is the \
-        matchIndex of every follower. Its log has entries of these terms:\
+        Node A leads term %d of a five-node Raft cluster, and its commitIndex is 0. Its log has \
+        entries of these terms:\
         """,
-        term);
+        log.lastTerm());
     long[] indexes = LongStream.rangeClosed(1, last).toArray();
     draft.row("index  %s", terms(indexes));
-    draft.row("term   %s", terms(LongStream.of(indexes).map(leader.log()::termAt).toArray()));
-    draft.say("It receives these successful replies to AppendEntries:");
-    long[] stored = {last, 0, 0, 0, 0};
-    List<Integer> followers = draft.distinct(4, 1, 4);
-    for (int number = 1; number <= 6; number++) {
-      int follower = followers.get(number % 4);
-      stored[follower] = draft.between((int) Math.max(number, stored[follower]), last);
-      String name = Draft.letter(follower);
-      draft.row("%d. %s has the log up to index %d", number, name, stored[follower]);
-      leader.receive(follower, AppendEntriesReply.accepted(term, stored[follower]));
-      long majority = LongStream.of(stored).sorted().toArray()[2];
-      if (number > 2) {
-        draft.append(leader.commit(), majority);
-        draft.step(
-            "%d. A to E have %s; a majority has index %d, of term %d: commitIndex %d.",
-            number, terms(stored), majority, leader.log().termAt(majority), leader.commit());
+    draft.row("term   %s", terms(LongStream.of(indexes).map(log::termAt).toArray()));
+    draft.say("Four separate cases start from there, and give its followers this matchIndex:");
+    draft.row("        B C D E");
+    for (int number = 1; number <= 4; number++) {
+      // One follower has nothing, so no entry is on all nodes, and A's own copy always counts.
+      var matched = new ArrayList<>(draft.distinct(3, 2, last));
+      matched.add(draft.between(0, 3), 0);
+      long[] stored = matched.stream().mapToLong(index -> index).toArray();
+      draft.row("case %d  %s", number, terms(stored));
+      IsolatedNode leader = leader(inherited);
+      for (int follower = 1; follower <= 4; follower++) {
+        leader.receive(follower, AppendEntriesReply.accepted(log.lastTerm(), stored[follower - 1]));
       }
+      long majority = LongStream.of(stored).sorted().toArray()[2];
+      draft.append(leader.commit(), majority);
+      draft.step(
+          "%d. A and two followers have index %d, of term %d: commitIndex %d.",
+          number, majority, log.termAt(majority), leader.commit());
     }
-    draft.say("What is its commitIndex after each of the replies 3, 4, 5 and 6?");
+    draft.require(Collections.frequency(draft.answer, 0L) <= 2);
+    draft.say("What is A's commitIndex in each case?");
+  }
+
+  /// A leader with these entries of earlier terms, and four of its own.
+  private static IsolatedNode leader(long[] inherited) {
+    IsolatedNode leader = candidate(3, inherited);
+    long term = leader.log().lastTerm();
+    IsolatedNode.entries(term, term, term).forEach(leader.log()::append);
+    return leader;
   }
 
   private static String terms(long[] numbers) {

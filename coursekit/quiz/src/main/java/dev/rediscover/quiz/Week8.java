@@ -16,16 +16,30 @@ import org.jspecify.annotations.NullMarked;
 final class Week8 {
   static final List<Generator> GENERATORS =
       List.of(
-          new Generator("8.1", "the follower used its own clock", Week8::timestamps),
-          new Generator("8.3", "staleness counted from a reply's arrival", Week8::staleness));
+          new Generator(
+              "8.1",
+              "the follower used its own clock",
+              new Form.Numbers(4, List.of()),
+              Week8::timestamps),
+          new Generator(
+              "8.3",
+              "staleness counted from a reply's arrival",
+              new Form.Letters(5, true),
+              Week8::staleness));
 
   private static void timestamps(Draft draft) {
     var commands = new ArrayList<String>();
     for (String key : List.of("a", "b")) {
-      commands.add("SET " + key + " " + draft.between(10, 90) + " PX " + 10 * draft.between(9, 40));
+      // Times end in 0 and TTLs in 5, so no entry meets a key exactly at its deadline.
+      int ttl = 10 * draft.between(9, 40) + 5;
+      commands.add("SET " + key + " " + draft.between(10, 90) + " PX " + ttl);
     }
     commands.addAll(draft.shuffled(List.of("INCR a", "INCR a", "INCR b", "INCR b")));
-    draft.say("A follower of the Redis server on Ratis has no keys, and applies these entries:");
+    draft.say(
+        """
+        INCR keeps a key's TTL, and creates a missing key with the value 1 and no TTL. A follower \
+        of the Redis server on Ratis has no keys, and applies these entries:\
+        """);
     draft.row("timestamp   follower's clock   command");
     long[] clock = {1000 + 10L * draft.between(1, 30)};
     LongSupplier ownClock = () -> clock[0];
@@ -46,6 +60,7 @@ final class Week8 {
       timestamp += 10L * draft.between(2, 12);
       clock[0] = Math.max(clock[0], timestamp) + 10L * draft.oneOf(List.of(1, 2, 3, 15, 25));
     }
+    draft.require(draft.answer.contains("1")); // A key expires on every sheet.
     draft.say("What are the results of the four INCR commands?");
   }
 
@@ -60,9 +75,10 @@ final class Week8 {
   private static void staleness(Draft draft) {
     draft.say(
         """
-        A follower's staleness is unknown at first. It asks its leader for the commitIndex five \
-        times, and remembers at most one pending reply. Each row happens from left to right, with \
-        all times in ms, and ends with a read that has a staleness bound:\
+        A follower asks its leader for the commitIndex five times. A reply is pending until its \
+        index is applied, and the follower ignores any reply that arrives meanwhile. Its \
+        staleness is unknown at first, which exceeds every bound. Each row happens from left to \
+        right, with all times in ms, and ends with a read that has a staleness bound:\
         """);
     draft.row("request   reply              then it applies   read");
     Object age = Internals.create("consensus.CopyAge");
@@ -73,7 +89,8 @@ final class Week8 {
       long sent = 100L * (i + 1);
       long arrived = sent + 10L * draft.between(3, 6);
       long read = sent + 10L * draft.between(8, 9);
-      long bound = 10L * draft.oneOf(List.of(5, 7, 9, 12, 15, 17, 19, 25));
+      // No staleness equals a bound, because it ends in 0.
+      long bound = draft.oneOf(List.of(55, 75, 95, 125, 155, 175, 195, 255));
       committed += draft.between(3, 6);
       long applied = committed - draft.oneOf(List.of(0, 0, 1, 2));
       draft.row(

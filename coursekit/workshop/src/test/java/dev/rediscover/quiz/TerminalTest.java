@@ -31,26 +31,43 @@ class TerminalTest {
     List<Generator> week = Generator.ofWeek(7);
     Question first = week.getFirst().question(3, 1);
     Question second = week.getLast().question(3, 1);
-    String typed = first.answer().text() + "\n\n" + second.mistaken().text() + "\n";
+    String typed = first.answer() + "\n\n" + second.mistaken() + "\n";
 
     Session session = run(week, 3, true, typed);
 
     assertThat(session.isComplete()).isTrue();
     assertThat(session.screen())
         .containsSubsequence(
-            "Correct. The answer is: " + first.answer().text(),
+            "Correct. The answer is: " + first.answer(),
             first.steps().getFirst(),
             "7.1-leader-election.md",
             "Press Enter",
-            "Not correct. The answer is: " + second.answer().text(),
+            "Not correct. The answer is: " + second.answer(),
             week.getLast().misconception(),
             "7.3-commit-rule.md",
             "You answered 1 of 2 correctly.");
   }
 
   @Test
+  void unreadableAnswer_isAskedAgain_andDoesNotCount() throws IOException {
+    Generator ttl = Generator.ofWeek(2).getFirst();
+    String answer = ttl.question(3, 1).answer();
+
+    Session session = run(List.of(ttl), 3, false, "7\n" + answer.replace(",", "s,") + "s\n");
+
+    assertThat(session.screen())
+        .containsSubsequence(
+            "Answer with 2 numbers in order, as in: 10, 20",
+            "could not be read",
+            "Answer with 2 numbers in order, as in: 10, 20",
+            "Correct. The answer is: " + answer,
+            "You answered 1 of 1 correctly.")
+        .doesNotContain("Not correct");
+  }
+
+  @Test
   void endOfInput_stopsWithoutRevealingTheAnswer() throws IOException {
-    Session session = run(Generator.ofWeek(1), 3, false, "");
+    Session session = run(Generator.ofWeek(1), 3, false, "what?\n");
 
     assertThat(session.isComplete()).isFalse();
     assertThat(session.screen()).doesNotContain("The answer is", "Question 2");
@@ -61,8 +78,7 @@ class TerminalTest {
   void questionAndExplanation_eachFitASmallScreen(Generator generator) throws IOException {
     for (int seed = 0; seed < 50; seed++) {
       Question question = generator.question(seed, 1);
-      String screen =
-          run(List.of(generator), seed, false, question.mistaken().text() + "\n").screen();
+      String screen = run(List.of(generator), seed, false, question.mistaken() + "\n").screen();
 
       assertThat(screen.lines()).allMatch(line -> line.length() < 80);
       assertThat(screen.split("Your answer, or")).allMatch(half -> half.lines().count() <= 22);
