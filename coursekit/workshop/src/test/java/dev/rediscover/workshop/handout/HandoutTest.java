@@ -272,9 +272,9 @@ class HandoutTest {
     // The student's own week 1 is unsolved, so it could not answer.
     shell.succeed("echo -Dlayers=mine >>.mvn/maven.config");
 
-    assertThat(shell.succeed("printf 'x\\nx\\n' | ./course quiz week1 --seed 7"))
+    assertThat(shell.succeed("printf 'x\\nA\\n\\n' | ./course quiz week1 --seed 7"))
         .contains("Reread: week01-cache/week1/1.3-scan-cursor.md", "You answered 0 of 2")
-        .contains("./course quiz week1 --seed 7");
+        .contains("could not be read", "Not correct", "./course quiz week1 --seed 7");
     assertThat(shell.run("./course quiz week1 </dev/null").output()).contains("input has ended");
     shell.succeed("./course quiz week1 --students 3 --sheets quiz.html");
     assertThat(Texts.read(clone.resolve("quiz.html"))).contains("Sheet 3");
