@@ -1,2 +1,2 @@
-/// `./course blame`: traces a failing test to an exercise of an earlier week.
+/// `./course blame`: traces a failing test to the learner's methods.
 package dev.rediscover.lessons.blame;

@@ -73,7 +73,7 @@ public final class BoardRun implements AutoCloseable {
   }
 
   /// The class path for class-data sharing, which covers only the jars before the first folder.
-  private static List<Path> jarsFirst(Workspace workspace) {
+  static List<Path> jarsFirst(Workspace workspace) {
     var path = new ArrayList<>(workspace.classPath());
     Path lessons = workspace.root().resolve("coursekit/lessons/target/classes");
     Path tools = JavaCommand.locationOf(BoardRun.class);
@@ -91,7 +91,7 @@ public final class BoardRun implements AutoCloseable {
     return path;
   }
 
-  private static boolean isJar(Path entry) {
+  static boolean isJar(Path entry) {
     return entry.toString().endsWith(".jar");
   }
 

@@ -91,6 +91,12 @@ public final class ClassSet {
     models.remove(name);
   }
 
+  /// Removes the classes that were added from another set and have not been replaced since.
+  void removeSame(ClassSet other) {
+    files.entrySet().removeAll(other.files.entrySet());
+    models.keySet().retainAll(files.keySet());
+  }
+
   void retain(Collection<String> names) {
     files.keySet().retainAll(names);
     models.keySet().retainAll(names);

@@ -27,6 +27,11 @@ public record MemberId(String owner, String name, String descriptor) {
     return type + "." + (isLambda() ? name.split("\\$", -1)[1] : name);
   }
 
+  /// The internal name of the top-level class, which is also that of the source file.
+  public String outerClass() {
+    return owner.replaceFirst("\\$.*", "");
+  }
+
   /// Whether a name such as `Dict` or `Dict.find` includes this member.
   boolean isNamedBy(String classOrMember) {
     return (title() + ".").startsWith(classOrMember + ".");

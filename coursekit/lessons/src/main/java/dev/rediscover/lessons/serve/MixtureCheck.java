@@ -5,20 +5,21 @@ import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.blame.Trials;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.runner.TrialRunner;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs the tests of a [Mixture] before the server does.
@@ -30,7 +31,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String> out) {
   private static final int MESSAGE_LINES = 12;
-  private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(4);
 
   /// Returns whether a test fails, and explains the failure.
   public boolean fails(Mixture mixture) throws IOException {
@@ -44,7 +44,7 @@ public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String
       }
       out.accept("Running the tests of " + id + " on your " + yours + " and the reference ...");
       List<TestResult> results;
-      try (var progress = new TestProgress(count(mixture.week(), id), PROGRESS_PERIOD, out)) {
+      try (var progress = new TestProgress(count(mixture.week(), id), TestProgress.PERIOD, out)) {
         results = run(mixture, id, progress);
       }
       if (results.isEmpty()) {
@@ -78,10 +78,16 @@ public record MixtureCheck(Function<Path, Workspace> workspaces, Consumer<String
       return List.of();
     }
     Path scratch = Files.createTempDirectory(mixture.week().resolve("target"), "mixture");
-    try {
+    try (var runner =
+        new TrialRunner(workspace.with("exercise", id).with("week", ""), scratch, () -> false)) {
       Path jar = scratch.resolve("mixture.jar");
       mixture.classes().writeJar(jar);
-      return Trials.untilFailure(workspace, jar, id, scratch, progress::add);
+      Predicate<TestResult> isEnough =
+          result -> {
+            progress.add(result);
+            return result.isRed();
+          };
+      return runner.run(runner.tests(), jar, Map.of(), isEnough);
     } finally {
       TemporaryFiles.delete(scratch);
     }

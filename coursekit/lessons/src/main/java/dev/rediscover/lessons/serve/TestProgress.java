@@ -13,14 +13,16 @@ import org.jspecify.annotations.NullMarked;
 /// Reports how many tests have run, at a fixed interval, because one simulation can take many
 /// seconds. It prints whole lines, which suit both a terminal and a log, and none in a short run.
 @NullMarked
-final class TestProgress implements AutoCloseable {
+public final class TestProgress implements AutoCloseable {
+  public static final Duration PERIOD = Duration.ofSeconds(4);
+
   private final long start = System.nanoTime();
   private final Set<String> finished = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
 
   /// @param total the number of tests, or 0 if it is unknown
-  TestProgress(int total, Duration period, Consumer<String> out) {
+  public TestProgress(int total, Duration period, Consumer<String> out) {
     long millis = period.toMillis();
     var _ =
         timer.scheduleWithFixedDelay(
@@ -28,7 +30,7 @@ final class TestProgress implements AutoCloseable {
   }
 
   /// Counts a test once, although a parameterized one has several results.
-  void add(TestResult result) {
+  public void add(TestResult result) {
     finished.add(result.test());
   }
 

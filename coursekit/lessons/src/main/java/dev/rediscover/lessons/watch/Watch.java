@@ -5,6 +5,7 @@ import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.LearnerPosition;
 import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.blame.Blame;
 import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.compile.ModuleCompiler;
 import dev.rediscover.lessons.project.ProjectServer;
@@ -52,6 +53,7 @@ public class Watch implements WatchedWeek.Hands {
   private final WatchedWeek week;
   private BoardRun spare;
   private BoardRun running;
+  private boolean isBlaming;
 
   @SuppressWarnings("this-escape") // The only subclass has no state.
   protected Watch(Workspace workspace, String asked, WatchTerminal terminal) {
@@ -183,6 +185,12 @@ public class Watch implements WatchedWeek.Hands {
     running = null;
     BoardRun.forgetBoard(workspace);
     generation.incrementAndGet();
+    if (isBlaming) {
+      // The search ends as soon as its worker does.
+      BoardRun.stopAll();
+      spare = null;
+      isBlaming = false;
+    }
     inBackground(
         builder,
         main -> {
@@ -221,6 +229,30 @@ public class Watch implements WatchedWeek.Hands {
     });
   }
 
+  @Override
+  public void blame(String exercises) {
+    if (isBlaming) {
+      return;
+    }
+    isBlaming = true;
+    int current = generation.get();
+    // The builder runs it, so that a save cannot replace the classes during a trial.
+    inBackground(
+        builder,
+        main -> {
+          Consumer<String> out = line -> main.execute(() -> say(line));
+          try {
+            Blame.trace(workspace, exercises, out, () -> !isCurrent(current));
+          } catch (DeskError e) {
+            out.accept(e.getMessage());
+          }
+          main.execute(() -> {
+            isBlaming = false;
+            week.showKeys();
+          });
+        });
+  }
+
   private static Map<String, String> selection(String exercises) {
     return Map.of("exercise", exercises, "week", "", "stage", "");
   }
@@ -249,9 +281,13 @@ public class Watch implements WatchedWeek.Hands {
   }
 
   private void ifCurrent(int expected, Runnable work) {
-    if (generation.get() == expected && !terminal.isInterrupted()) {
+    if (isCurrent(expected)) {
       work.run();
     }
+  }
+
+  private boolean isCurrent(int expected) {
+    return generation.get() == expected && !terminal.isInterrupted();
   }
 
   /// The report may start the next run. A spare JVM then waits beside it for the next save.

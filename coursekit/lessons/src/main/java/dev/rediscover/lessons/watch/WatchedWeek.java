@@ -10,6 +10,7 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.blame.Blame;
 import dev.rediscover.lessons.board.CoursePath;
 import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.page.LessonPage;
@@ -49,10 +50,17 @@ final class WatchedWeek {
 
     /// Runs stages in the background and prints a summary, unless [#test] ends the run first.
     void retest(List<String> stages);
+
+    /// Runs `./course blame` in the background, unless [#test] ends it first. Afterwards
+    /// [WatchedWeek#showKeys] is called.
+    void blame(String exercises);
   }
 
   private static final String KEYS =
       "Save a file to test again.  h hint   n next exercise   b board   q quit";
+
+  private static final String KEYS_WITH_BLAME =
+      "Save a file to test again.  h hint  w which method  n next  b board  q quit";
 
   /// The rows below the keys that report on the earlier stages, whose replay command wraps.
   private static final int RETEST_ROWS = 4;
@@ -81,6 +89,10 @@ final class WatchedWeek {
   /// The lines above the run that must not scroll off.
   private List<String> inView = List.of();
 
+  /// The exercise or steps of the last run, separated by commas.
+  private String tested = "";
+
+  private boolean canBlame;
   private boolean over;
 
   /// @param isDone whether all checks of an exercise passed, the last time that it was tested
@@ -150,7 +162,9 @@ final class WatchedWeek {
         steps().stream()
             .filter(isDone.or(workspace.progress()::isStale))
             .filter(step -> !step.equals(id));
-    hands.test(Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(",")));
+    tested = Stream.concat(finished, Stream.of(id)).collect(Collectors.joining(","));
+    canBlame = false;
+    hands.test(tested);
   }
 
   /// The part of the terminal that a run may fill.
@@ -216,6 +230,7 @@ final class WatchedWeek {
   ///
   /// @param green whether all that it was asked to run passed
   void ended(boolean green) {
+    canBlame = !green && Blame.appliesTo(id) && Blame.hasFailed(module);
     if (!green || stays) {
       idle();
       return;
@@ -327,7 +342,7 @@ final class WatchedWeek {
 
   /// The earlier stages run only now, so that they do not delay the result of the current one.
   private void idle() {
-    hands.say(KEYS);
+    showKeys();
     List<String> earlier = EarlierStages.of(id, ids);
     if (!earlier.isEmpty()) {
       hands.say("Retesting " + EarlierStages.range(earlier) + " until the next save ...");
@@ -361,9 +376,16 @@ final class WatchedWeek {
     switch (Character.toLowerCase(key)) {
       case 'h' -> hint();
       case 'n' -> skip();
+      case 'w' -> blame();
       case 'b' -> board();
       case 'q', -1 -> over = true;
       default -> {}
+    }
+  }
+
+  private void blame() {
+    if (canBlame) {
+      hands.blame(tested);
     }
   }
 
@@ -392,7 +414,11 @@ final class WatchedWeek {
     hands.say("");
     String all = ProjectTrack.isModule(module) ? "project" : moduleName();
     hands.say(Layout.row("test all", CourseCommand.of("test", all) + layers()));
-    hands.say(KEYS);
+    showKeys();
+  }
+
+  void showKeys() {
+    hands.say(canBlame ? KEYS_WITH_BLAME : KEYS);
   }
 
   private String boardRow(String each, String note) {

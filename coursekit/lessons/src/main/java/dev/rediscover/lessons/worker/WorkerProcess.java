@@ -85,7 +85,7 @@ public final class WorkerProcess implements AutoCloseable {
   }
 
   /// True if it can take this job.
-  boolean suits(Job job) {
+  public boolean suits(Job job) {
     return usable && process.isAlive() && folder.equals(job.folder()) && !job.ownProcess();
   }
 

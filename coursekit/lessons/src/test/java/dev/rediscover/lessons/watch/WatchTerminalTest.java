@@ -210,7 +210,7 @@ class WatchTerminalTest {
   }
 
   /// A zombie has ended, but `onExit` would wait until it is reaped.
-  private static void awaitEnd(ProcessHandle process) {
+  static void awaitEnd(ProcessHandle process) {
     while (process.isAlive() && process.info().command().isPresent()) {
       assertThat(Thread.interrupted()).as("%s is still running", process.info()).isFalse();
     }

@@ -55,6 +55,11 @@ class WatchedWeekTest {
     public void retest(List<String> stages) {
       runs.add("again " + stages);
     }
+
+    @Override
+    public void blame(String exercises) {
+      runs.add("blame " + exercises);
+    }
   }
 
   private final Set<String> done = new HashSet<>();

@@ -39,11 +39,11 @@ class LessonsArchitectureTest {
           "workspace",
           "compile",
           "runner",
-          "watch",
+          "serve",
           "blame",
+          "watch",
           "mock",
           "desk",
-          "serve",
           "cli");
 
   /// The layers of the classes that cannot move to their package, because their names are released.

@@ -69,7 +69,7 @@ final class LearnerCopy {
   }
 
   /// A file keeps the reference's helpers only if one of its exercises is solved.
-  private static String solve(String text, Predicate<String> isSolved) {
+  static String solve(String text, Predicate<String> isSolved) {
     Marked all = Marked.read("", text);
     boolean hasHelpers = all.exercises().stream().anyMatch(isSolved);
     List<Region> open =
