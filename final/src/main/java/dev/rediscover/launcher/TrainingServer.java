@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /// A server of the AOT cache's training run, as `.mvn/record-cache.sh` starts it. A recorder that
-/// is killed cannot clean up, so this server does when its standard input, a pipe from the recorder,
-/// ends.
+/// is killed cannot clean up, so this server does when its standard input, a pipe from the
+/// recorder, ends.
 @NullMarked
 public final class TrainingServer {
   /// Names the temporary folder of the recording.
@@ -25,7 +25,7 @@ public final class TrainingServer {
   }
 
   /// Even `Runtime.halt` would first spend many seconds on the cache, in a child JVM that may be
-  /// running already. So a shell kills both, and deletes the folder once they no longer write to it.
+  /// running already. So a shell kills both, and deletes the folder once they have ended.
   private static void endWithRecorder(String folder) {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());

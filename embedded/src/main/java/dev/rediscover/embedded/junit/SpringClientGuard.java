@@ -31,9 +31,9 @@ record SpringClientGuard(SpringConnectionDetails details, SpringProperties prope
     } else if (isInstance(bean, "org.redisson.Redisson")) {
       checkRedisson(
           bean, name, List.of("spring.redis.redisson.config", "spring.redis.redisson.file"));
-    } else if (isInstance(bean, "org.redisson.jcache.JCacheManager")
-        && field(bean, "redisson") instanceof Object client) {
-      checkRedisson(client, name, List.of("spring.cache.jcache.config"));
+    } else if (isInstance(bean, "org.redisson.jcache.JCacheManager")) {
+      Optional.ofNullable(field(bean, "redisson"))
+          .ifPresent(client -> checkRedisson(client, name, List.of("spring.cache.jcache.config")));
     }
     return bean;
   }

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// `./course blame`: takes a failing check, and reports which of the learner's methods the reference
-/// must replace for it to pass.
+/// `./course blame`: takes a failing check, and reports which of the learner's methods the
+/// reference must replace for it to pass.
 @NullMarked
 public final class Blame {
   private Blame() {}

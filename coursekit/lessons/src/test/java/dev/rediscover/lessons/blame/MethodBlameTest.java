@@ -47,18 +47,23 @@ class MethodBlameTest {
   /// `add` is on line 5 and `words` on line 6.
   private void solve(String add, String words, String members) {
     String text =
-        """
-        package toy;
-        import java.util.*;
-        public final class Counter {
-          private final Map<String, Integer> counts = new HashMap<>();
-          public void add(String word) { %s }
-          public List<String> words() { %s }
-          public int size() { return counts.size(); }
-          %s
-        }
-        """;
-    write(toy.counter, String.format(Locale.ROOT, text, add, words, members));
+        String.format(
+            Locale.ROOT,
+            """
+            package toy;
+            import java.util.*;
+            public final class Counter {
+              private final Map<String, Integer> counts = new HashMap<>();
+              public void add(String word) { %s }
+              public List<String> words() { %s }
+              public int size() { return counts.size(); }
+              %s
+            }
+            """,
+            add,
+            words,
+            members);
+    write(toy.counter, text);
   }
 
   private String blame() {
@@ -140,7 +145,8 @@ class MethodBlameTest {
     solve("counts.put(word, 0);", "counts.values().remove(0); " + WORDS, "");
     assertThat(blame())
         .contains(
-            "reference's Counter.words (Counter.java:6). It also passes with the reference's Counter.add");
+            "reference's Counter.words (Counter.java:6)."
+                + " It also passes with the reference's Counter.add");
   }
 
   @Test

@@ -33,7 +33,8 @@ class BlameTerminalTest {
           """
           if (new java.io.File("hang").delete()) {
             try {
-              new ProcessBuilder("sh", "-c", "echo hanging >/dev/tty; exec sleep 600").start().waitFor();
+              new ProcessBuilder("sh", "-c", "echo hanging >/dev/tty; exec sleep 600")
+                  .start().waitFor();
             } catch (Exception e) {
               throw new IllegalStateException(e);
             }
