@@ -47,11 +47,11 @@ class DebugRoundsTest {
   void round_fromTheReportToTheScore() {
     mock("debug");
     assertThat(mock("debug,support-calls"))
-        .contains("rate limiter", "mock debug check", "mock debug serve")
+        .contains("customers call support", "mock debug check", "mock debug serve")
         .doesNotContain("INCR");
     assertThat(root.resolve("kept/debug/support-calls-1/README.txt"))
         .content()
-        .contains("rate limiter");
+        .contains("customers call support");
     assertThat(root.resolve("kept/debug/support-calls-1/AGENTS.md"))
         .content()
         .endsWith("Stay here.\n\n");
