@@ -35,8 +35,10 @@ public final class Compare {
   }
 
   static void compare(Options options) throws IOException, InterruptedException {
-    Contestant ours = withPort(ours(options));
-    Contestant redis = withPort(Contestant.of(Lab.REDIS, options.redis()));
+    Contestant ours = ours(options);
+    Contestant redis = Contestant.of(Lab.REDIS, options.redis());
+    ours.requirePort();
+    redis.requirePort();
     requireProgram("redis-benchmark", INSTALL_REDIS);
     requireProgram(redis.command().getFirst(), options.isReport() ? INSTALL_VALKEY : INSTALL_REDIS);
     if (options.ours() != null) {
@@ -122,12 +124,6 @@ public final class Compare {
       throw new CannotCompare("Start this with ./compare, or pass --our COMMAND.");
     }
     return new Contestant(Lab.OURS, List.of(serve, "--port", "{port}", "--save", ""), Map.of());
-  }
-
-  /// @throws CannotCompare if its command does not say where the port goes
-  private static Contestant withPort(Contestant contestant) {
-    var _ = contestant.commandFor(0);
-    return contestant;
   }
 
   static void requireProgram(String program, String advice) {

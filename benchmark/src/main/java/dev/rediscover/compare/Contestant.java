@@ -42,10 +42,15 @@ record Contestant(String name, List<String> command, Map<String, String> environ
     return new Contestant(name, words, environment);
   }
 
-  List<String> commandFor(int port) {
+  /// @throws CannotCompare if the command does not say where the port goes
+  void requirePort() {
     if (command.stream().noneMatch(word -> word.contains("{port}"))) {
       throw new CannotCompare("Add --port {port} to the command that starts " + name + ".");
     }
+  }
+
+  List<String> commandFor(int port) {
+    requirePort();
     return command.stream().map(word -> word.replace("{port}", Integer.toString(port))).toList();
   }
 }
