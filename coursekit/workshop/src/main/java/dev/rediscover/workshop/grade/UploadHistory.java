@@ -89,12 +89,12 @@ final class UploadHistory {
         attempts.stream()
             .filter(each -> total(each) > totalUntil(each.time(), share) + ROUNDING)
             .toList();
-    if (unexplained.isEmpty() || estimateFromTotals() <= total + ROUNDING) {
+    double estimate = unexplained.isEmpty() ? total : estimateFromTotals();
+    if (estimate <= total + ROUNDING) {
       return new Score(total, notes.toString());
     }
     Attempt first = unexplained.getFirst();
-    return new Score(
-        estimateFromTotals(), kept("Earlier work", total(first), first.submissionTime()));
+    return new Score(estimate, kept("Earlier work", total(first), first.submissionTime()));
   }
 
   /// The versions do not explain a total if a later upload failed to run and so lost them, or if it
