@@ -18,7 +18,10 @@ public final class SharedRaft {
       "dev/rediscover/raftnode/(AbstractRaft|BasicRaft|EntryLog|SnapshotRaft)[.$].*";
 
   /// Given code, which a learner may copy, so it is not one of the [#referenceSources].
-  private static final String GUARD_FILES = "dev/rediscover/consensus/CommitGuard[.$].*";
+  private static final String GUARD = "dev/rediscover/consensus/CommitGuard";
+
+  /// The file that p8.1 tells students to copy into their project, relative to the course's root.
+  public static final String GUARD_SOURCE = "week07-raft/src/given/java/" + GUARD + ".java";
 
   private static final String HARNESS =
       "coursekit/simulator/src/main/java/dev/rediscover/simulator/raft";
@@ -39,7 +42,7 @@ public final class SharedRaft {
 
   /// Whether the project's reference needs this source or class file of [#REFERENCE_MODULE].
   public static boolean isReference(String path) {
-    return path.matches(REFERENCE_FILES) || path.matches(GUARD_FILES);
+    return path.matches(REFERENCE_FILES) || path.matches(GUARD + "[.$].*");
   }
 
   /// The shared examples and simulations, if the tests of the learner's module use them.

@@ -32,10 +32,6 @@ final class Resemblance {
   /// Below this share, two honest solutions of the same exercise resemble each other as much.
   private static final double SHARE_MIN = 0.5;
 
-  /// The file of week 7 that p8.1 tells students to copy into their project.
-  static final String COMMIT_GUARD =
-      "week07-raft/src/given/java/dev/rediscover/consensus/CommitGuard.java";
-
   private static final Comparator<Alike> BY_SHARE = Comparator.comparingDouble(Alike::share);
 
   private Resemblance() {}
@@ -118,7 +114,8 @@ final class Resemblance {
     var base = new TreeMap<>(StarterTree.of(module).starterTexts());
     if (module.isProject()) {
       base.putAll(Texts.read(SharedRaft.givenSources(module.root())));
-      base.put("copied/CommitGuard.java", Texts.read(module.root().resolve(COMMIT_GUARD)));
+      base.put(
+          "copied/CommitGuard.java", Texts.read(module.root().resolve(SharedRaft.GUARD_SOURCE)));
     }
     module
         .retired()

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
@@ -157,7 +158,7 @@ class AdvisoryGradingTest {
                 Texts.read(file).replace("return body;", "return body.strip();")));
     Texts.write(
         work.resolve("dev/rediscover/consensus/CommitGuard.java"),
-        Texts.read(COURSE.resolve(Resemblance.COMMIT_GUARD)));
+        Texts.read(COURSE.resolve(SharedRaft.GUARD_SOURCE)));
     Texts.write(root.resolve("grading.yaml"), "limits: {test-seconds: 90}");
     ClassRules rules = ClassRules.of(ReleasedClass.withChoice("release 1", root));
     var run =

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
@@ -74,7 +75,7 @@ class ResemblanceTest {
 
   @Test
   void projectsThatShareOnlyTheCommitGuard_areNotAlike() throws IOException {
-    String guard = Texts.read(Repository.root().resolve(Resemblance.COMMIT_GUARD));
+    String guard = Texts.read(Repository.root().resolve(SharedRaft.GUARD_SOURCE));
     var files = Map.of("mine/CommitGuard.java", guard.replace("dev.rediscover.consensus", "mine"));
     var project = new CountedFiles(files, Map.of());
 
