@@ -24,7 +24,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /// The board keeps the message of the last stack trace, in the format of each runtime. The server
 /// is a shell script that prints the trace and exits.
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The server is a shell script.")
 class OutputExcerptTest {
   private static final String CHATTER = "accepted a client\n".repeat(30) + "last line";
 
