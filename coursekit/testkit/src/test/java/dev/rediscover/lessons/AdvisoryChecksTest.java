@@ -74,10 +74,10 @@ class AdvisoryChecksTest {
     FileBytes.write(project.resolve("pom.xml"), "");
     assertThat(AdvisoryChecks.beside(project).isAdvisory("p8.4", CHECK)).isFalse();
 
-    FileBytes.write(root.resolve(ClassPoints.FILE), "p8.4 1 core\r\n# Checks of week 8: 1.3.0\r\n");
+    FileBytes.write(root.resolve(ClassPoints.FILE), "p8.4 1 core\r\n# Checks of week 8: 1.7.0\r\n");
     assertThat(AdvisoryChecks.beside(project).isAdvisory("p8.4", "stages." + CHECK)).isTrue();
 
-    FileBytes.write(root.resolve(ClassPoints.FILE), "p8.4 1 core\r\n# Checks of week 8: 1.4.0\r\n");
+    FileBytes.write(root.resolve(ClassPoints.FILE), "p8.4 1 core\r\n# Checks of week 8: 1.8.0\r\n");
     assertThat(AdvisoryChecks.beside(project).isAdvisory("p8.4", CHECK)).isFalse();
   }
 

@@ -4,6 +4,7 @@ import static dev.rediscover.project.harness.Expected.OK;
 import static dev.rediscover.project.harness.Expected.PONG;
 import static dev.rediscover.project.harness.Expected.bulk;
 import static dev.rediscover.project.harness.Expected.integer;
+import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.RaftCluster.happens;
 import static dev.rediscover.project.harness.RaftCluster.isLeader;
 import static dev.rediscover.project.harness.RaftCluster.silence;
@@ -11,6 +12,7 @@ import static dev.rediscover.project.harness.RaftCluster.term;
 import static dev.rediscover.project.harness.RaftCluster.without;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.RaftCluster;
 import dev.rediscover.project.harness.Rounds;
 import dev.rediscover.project.harness.Stage;
@@ -200,7 +202,9 @@ class MembershipStageTest extends Stage {
     cluster.expect(through, OK, "SET", random.word(), "x");
     long size = cluster.awaitSameSize(without(cluster.running(), node));
     StageClient client = cluster.connect(node);
-    return happens(() -> integer(size).accepts().test(client.call("DBSIZE")));
+    // If the node is the leader, it may have applied the write before the others.
+    Expected caughtUp = integerBetween(size, Long.MAX_VALUE);
+    return happens(() -> caughtUp.accepts().test(client.call("DBSIZE")));
   }
 
   /// Kills the followers of the second group, and returns their leader.
