@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 /// A queue between threads. Nobody sleeps: a test goes on when a thread waits, or has ended.
 @Exercise(value = "blocking-queue", points = 4)
 class BoundedQueueTest {
+  private static final int BURST = 64;
+
   private final List<Actor<?>> actors = new ArrayList<>();
 
   private <R> Actor<R> start(Callable<R> work) {
@@ -98,6 +100,40 @@ class BoundedQueueTest {
     Actor.done(() -> put(queue, 1));
     Actor.done(() -> put(queue, 2));
     check.expect(3, "the sum of what they took").got(first.result() + second.result());
+  }
+
+  @Test
+  @DisplayName("consecutive takes: wake every blocked producer")
+  void consecutiveTakes_wakeEveryProducer() throws InterruptedException {
+    BoundedQueue<Integer> queue = of(BURST, IntStream.range(0, BURST).toArray());
+    expectAllWoken("put", () -> put(queue, 1), "take", queue::take);
+  }
+
+  @Test
+  @DisplayName("consecutive puts: wake every blocked consumer")
+  void consecutivePuts_wakeEveryConsumer() {
+    var queue = new BoundedQueue<Integer>(BURST);
+    expectAllWoken("take", queue::take, "put", () -> put(queue, 1));
+    expectAllWoken("take", queue::take, "offer", () -> queue.offer(1, 1, TimeUnit.HOURS));
+  }
+
+  /// Each blocked thread makes only one call, so no later call can make up for a missing signal.
+  private void expectAllWoken(String blocked, Callable<?> block, String waking, Callable<?> wake) {
+    var check = rule("a blocked call resumes when it can proceed, even after a burst of calls");
+    check.did("capacity " + BURST, BURST + " threads wait in " + blocked);
+    var waiting = new ArrayList<Actor<?>>();
+    for (int i = 0; i < BURST; i++) {
+      waiting.add(start(block));
+      check.expect("waits").got(waiting.getLast().state());
+    }
+    check.did("one thread calls " + waking + " " + BURST + " times");
+    Actor.done(() -> {
+      for (int i = 0; i < BURST; i++) {
+        wake.call();
+      }
+      return null;
+    });
+    waiting.forEach(Actor::result);
   }
 
   @Test
