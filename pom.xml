@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.rediscover</groupId>
   <artifactId>rediscover</artifactId>
-  <version>1.8.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Rediscover</name>
 
