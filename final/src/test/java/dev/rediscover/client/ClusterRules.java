@@ -175,6 +175,62 @@ abstract class ClusterRules {
     }
   }
 
+  private void assertRefused(String... words) {
+    assertThatThrownBy(() -> redis.call(words), String.join(" ", words))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll(words[0], "callOn");
+  }
+
+  @Test
+  void commandsOfOneNode_areRefused_andNothingIsSent() {
+    for (String line :
+        List.of("DBSIZE", "keys *", "SCAN 0", "SAVE", "PUBSUB CHANNELS", "DEBUG OBJECT k")) {
+      assertRefused(line.split(" "));
+    }
+    Request write = Request.of("SET", "unsent", "1");
+    Request flush = Request.of("FLUSHALL");
+    assertThatThrownBy(() -> redis.callAll(List.of(write, flush))).hasMessageContaining("callOn");
+    assertThatThrownBy(() -> redis.call(Request.transaction(write, flush)))
+        .hasMessageContaining("callOn");
+    assertThat(redis.call("MEMORY", "USAGE", "unsent").isNil()).isTrue();
+    assertThat(redis.call("PING").text()).isEqualTo("PONG");
+    assertThat(redis.call("CLUSTER", "KEYSLOT", "a").number()).isEqualTo(Slots.of(Slice.of("a")));
+  }
+
+  @Test
+  void wait_isRefused_becauseAnotherConnectionMayHaveWritten() {
+    NodeAddress node = redis.primaries().getFirst();
+    assertThatThrownBy(() -> redis.callOn(node, "WAIT", "1", "1"))
+        .hasMessageContaining("dedicated connection");
+    assertThatThrownBy(() -> redis.call("WAITAOF", "0", "1", "1"))
+        .hasMessageContaining("dedicated connection");
+  }
+
+  @Test
+  void commandsThatTheServerMarksForAllNodes_areRefused() {
+    List<RespValue> rows = new ArrayList<>(Shape.elements(redis.call("COMMAND").value()));
+    List<String> marked = new ArrayList<>();
+    while (!rows.isEmpty()) {
+      List<RespValue> columns = Shape.elements(rows.removeLast());
+      rows.addAll(Shape.elements(columns.get(9)));
+      if (Shape.elements(columns.get(7)).stream()
+          .anyMatch(tip -> Shape.text(tip).matches("request_policy:(all_.*|special)"))) {
+        marked.add(Shape.text(columns.getFirst()));
+      }
+    }
+    marked.removeAll(List.of("ping", "wait", "waitaof"));
+
+    assertThat(marked).contains("dbsize", "script|load", "function|load");
+    marked.forEach(name -> assertRefused(name.split("\\|")));
+  }
+
+  @Test
+  void info_countsTheConnectionsOfTheBus() {
+    NodeAddress node = redis.primaries().getFirst();
+    String line = "cluster_connections:" + 2 * (cluster.size() - 1) + "\r";
+    Poll.until(line, () -> redis.callOn(node, "INFO", "clients").text().contains(line));
+  }
+
   @Test
   void blockingCommand_hasAllTheTimeThatThereIs() throws Exception {
     ClientSettings settings = settings().replyTimeout(Duration.ofSeconds(1));

@@ -32,6 +32,7 @@ class RealClusterTest extends ClusterRules {
             UntimedClients.settings("127.0.0.1:" + alone.port()).readFromReplicas())) {
       redis.call("MSET", "a", "1", "b", "2");
       assertThat(redis.call("MGET", "a", "b").texts()).containsExactly("1", "2");
+      assertThat(redis.call("DBSIZE").number()).isEqualTo(2);
       alone.close();
       ClusterClient hasty = redis.within(Duration.ofMillis(200));
       assertThatThrownBy(() -> hasty.call("INCR", "a"))

@@ -22,6 +22,10 @@ final class Cluster implements AutoCloseable {
   /// Guarded by itself.
   private final Routes routes;
 
+  /// Whether a whole map has had several primaries. The current map cannot tell: after a failover's
+  /// redirect it lists the old primary too, and it lacks a Raft group that has no leader.
+  private volatile boolean isSharded;
+
   /// Learns who has which slot, and what the commands are.
   ///
   /// @throws ClientException if no node tells
@@ -33,6 +37,7 @@ final class Cluster implements AutoCloseable {
       SlotMap map = discovery.learnFromSeeds();
       commands = discovery.commands(map);
       routes = new Routes(map, now());
+      isSharded = map.primaries().size() > 1;
     } catch (ClientException | InterruptedException e) {
       nodes.close();
       throw e;
@@ -45,7 +50,11 @@ final class Cluster implements AutoCloseable {
   }
 
   RequestTraits traits(Request request) {
-    return commands.traits(request, settings.readsFromReplicas());
+    RequestTraits traits = commands.traits(request, settings.readsFromReplicas());
+    if (isSharded) {
+      NodeCommands.refuse(request);
+    }
+    return traits;
   }
 
   RequestRun begin(RequestTraits traits, long deadline) {
@@ -72,7 +81,7 @@ final class Cluster implements AutoCloseable {
   ///
   /// @throws ClientException if there is no reply
   Reply ask(NodeAddress node, Request request, long millis) {
-    traits(request);
+    commands.traits(request, false);
     try {
       return Reply.of(nodes.ask(node, request, millis));
     } catch (IOException e) {
@@ -119,6 +128,7 @@ final class Cluster implements AutoCloseable {
         known = routes.map().nodes();
       }
       map = discovery.learn(known);
+      isSharded |= map.primaries().size() > 1;
       nodes.keep(map.nodes());
     } catch (ClientException e) {
       // Nobody knows, or the client is closed. The next request that fails asks again.

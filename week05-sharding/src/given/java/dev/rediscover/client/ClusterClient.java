@@ -50,7 +50,8 @@ public final class ClusterClient implements AutoCloseable {
   /// @throws ErrorReplyException if the server refuses it
   /// @throws UnavailableException if it could not be served in time, and has not run
   /// @throws LostReplyException if it is a write that may have run or not
-  /// @throws IllegalArgumentException if it makes no sense on a connection that others use as well, such as MULTI
+  /// @throws IllegalArgumentException if it makes no sense on a connection that others use as well, such as MULTI,
+  ///     or if it would reach only one of several primaries, as DBSIZE would: see [#callOn(NodeAddress, String...)]
   public Reply call(String... words) {
     return call(Request.of(words));
   }

@@ -23,7 +23,7 @@ final class CommandBook {
   private static final Page USUAL =
       new Page(Set.of(), List.of(new KeyFinder(null, 1, 0, false)), Map.of());
 
-  /// Commands that change the connection that they come on. Connections are shared here.
+  /// Commands that change or depend on the connection that they come on. Connections are shared here.
   private static final Set<String> FOR_ONE_CONNECTION =
       Set.of(
           "asking",
@@ -48,6 +48,8 @@ final class CommandBook {
           "subscribe",
           "sync",
           "unwatch",
+          "wait",
+          "waitaof",
           "watch");
 
   /// @param keys where keys may be: the first place that has one counts
