@@ -193,13 +193,9 @@ class EmbeddingTest {
   void springBoot_usesOnlyTheEmbeddedServer(String project, String version) {
     assertThat(projects.resolve(project + "/target/surefire-reports/TEST-com.example.WebTest.xml"))
         .content()
-        .contains("spring-boot-" + version + ".", "filterUsesTheServer");
+        .contains(
+            "spring-boot-" + version + ".", "filterUsesTheServer", "refusesAnAnnotatedMethod");
     assertThat(decoyWasContacted).isFalse();
-  }
-
-  @Test
-  void springBoot_warnsIfOnlyAMethodIsAnnotated() {
-    assertThat(output).contains("SingleMethodTest has @WithRediscover only on a method");
   }
 
   @Test

@@ -2,11 +2,13 @@ package dev.rediscover.embedded.junit;
 
 import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
@@ -27,16 +29,9 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
     if (options != null) {
       return new SpringCustomizer(options);
     }
-    if (ClassUtils.isPresent(SpringFactories.FACTORY, testClass.getClassLoader())
-        && hasAnnotatedMember(testClass)) {
-      LoggerFactory.getLogger(SpringCustomizerFactory.class)
-          .warn(
-              "{} has @WithRediscover only on a method or nested class, so its application context"
-                  + " uses the Redis server of the application's configuration. Annotate the class"
-                  + " itself to connect the application to an embedded server",
-              testClass.getName());
-    }
-    return null;
+    return hasAnnotatedMember(testClass, new HashSet<>())
+        ? SpringPlacementGuard.of(testClass)
+        : null;
   }
 
   /// Ignores `@NestedTestConfiguration`, because the JUnit extension does too.
@@ -45,12 +40,19 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
     return own == null && ClassUtils.isInnerClass(type) ? optionsOf(type.getEnclosingClass()) : own;
   }
 
-  private static boolean hasAnnotatedMember(Class<?> type) {
+  /// Searches inherited members too.
+  ///
+  /// @param seen ends the search at an inner class that extends its enclosing class
+  private static boolean hasAnnotatedMember(Class<?> type, Set<Class<?>> seen) {
+    if (!seen.add(type)) {
+      return false;
+    }
     return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
             .anyMatch(SpringCustomizerFactory::isAnnotated)
-        || Stream.of(type.getDeclaredClasses())
+        || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+            .flatMap(owner -> Stream.of(owner.getDeclaredClasses()))
             .filter(ClassUtils::isInnerClass)
-            .anyMatch(inner -> isAnnotated(inner) || hasAnnotatedMember(inner));
+            .anyMatch(inner -> isAnnotated(inner) || hasAnnotatedMember(inner, seen));
   }
 
   private static boolean isAnnotated(AnnotatedElement element) {

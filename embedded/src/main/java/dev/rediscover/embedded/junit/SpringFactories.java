@@ -20,7 +20,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 record SpringFactories(SpringConnectionDetails details) implements BeanPostProcessor {
   private static final String PACKAGE = "org.springframework.data.redis.connection.";
 
-  static final String FACTORY = PACKAGE + "RedisConnectionFactory";
   static final String JEDIS = PACKAGE + "jedis.JedisConnectionFactory";
 
   private static final String LETTUCE = PACKAGE + "lettuce.LettuceConnectionFactory";

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// On a Spring test class, such as a `@SpringBootTest`, it also connects the application to the
 /// server and makes the [Rediscover] a bean. The server then belongs to the application context, so
 /// test classes that share a cached context share the server too. The application does not use the
-/// server of an annotated method.
+/// server of an annotated method, so a context with a Redis client fails to load if only a method
+/// or a nested class is annotated.
 @NullMarked
 @Documented
 @Inherited

@@ -126,7 +126,7 @@ class WithRediscoverTest {
         .containsExactly("unknown setting 'no-such-setting'", "unknown setting 'no-such-setting'");
   }
 
-  private static TestExecutionSummary run(boolean inParallel, Class<?>... samples) {
+  static TestExecutionSummary run(boolean inParallel, Class<?>... samples) {
     SEEN.clear();
     String prefix = "junit.jupiter.execution.parallel.";
     var request =
