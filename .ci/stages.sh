@@ -102,7 +102,7 @@ install_page_tests() {
 # The tests that depend most on the network path also run with I/O threads, and on NIO, which is
 # the transport of macOS and Windows.
 test_network_paths() {
-  local tests=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,AlwaysTest,EncryptionTest
+  local tests=ConnectionTest,ClosingTest,OutputBufferTest,PubSubTest,BlockingRulesTest,BusyScriptTest,BusyScriptInputTest,AlwaysTest,EncryptionTest
   maven verify -pl final -Drediscover.ioThreads=4 -Dfinal.forks=3 "-Dtest=$tests" &&
     maven verify -pl final -Dio.netty.transport.noNative=true -Dfinal.forks=3 \
       "-Dtest=$tests,BlockingTest,SocketFileTest,ListenersTest,IoThreadsTest,GoneClientTest,LargeReplyTest,WriteBeforeReplyTest"

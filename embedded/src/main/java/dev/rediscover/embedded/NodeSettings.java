@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.RedisConfReader;
+import dev.rediscover.storage.RecoveryAof;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -122,6 +123,9 @@ final class NodeSettings {
       config.replication.masterauth.set(config.security.requirepass.get());
     }
     applyTopology(config, node, ports);
+    if (isPersistent) {
+      RecoveryAof.configure(config);
+    }
     return config;
   }
 

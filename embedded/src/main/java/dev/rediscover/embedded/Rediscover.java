@@ -140,7 +140,8 @@ public final class Rediscover implements AutoCloseable {
   /// their primaries, and the replicas have the writes made so far. Call it after a fault to wait
   /// for the failover or the resynchronization.
   ///
-  /// @throws IllegalStateException if that has not happened after a minute
+  /// @throws IllegalStateException if that has not happened after a minute, or as soon as a replica
+  ///     cannot log in to its primary
   public void awaitReady() {
     deployment.roles().awaitReady();
   }
@@ -196,7 +197,8 @@ public final class Rediscover implements AutoCloseable {
     }
 
     /// Keeps the data in a directory that outlives the server, with the default save points of
-    /// Redis. Without it, the nodes use a temporary directory and have no save points.
+    /// Redis. Unless `appendonly` is set, an AOF keeps the writes if the server is not closed.
+    /// Without a directory, the nodes use a temporary one and have no save points.
     ///
     /// @param directory is created if necessary; several nodes use the subdirectories `node-0`,
     ///     `node-1` and so on

@@ -2,6 +2,7 @@ package dev.rediscover.embedded;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.server.NodeStatus;
+import dev.rediscover.server.replication.Following.LoginFailure;
 import dev.rediscover.sharding.Slots;
 import dev.rediscover.web.NodeLine;
 import java.io.IOException;
@@ -60,29 +61,42 @@ record Roles(Topology topology, List<NodeRunner> nodes) {
   }
 
   void awaitReady() {
-    awaitReady(() -> {});
+    // The caller may have corrected the credentials of an earlier attempt.
+    long startNanos = System.nanoTime();
+    awaitReady(() -> {}, failure -> failure.attemptNanos() - startNanos > 0);
   }
 
   /// As [#awaitReady()], but all nodes must be running. A Raft member opens its log after it has
   /// started, so that can still fail.
   void awaitStarted() {
-    awaitReady(() -> {
-      for (NodeRunner node : nodes) {
-        if (!node.isRunning()) {
-          String reason = node.failure().orElse("the node on port " + node.port() + " was stopped");
-          throw new UncheckedIOException(reason, new IOException(reason));
-        }
-      }
-    });
+    awaitReady(this::checkRunning, _ -> true);
   }
 
-  private void awaitReady(Runnable check) {
+  private void checkRunning() {
+    for (NodeRunner node : nodes) {
+      if (!node.isRunning()) {
+        String reason = node.failure().orElse("the node on port " + node.port() + " was stopped");
+        throw new UncheckedIOException(reason, new IOException(reason));
+      }
+    }
+  }
+
+  private static void checkLogin(int port, NodeStatus status, Predicate<LoginFailure> counts) {
+    Optional<LoginFailure> failure = status.loginFailure().filter(counts);
+    if (failure.isPresent()) {
+      throw new IllegalStateException(
+          "The replica on port " + port + " cannot log in: " + failure.get().message());
+    }
+  }
+
+  private void awaitReady(Runnable check, Predicate<LoginFailure> counts) {
     // Replicas need only reach the offsets seen first, or constant writes could keep them behind.
     Map<Integer, Long> targets = new HashMap<>();
     Polling.await(
         () -> {
           Map<Integer, NodeStatus> statuses = reachable();
           check.run();
+          statuses.forEach((port, status) -> checkLogin(port, status, counts));
           return Optional.of(statuses).filter(_ -> isReady(statuses, targets));
         },
         () -> "the nodes to be ready: " + describe());

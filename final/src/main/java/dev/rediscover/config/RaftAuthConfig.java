@@ -23,5 +23,5 @@ public final class RaftAuthConfig {
           "raft-secret-required",
           SettingKind.yesNo(),
           "yes",
-          "refuse members without raft-secret; use no only during a rolling upgrade");
+          "require raft-secret of other members; without a secret or TLS, keep to loopback");
 }

@@ -7,6 +7,8 @@ import java.util.List;
 ///
 /// Thread: engine, once the server runs.
 public final class RaftConfig {
+  public static final int SHARDS_MAX = 50;
+
   final SettingGroup settings = new SettingGroup();
 
   public final Setting<List<Member>> raftMembers =
@@ -36,7 +38,7 @@ public final class RaftConfig {
   public final Setting<Long> raftShards =
       settings.atStart(
           "raft-shards",
-          SettingKind.number(1, 50),
+          SettingKind.number(1, SHARDS_MAX),
           "1",
           "number of Raft groups that share the hash slots; each further group uses the ports + 100");
 
@@ -52,8 +54,8 @@ public final class RaftConfig {
       settings.atStart(
           "raft-read-lease",
           SettingKind.yesNo(),
-          "yes",
-          "serve reads under a leader lease instead of a ReadIndex round");
+          "no",
+          "serve reads under a leader lease; unsafe if the leader's machine can be suspended");
 
   public final Setting<Long> raftStaleReads =
       settings.anyTime(

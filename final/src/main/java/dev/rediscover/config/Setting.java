@@ -172,7 +172,7 @@ public final class Setting<T> {
   }
 
   /// Whether a file or a flag has set it.
-  boolean isGiven() {
+  public boolean isGiven() {
     return isGiven;
   }
 

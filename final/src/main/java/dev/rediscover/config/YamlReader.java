@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -22,6 +23,10 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /// Reads settings from YAML: `maxmemory: 1gb`, one setting a line; a list's words are joined by blanks.
 final class YamlReader {
+  private static final String CUT_AT_COMMENT =
+      "YAML ignores the text from # on. Put the whole value in quotes or, if this is a comment,"
+          + " add a space after #";
+
   private YamlReader() {}
 
   /// @throws IllegalArgumentException if a line means nothing: the message is one sentence for the user
@@ -36,14 +41,19 @@ final class YamlReader {
     }
     Set<String> seen = new HashSet<>();
     for (NodeTuple entry : settings.getValue()) {
+      int line = entry.getKeyNode().getStartMark().getLine() + 1;
       try {
         String name = YamlValue.text(entry.getKeyNode()).toLowerCase(Locale.ROOT);
         if (!seen.add(name)) {
           throw new IllegalArgumentException("duplicate setting '" + name + "'");
         }
-        set(config, name, entry.getValueNode(), text);
+        set(config, name, entry.getValueNode());
+        Optional<Integer> cut = cutLine(config, name, entry, new YamlComments(text));
+        if (cut.isPresent()) {
+          line = cut.get();
+          throw new IllegalArgumentException(name + ": " + CUT_AT_COMMENT);
+        }
       } catch (IllegalArgumentException wrong) {
-        int line = entry.getKeyNode().getStartMark().getLine() + 1;
         throw new IllegalArgumentException(
             file + ", line " + line + ": " + wrong.getMessage(), wrong);
       }
@@ -75,7 +85,7 @@ final class YamlReader {
     }
   }
 
-  private static void set(Config config, String name, Node value, String text) {
+  private static void set(Config config, String name, Node value) {
     if (RedisConfReader.isDirective(name)) {
       directives(value).forEach(words -> new RedisConfReader(config).set(name, words));
       return;
@@ -85,19 +95,20 @@ final class YamlReader {
       throw new IllegalArgumentException("unknown setting '" + name + "'");
     }
     try {
-      if (setting.isSecret() && isCommentedOut(value, text)) {
-        throw new IllegalArgumentException("a value that starts with # must be in quotes");
-      }
       YamlValue.assign(setting, value);
     } catch (IllegalArgumentException wrong) {
       throw new IllegalArgumentException(name + ": " + wrong.getMessage(), wrong);
     }
   }
 
-  /// Detects `requirepass: #secret`, which YAML reads as no password and a comment.
-  private static boolean isCommentedOut(Node value, String text) {
-    String rest = text.substring(text.offsetByCodePoints(0, value.getEndMark().getIndex()));
-    return value.getTag().equals(Tag.NULL) && rest.matches("(?s)[ \\t]+#\\S.*");
+  /// The line on which a comment may have cut off a part of a secret or an ACL rule.
+  private static Optional<Integer> cutLine(
+      Config config, String name, NodeTuple entry, YamlComments comments) {
+    if (name.equals(RedisConfReader.USER)) {
+      return comments.cutInUsers(entry);
+    }
+    Setting<?> setting = config.find(name);
+    return setting != null && setting.isSecret() ? comments.cutInSecret(entry) : Optional.empty();
   }
 
   /// The arguments of a repeatable directive, given as one line, a list of lines or a mapping from

@@ -11,6 +11,9 @@ public final class BufferUsage {
   /// The client's memory when it was last counted.
   long countedBytes;
 
+  /// The part of it that was a large request.
+  long countedRequestBytes;
+
   long blockedCommandBytes;
   long awaitedKeyBytes;
   long trackingBytes;

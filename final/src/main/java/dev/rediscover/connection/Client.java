@@ -5,6 +5,7 @@ import dev.rediscover.blocking.Waiters;
 import dev.rediscover.blocking.WaitingClient;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Session;
+import dev.rediscover.command.traits.ReplyLimit;
 import dev.rediscover.config.AccessLevel;
 import dev.rediscover.pubsub.Subscriber;
 import dev.rediscover.pubsub.Subscriptions;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread: engine.
 @NullMarked
-public final class Client implements Subscriber, TransactionClient, WaitingClient {
+public final class Client implements Subscriber, TransactionClient, WaitingClient, ReplyLimit {
   /// What is at the other end of the connection.
   public enum Peer {
     USER,
@@ -82,7 +83,7 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
   private final ClientOptions options = new ClientOptions();
   private final BufferUsage usage = new BufferUsage();
   private final ReplyMode replyMode = new ReplyMode();
-  private final RunningReply runningReply = new RunningReply();
+  private final RunningReply runningReply = new RunningReply(this::mayBeWriting);
   private final Subscriptions subscriptions = Subscriptions.none();
 
   @SuppressWarnings("NullAway.Init") // The handler is constructed with the client.
@@ -322,6 +323,17 @@ public final class Client implements Subscriber, TransactionClient, WaitingClien
       state.cutOff();
     }
     return state.isCutOff();
+  }
+
+  @Override
+  public boolean hasRoomForReply(long bytes) {
+    boolean mayRefuse = peer == Peer.USER && runningReply.isRunning() && replyMode.isWanted();
+    return !mayRefuse || runningReply.reserve(output.replyChunks(), bytes);
+  }
+
+  /// A blocked command is served without admission, and a transaction may write after its reads.
+  private boolean mayBeWriting() {
+    return state.isWaiting() || (transaction != null && transaction.mayReplicate());
   }
 
   @Override

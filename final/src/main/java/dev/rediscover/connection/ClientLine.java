@@ -61,7 +61,10 @@ public final class ClientLine {
         + client.output().bytesWithNetty()
         + " tot-mem="
         + (runningBytes + client.heldBytes())
-        + " events=r cmd="
+        + " events="
+        + (client.channel().config().isAutoRead() ? "r" : "")
+        + (client.output().bytesWithNetty() > 0 ? "w" : "")
+        + " cmd="
         + client.activity().lastCommand()
         + " user="
         + (client.user() == null ? "(superuser)" : client.user().name())

@@ -13,6 +13,8 @@ import dev.rediscover.engine.admission.RequestAdmission;
 /// Thread: engine.
 /// Invariant: `bytes` is the sum of what the clients were counted for.
 public final class ClientMemory {
+  private static final int LARGE_REQUEST_BYTES = RequestAdmission.UNCHECKED_BYTES;
+
   private final Config config;
   private final Clients clients;
   private final Engine engine;
@@ -75,7 +77,8 @@ public final class ClientMemory {
     }
   }
 
-  /// Returns whether a request that is arriving may allocate this much. Keys may be evicted for it.
+  /// Returns whether a request that is arriving may allocate this much. Keys may be evicted for
+  /// a small one.
   public boolean makeRoomForRequest(long requestBytes) {
     return admission.makeRoom(requestBytes);
   }
@@ -100,6 +103,13 @@ public final class ClientMemory {
     if (more != 0) {
       bytes += more;
       engine.memory().clientBytes(bytes);
+    }
+    long input = now > LARGE_REQUEST_BYTES ? client.input().heldBytes() : 0;
+    long request = input > LARGE_REQUEST_BYTES ? input : 0;
+    if (request != client.usage().countedRequestBytes) {
+      long others = engine.memory().requestBytes() - client.usage().countedRequestBytes;
+      client.usage().countedRequestBytes = request;
+      engine.memory().requestBytes(others + request);
     }
   }
 

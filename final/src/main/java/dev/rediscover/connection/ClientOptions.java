@@ -36,7 +36,7 @@ public final class ClientOptions {
     isNoEvict = noEvict;
   }
 
-  boolean isRemote() {
+  public boolean isRemote() {
     return isRemote;
   }
 

@@ -33,6 +33,7 @@ public final class CommandRunner {
   private final Commits commits;
   private final CallStatistics statistics;
   private final FaultLog faults;
+  private final ReplyHeap replyHeap;
 
   public CommandRunner(
       Engine engine, Outbox outbox, Commits commits, CallStatistics statistics, FaultLog faults) {
@@ -41,6 +42,7 @@ public final class CommandRunner {
     this.commits = commits;
     this.statistics = statistics;
     this.faults = faults;
+    replyHeap = new ReplyHeap(engine);
   }
 
   /// Runs a command of a client and writes its reply, if the client wants one.
@@ -95,6 +97,7 @@ public final class CommandRunner {
   ///
   /// @return whether it waits no longer: its reply is in `reply`
   public boolean runAgain(Waiter waiter, Client client, RespWriter reply) {
+    engine.budget().endWrite();
     boolean served = run(waiter.command(), client, waiter, reply);
     if (served && commits.areAwaited()) {
       commits.ended(client);
@@ -107,13 +110,13 @@ public final class CommandRunner {
     long start = reply.mark();
     long offset = commits.writeMark();
     long changes = engine.changes();
-    client.runningReply().begin(start);
+    client.runningReply().begin(start, replyHeap);
     try {
       engine.runAgain(command, client, reply, statistics::ranAgain);
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError | AssertionError bug) {
       answerBug(bug, engine.changes() != changes, client, reply, start);
     }
-    endReply(client, reply, start);
+    endReply(engine.changes() != changes, client, reply, start);
     commits.noteWrites(client, offset);
     if (commits.areAwaited() && !client.state().isGone()) {
       commits.ended(client);
@@ -127,7 +130,7 @@ public final class CommandRunner {
     long offset = commits.writeMark();
     long changes = engine.changes();
     engine.housekeeping().hideAccesses(client.isNoTouch());
-    client.runningReply().begin(start);
+    client.runningReply().begin(start, replyHeap);
     try {
       if (waiter != null) {
         return engine.serve(waiter, reply, statistics::ranAgain);
@@ -139,7 +142,7 @@ public final class CommandRunner {
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError | AssertionError bug) {
       answerBug(bug, engine.changes() != changes, client, reply, start);
     } finally {
-      endReply(client, reply, start);
+      endReply(engine.changes() != changes, client, reply, start);
       engine.housekeeping().hideAccesses(false);
       commits.noteWrites(client, offset);
     }
@@ -153,14 +156,37 @@ public final class CommandRunner {
       Throwable bug, boolean hasWritten, Client client, RespWriter reply, long start) {
     releaseMemoryAfter(bug);
     String noted = faults.note("a command of client " + client.address() + " failed", bug);
-    String outOfMemory = hasWritten ? RequestAdmission.REPLY_LOST : RequestAdmission.NO_MEMORY;
-    String error = bug instanceof OutOfMemoryError ? outOfMemory : noted;
-    replaceReply(error, reply, start);
+    if (!(bug instanceof OutOfMemoryError)) {
+      replaceReply(noted, reply, start);
+    } else if (hasWritten) {
+      closeWithoutReply(client, reply, start);
+    } else {
+      replaceReply(RequestAdmission.NO_MEMORY, reply, start);
+    }
   }
 
-  private void endReply(Client client, RespWriter reply, long start) {
-    if (client.runningReply().end()) {
+  private void endReply(boolean hasWritten, Client client, RespWriter reply, long start) {
+    if (!client.runningReply().end()) {
+      return;
+    }
+    if (hasWritten) {
+      closeWithoutReply(client, reply, start);
+    } else {
       replaceReply(RequestAdmission.REPLY_LOST, reply, start);
+    }
+  }
+
+  /// The last resort for a write. A client takes an error for a refusal, but it knows that the
+  /// outcome is unknown if the connection ends. It still gets the earlier replies.
+  private void closeWithoutReply(Client client, RespWriter reply, long start) {
+    outbox.takeBack(reply, start);
+    if (client.replyMode().isWanted()) {
+      client.closeAfterReply();
+      outbox.flushSoon(client);
+      LOG.warn(
+          "Closing client {}: its write has taken effect, but there is not enough memory for the"
+              + " reply. Ask for less data at a time, or restart with a larger -Xmx",
+          client.address());
     }
   }
 

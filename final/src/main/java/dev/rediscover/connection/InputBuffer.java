@@ -1,5 +1,6 @@
 package dev.rediscover.connection;
 
+import dev.rediscover.engine.admission.RequestAdmission;
 import dev.rediscover.resp.RespLimits;
 import dev.rediscover.resp.RespReader;
 import org.jspecify.annotations.NullMarked;
@@ -10,6 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// Thread: engine.
 @NullMarked
 public final class InputBuffer {
+  /// The parser's index has an offset and a length for each argument.
+  private static final int INDEX_BYTES_PER_ARGUMENT = 2 * Integer.BYTES;
+
+  /// An empty argument with its framing.
+  private static final int ARGUMENT_BYTES_MIN = 6;
+
   private RespReader reader;
   private @Nullable PartialRequest partial;
   private boolean isRefused;
@@ -45,6 +52,23 @@ public final class InputBuffer {
   /// The received bytes of an incomplete request.
   public int pendingBytes() {
     return partial == null ? reader.pendingBytes() : partial.length();
+  }
+
+  /// Estimates what the reader allocates for this many more bytes, or returns 0 while it holds too
+  /// little to be checked. Its buffer and the index of its arguments double when they are full.
+  public long growthFor(int more) {
+    long pending = reader.pendingBytes();
+    if (pending <= RequestAdmission.UNCHECKED_BYTES) {
+      return 0;
+    }
+    long buffer = Math.max(2 * (pending + reader.freeBytes()), pending + more);
+    long index = reader.heldBytes() - pending;
+    long longerIndex = index + (long) more / ARGUMENT_BYTES_MIN * INDEX_BYTES_PER_ARGUMENT;
+    boolean indexGrows =
+        index > RequestAdmission.UNCHECKED_BYTES
+            && Long.highestOneBit(longerIndex) > Long.highestOneBit(index);
+    return (more > reader.freeBytes() ? buffer : 0)
+        + (indexGrows ? 2 * Long.highestOneBit(longerIndex) : 0);
   }
 
   int freeBytes() {

@@ -49,7 +49,7 @@ final class LateOutput {
   void add(byte[] from, int offset, int length) {
     List<ByteBuf> last = parts.getLast();
     ByteBuf end = last.isEmpty() ? null : last.getLast();
-    if (end == null || !end.hasArray()) {
+    if (end == null || !isCopy(end)) {
       end = Unpooled.buffer(Math.max(SMALL_BYTES, length));
       last.add(end);
     }
@@ -57,7 +57,12 @@ final class LateOutput {
     bytes += length;
   }
 
-  /// Adds a chunk outside the heap to the last part.
+  /// Whether a buffer holds bytes that were copied, rather than a chunk of a large reply.
+  static boolean isCopy(ByteBuf buffer) {
+    return buffer.hasArray() && !(buffer instanceof HeapChunk);
+  }
+
+  /// Adds a chunk of a large reply to the last part.
   void add(ByteBuf chunk) {
     parts.getLast().add(chunk);
     bytes += chunk.readableBytes();

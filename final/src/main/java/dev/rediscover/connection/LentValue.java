@@ -2,19 +2,21 @@ package dev.rediscover.connection;
 
 import dev.rediscover.engine.CellLoans;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Part of a reply that refers to a stored value instead of copying it. If the value is changed or
-/// freed first, the unsent bytes are copied off the heap at that moment (copy-on-write).
+/// freed first, the unsent bytes are copied to chunks at that moment (copy-on-write).
 ///
 /// Thread: engine.
 @NullMarked
 final class LentValue extends CompositeByteBuf {
+  private final ReplyChunks chunks;
+  private final LongPredicate heap;
   private final CellLoans loans;
   private final byte[] cell;
 
@@ -23,8 +25,12 @@ final class LentValue extends CompositeByteBuf {
 
   private boolean isLost;
 
-  LentValue(ByteBufAllocator allocator, CellLoans loans, byte[] cell, int from, int to) {
-    super(allocator, false, Integer.MAX_VALUE);
+  /// @param heap admits the part of a copy that the direct memory has no room for
+  LentValue(
+      ReplyChunks chunks, LongPredicate heap, CellLoans loans, byte[] cell, int from, int to) {
+    super(chunks.allocator(), false, Integer.MAX_VALUE);
+    this.chunks = chunks;
+    this.heap = heap;
     this.loans = loans;
     this.cell = cell;
     addComponent(true, Unpooled.wrappedBuffer(cell, from, to - from));
@@ -39,12 +45,14 @@ final class LentValue extends CompositeByteBuf {
   private void copyUnsent() {
     List<ByteBuf> copies = new ArrayList<>();
     try {
+      ByteBuf copy = null;
       for (int at = readerIndex(); at < writerIndex(); at += ReplyChunks.BYTES) {
-        if (!ReplyChunks.hasRoomForBacklog(alloc(), ReplyChunks.BYTES)) {
+        boolean mayUseMargin = chunks.room(2) >= ReplyChunks.BYTES;
+        copy = chunks.allocate(copy, () -> heap.test(ReplyChunks.BYTES), mayUseMargin);
+        if (copy == null) {
           isLost = true;
           break;
         }
-        ByteBuf copy = ReplyChunks.allocate(alloc());
         copies.add(copy);
         copy.writeBytes(this, at, Math.min(ReplyChunks.BYTES, writerIndex() - at));
       }

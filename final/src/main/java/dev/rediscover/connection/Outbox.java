@@ -28,6 +28,8 @@ public final class Outbox {
   /// Empty, for those that are written to while others are flushed.
   private List<Client> spare = new ArrayList<>();
 
+  private Runnable replicas = () -> {};
+
   private Client running;
   private RespWriter reply;
 
@@ -46,6 +48,17 @@ public final class Outbox {
   public Outbox(OutputGuard guard, Commits commits) {
     this.guard = guard;
     this.commits = commits;
+  }
+
+  /// Sets what [#flushReplicas()] runs.
+  public void setReplicaFlush(Runnable flush) {
+    replicas = flush;
+  }
+
+  /// Writes the replication stream to the replicas' sockets. It precedes every flush of replies, so
+  /// that a process that dies right after a reply has passed the write on, as Redis has.
+  public void flushReplicas() {
+    replicas.run();
   }
 
   /// A client's command begins.

@@ -26,11 +26,15 @@ import java.util.Deque;
 /// Invariant: what lies on the page comes behind all that Netty has.
 public final class OutputBuffer {
   /// A client with less unread output is never refused memory for more.
-  private static final int BACKLOG_BYTES_MIN = 1 << 18;
+  private static final int BACKLOG_BYTES_MIN = 1 << 14;
+
+  /// A client with less unread output is refused later than the others.
+  private static final int LARGE_BACKLOG_BYTES = 1 << 18;
 
   private final Channel channel;
   private final OutputPage page;
   private final NetworkStats traffic;
+  private final ReplyChunks replyChunks;
 
   /// Null: Netty sends everything.
   private final FileDescriptor socket;
@@ -58,6 +62,7 @@ public final class OutputBuffer {
     this.channel = channel;
     this.page = page;
     this.traffic = traffic;
+    replyChunks = new ReplyChunks(channel);
     isThreaded = Addresses.socketOf(channel) != channel;
     boolean isPlain = channel.pipeline().get(SslHandler.class) == null;
     this.socket =
@@ -78,10 +83,19 @@ public final class OutputBuffer {
     return sendsInPlace;
   }
 
-  /// Whether much is unread, and the direct memory is too short to add this many bytes.
+  ReplyChunks replyChunks() {
+    return replyChunks;
+  }
+
+  /// Whether much is unread, and the direct memory is too short to add this many bytes. A large
+  /// backlog may use half of the margin, so a reply that has just fitted is no reason to disconnect
+  /// its client. Small ones leave a quarter, through which the replies on the heap are sent.
   public boolean lacksMemoryFor(long bytes) {
-    return unreadBytes() + bytes > BACKLOG_BYTES_MIN
-        && !ReplyChunks.hasRoomForBacklog(channel.alloc(), bytes);
+    long unread = unreadBytes() - replyChunks.heapBytes();
+    if (unread + bytes > LARGE_BACKLOG_BYTES) {
+      return replyChunks.room(2) < bytes;
+    }
+    return unread > BACKLOG_BYTES_MIN && replyChunks.room(4) < bytes;
   }
 
   /// Bytes that the peer has not taken yet.
@@ -162,7 +176,7 @@ public final class OutputBuffer {
   /// The disk has what the oldest part tells of. It leaves with the next [#flush].
   void release() {
     for (ByteBuf each : late.take()) {
-      if (each.hasArray()) {
+      if (LateOutput.isCopy(each)) {
         put(each.array(), 0, each.readableBytes());
       } else {
         put(each);
@@ -226,6 +240,9 @@ public final class OutputBuffer {
   }
 
   private void put(ByteBuf chunk) {
+    if (chunk instanceof HeapChunk) {
+      PacedWriter.addTo(channel);
+    }
     if (chunk instanceof LentValue) {
       put(transferOf(chunk, new ArrayDeque<>()), chunk.readableBytes());
     } else {

@@ -4,7 +4,6 @@ import dev.rediscover.engine.CellLoans;
 import dev.rediscover.resp.Overflow;
 import dev.rediscover.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /// writes is thrown away, and the client is closed after it. The command itself runs on: it may be a
 /// transaction that has written the half of its keys.
 ///
-/// If memory runs out, only the running command's reply is lost: see [RunningReply].
+/// If the direct memory is full, the chunks go to the heap: see [ReplyHeap]. If that is full too, only the
+/// running command's reply is lost: see [RunningReply].
 ///
 /// Thread: engine.
 /// Invariant: the chunks hold the first `taken` bytes of the replies in order, or those before a lost
@@ -74,6 +74,25 @@ public final class ReplyBuffer implements Overflow, Replies {
 
   @Override
   public void moveTo(OutputBuffer output) {
+    try {
+      write(output);
+    } catch (OutOfMemoryError full) {
+      // The caller may be serving another client, which must get neither the error nor the replies.
+      client.state().cutOff();
+      release();
+    }
+    clear();
+  }
+
+  private void write(OutputBuffer output) {
+    if (chunks.peekLast() instanceof HeapChunk) {
+      take(writer.array(), 0, writer.size());
+      if (abandoned) {
+        client.state().cutOff();
+      }
+      output.write(chunks);
+      return;
+    }
     int size = writer.size();
     if (!chunks.isEmpty()) {
       if (chunks.getLast() instanceof LentValue && size > 0) {
@@ -84,7 +103,6 @@ public final class ReplyBuffer implements Overflow, Replies {
       output.write(chunks);
     }
     output.write(writer.array(), size);
-    clear();
   }
 
   @Override
@@ -123,9 +141,10 @@ public final class ReplyBuffer implements Overflow, Replies {
 
   /// Stores the bytes, and advances `taken` as far as there is memory for them.
   private void append(byte[] bytes, int from, int to) {
-    ByteBufAllocator allocator = client.channel().alloc();
+    RunningReply running = client.runningReply();
+    ReplyChunks source = client.output().replyChunks();
     if (loans.isLendable(bytes) && from < to && client.output().sendsInPlace()) {
-      chunks.add(new LentValue(allocator, loans, bytes, from, to));
+      chunks.add(new LentValue(source, running.heapAdmission(), loans, bytes, from, to));
       return;
     }
     if (chunks.isEmpty()
@@ -139,12 +158,12 @@ public final class ReplyBuffer implements Overflow, Replies {
     while (at < to) {
       ByteBuf chunk = chunks.peekLast();
       if (chunk == null || !chunk.isWritable()) {
-        boolean isLarge = client.runningReply().bytesBefore(taken) >= ReplyChunks.BYTES;
-        if (isLarge && !ReplyChunks.hasRoom(allocator)) {
+        boolean isSmall = running.bytesBefore(taken) < ReplyChunks.BYTES;
+        chunk = source.allocate(chunk, () -> running.admitChunk(taken), isSmall);
+        if (chunk == null) {
           lose();
           return;
         }
-        chunk = ReplyChunks.allocate(allocator);
         chunks.add(chunk);
       }
       int part = Math.min(to - at, chunk.writableBytes());

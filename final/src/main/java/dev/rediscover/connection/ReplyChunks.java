@@ -4,11 +4,16 @@ import dev.rediscover.engine.admission.JvmMemoryLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
+import io.netty.channel.Channel;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Allocates the off-heap chunks that hold large replies.
+/// Allocates the chunks that hold one client's large replies, in direct memory or on the heap.
 ///
-/// Output must leave a margin of the direct memory unused, because the AOF, TLS and the small
+/// Output must leave a **margin** of the direct memory unused, because the AOF, TLS and the small
 /// replies of other clients need it too.
 @NullMarked
 final class ReplyChunks {
@@ -16,30 +21,65 @@ final class ReplyChunks {
 
   private static final long MARGIN_MAX = 64 << 20;
 
-  private ReplyChunks() {}
+  /// Netty's pool grows in steps of this size, so the last step below the margin may stay unused.
+  private static final long POOL_STEP_BYTES = 4 << 20;
 
-  /// Whether a large reply may grow by another chunk.
-  static boolean hasRoom(ByteBufAllocator allocator) {
-    return leavesMargin(allocator, BYTES, 1);
+  private final Channel channel;
+  private final AtomicLong heapBytes = new AtomicLong();
+
+  ReplyChunks(Channel channel) {
+    this.channel = channel;
   }
 
-  /// Whether unread output may grow by this much. It may use half of the margin, so a reply that
-  /// has just fitted is no reason to disconnect its client.
-  static boolean hasRoomForBacklog(ByteBufAllocator allocator, long bytes) {
-    return leavesMargin(allocator, bytes, 2);
+  ByteBufAllocator allocator() {
+    return channel.alloc();
   }
 
-  private static boolean leavesMargin(ByteBufAllocator allocator, long bytes, int divisor) {
-    if (!(allocator instanceof ByteBufAllocatorMetricProvider measured)) {
-      return true;
+  /// The size of this client's [HeapChunk]s.
+  long heapBytes() {
+    return heapBytes.get();
+  }
+
+  /// Returns the next chunk of a reply, or null if there is no memory for it.
+  ///
+  /// @param previous after a chunk on the heap, the direct memory is not tried again, because the
+  ///     JVM takes half a second to refuse it
+  /// @param heap admits the chunk to the heap
+  /// @param mayUseMargin whether the margin is the last resort
+  @Nullable ByteBuf allocate(
+      @Nullable ByteBuf previous, BooleanSupplier heap, boolean mayUseMargin) {
+    boolean hasRoom = !(previous instanceof HeapChunk) && room(1) >= BYTES;
+    ByteBuf chunk = hasRoom ? allocateDirect() : null;
+    if (chunk == null && heap.getAsBoolean()) {
+      return new HeapChunk(heapBytes);
+    }
+    return chunk == null && mayUseMargin ? allocateDirect() : chunk;
+  }
+
+  private @Nullable ByteBuf allocateDirect() {
+    try {
+      return allocator().directBuffer(BYTES, BYTES);
+    } catch (OutOfMemoryError full) {
+      return null;
+    }
+  }
+
+  /// Whether the direct memory and the heap together can hold a reply of this size.
+  boolean canHold(LongPredicate heap, long bytes) {
+    long direct = Math.max(0, room(1) - POOL_STEP_BYTES);
+    return bytes <= direct || heap.test(bytes - direct);
+  }
+
+  /// Returns how much direct memory is free beside a part of the margin.
+  ///
+  /// @param divisor 1 for the whole margin, 2 for half of it, and so on
+  long room(int divisor) {
+    if (!(allocator() instanceof ByteBufAllocatorMetricProvider measured)) {
+      return Long.MAX_VALUE;
     }
     long capacity =
         JvmMemoryLimits.ofThisJvm().directCapacityBytes(Runtime.getRuntime().totalMemory());
     long margin = Math.min(capacity / 4, MARGIN_MAX) / divisor;
-    return measured.metric().usedDirectMemory() + bytes + margin <= capacity;
-  }
-
-  static ByteBuf allocate(ByteBufAllocator allocator) {
-    return allocator.directBuffer(BYTES, BYTES);
+    return capacity - margin - measured.metric().usedDirectMemory();
   }
 }

@@ -19,6 +19,7 @@ import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.engine.admission.MemoryBudget;
 import dev.rediscover.engine.admission.WriteAdmission;
+import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.notification.Notifications;
 import dev.rediscover.rdb.ModuleTypes;
@@ -77,6 +78,9 @@ public final class Engine {
   /// Whether the running command has begun to change the data set.
   private boolean isWriting;
 
+  /// Whether the enclosing script or transaction has begun to change the data set.
+  private boolean hasWritten;
+
   private boolean isApplying;
 
   /// What is asked before EXEC runs a command: nothing, unless somebody wants that.
@@ -89,6 +93,7 @@ public final class Engine {
   private long lastNanos;
 
   private long changes;
+  private long replayErrors;
 
   /// An empty node.
   ///
@@ -113,7 +118,7 @@ public final class Engine {
     this.tracking = tracking;
     this.clock = new CachedClock(clock);
     this.observer = observer;
-    this.housekeeping = new Housekeeping(this.clock, random, memory::limitedBytes, failStop);
+    this.housekeeping = new Housekeeping(this.clock, random, this::bytesForMaxmemory, failStop);
     this.keyspaces =
         new Keyspaces(
             databaseCount,
@@ -128,7 +133,7 @@ public final class Engine {
     this.waiters = keyspaces.waiters();
     waiters.convertDeadlines(this.clock::toTimeout);
     this.budget = new MemoryBudget(memory, keyspaces, housekeeping);
-    this.admission = new WriteAdmission(budget, memory);
+    this.admission = new WriteAdmission(budget);
     this.replayGates = List.of(admission::admitReplayed);
     this.readAhead = new ReadAhead(databases, table);
     this.renames = new CommandRenames(table);
@@ -136,6 +141,15 @@ public final class Engine {
     transactions.addTo(table);
     List<Gate> allGates = List.of(followedByOwnGates(gates.toArray(Gate[]::new)));
     this.dispatcher = new Dispatcher(table, databases, this.clock, random, log, allGates);
+  }
+
+  /// No key is evicted for a large request, because its command may yet be refused. Where nothing is
+  /// evicted anyway, the request counts as in Redis.
+  private long bytesForMaxmemory() {
+    long requests = memory.requestBytes();
+    boolean isExempt =
+        requests > 0 && housekeeping.memoryLimit().policy() != EvictionPolicy.NOEVICTION;
+    return memory.limitedBytes() - (isExempt ? requests : 0);
   }
 
   /// Joins the gates into one, because the JIT cannot inline a call that reaches three classes.
@@ -316,6 +330,7 @@ public final class Engine {
     long removed = keyspaces.removals().total();
     // Earlier writes are complete, so a script survives a read that fails, unless it is replayed.
     boolean wasWriting = isWriting;
+    hasWritten = wasWriting;
     isWriting = isApplying;
     try {
       Outcome outcome = dispatcher.execute(words, session, reply, withAdmission(gates));
@@ -341,7 +356,8 @@ public final class Engine {
   }
 
   private boolean admitNested(Call call, RespWriter reply) {
-    if (call.command().isWrite() && admission.admit(call)) {
+    if (call.command().isWrite()
+        && admission.admit(call, !hasWritten && call.session().isScript())) {
       isWriting = true;
     }
     return true;
@@ -459,7 +475,7 @@ public final class Engine {
     }
     checkMaxmemory(call);
     if (call.command().isWrite()) {
-      isWriting = admission.admit(call);
+      isWriting = admission.admit(call, true);
       tellOfEvictions();
     } else if (call.command().group() == CommandGroup.SCRIPTING) {
       lacksMemory |= !admission.hasRoomForScript();
@@ -499,6 +515,11 @@ public final class Engine {
     log.settle();
   }
 
+  /// Whether the running command has been admitted as a write, or has run one.
+  public boolean isWriting() {
+    return isWriting;
+  }
+
   /// Whether there was no memory left when the last command of a client began.
   public boolean lacksMemory() {
     return lacksMemory;
@@ -529,7 +550,7 @@ public final class Engine {
   /// What is to be done again and again: dead keys, tables that change their size, memory.
   public void cron() {
     failStop.guard(keyspaces::cron);
-    failStop.guard(() -> housekeeping.cron(memory.clientBytes()));
+    failStop.guard(() -> housekeeping.cron(memory.clientBytes() - memory.requestBytes()));
     readAhead.clear();
     budget.cron();
     memory.peakBytes();
@@ -555,7 +576,7 @@ public final class Engine {
     Words command = words;
     try {
       command = renames.fromLog(words);
-      Outcome outcome = dispatcher.execute(command, session, reply, replayGates);
+      Outcome outcome = replay(command, session, reply);
       observer.ended(lastCall(outcome), outcome, System.nanoTime() - beganNanos);
       return outcome;
     } catch (RuntimeException | Error fault) {
@@ -571,10 +592,23 @@ public final class Engine {
   public Outcome repeat(Words words, Session session, RespWriter reply) {
     Words command = renames.fromLog(words);
     try {
-      return dispatcher.execute(command, session, reply, replayGates);
+      return replay(command, session, reply);
     } finally {
       release(command);
     }
+  }
+
+  private Outcome replay(Words command, Session session, RespWriter reply) {
+    Outcome outcome = dispatcher.execute(command, session, reply, replayGates);
+    if (outcome == Outcome.FAILED || outcome == Outcome.REJECTED) {
+      replayErrors++;
+    }
+    return outcome;
+  }
+
+  /// The commands from a primary or a log that have failed since [#resetStatistics()].
+  public long replayErrors() {
+    return replayErrors;
   }
 
   /// The `rename-command` directives. Callers of the `execute` methods translate names first.
@@ -652,6 +686,7 @@ public final class Engine {
     keyspaces.removals().reset();
     databases.resetStatistics();
     snapshotCosts.reset();
+    replayErrors = 0;
     housekeeping.resetStatistics();
   }
 }

@@ -46,6 +46,7 @@ public final class Housekeeping implements ManagedMemory.Evictor {
   private final List<Deadlines> allDeadlines = new ArrayList<>();
   private final List<OwnDeadlines> ownDeadlines = new ArrayList<>();
   private final List<FieldExpiry> fieldExpiries = new ArrayList<>();
+  private Runnable cacheShrinker = () -> {};
   private boolean activeExpiry = true;
   private boolean frozen;
   private boolean following;
@@ -114,8 +115,8 @@ public final class Housekeeping implements ManagedMemory.Evictor {
 
   /// Removes dead keys for a limited time, and others as long as memory is above its limit.
   ///
-  /// @param clientBytes what clients hold. Only one batch is evicted for that, because the buffer
-  ///     of a large request is up to twice its size, and is gone a moment later
+  /// @param clientBytes what clients hold. Only one batch is evicted for that, because their
+  ///     buffers are usually gone a moment later
   void cron(long clientBytes) {
     if (activeExpiry) {
       expire();
@@ -181,8 +182,24 @@ public final class Housekeeping implements ManagedMemory.Evictor {
     return memory.maxBytes() != 0 && evictsByItself() && makeRoom() == Room.NONE;
   }
 
+  private boolean isOverLimit() {
+    return memory.maxBytes() != 0 && usedBytes.getAsLong() > memory.maxBytes();
+  }
+
+  /// Sets what frees other memory before a key is evicted or a write is refused, under any policy.
+  public void beforeEviction(Runnable shrinker) {
+    cacheShrinker = shrinker;
+  }
+
+  @Override
+  public boolean shrinkCaches() {
+    long before = usedBytes.getAsLong();
+    cacheShrinker.run();
+    return usedBytes.getAsLong() < before;
+  }
+
   private Room makeRoom() {
-    if (memory.maxBytes() == 0 || usedBytes.getAsLong() <= memory.maxBytes()) {
+    if (!isOverLimit() || (shrinkCaches() && !isOverLimit())) {
       timeOverLimit.end();
       return Room.ENOUGH;
     }

@@ -195,6 +195,9 @@ public final class Keyspaces implements ManagedMemory.Reclaimer {
       Keyspace arriving = besides.get(i);
       watches.replacing(i, arriving);
       waiters.swapping(i, i);
+      if (databases.get(i).index() instanceof SlotIndex index) {
+        SlotIndex.of(arriving).hide(index.hidden());
+      }
       databases.get(i).plugIn(KeyspaceListener.NONE);
       arriving.plugIn(events[i]);
       databases.swap(i, besides);

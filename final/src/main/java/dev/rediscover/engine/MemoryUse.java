@@ -19,6 +19,7 @@ public final class MemoryUse implements ManagedMemory.Counters {
   private Databases besides;
 
   private long clientBytes;
+  private long requestBytes;
   private long backlogBytes;
   private long scriptBytes;
 
@@ -145,6 +146,16 @@ public final class MemoryUse implements ManagedMemory.Counters {
   @Override
   public long clientBytes() {
     return clientBytes;
+  }
+
+  /// Sets the part of [#clientBytes()] that is large requests.
+  public void requestBytes(long bytes) {
+    requestBytes = bytes;
+  }
+
+  @Override
+  public long requestBytes() {
+    return requestBytes;
   }
 
   /// Bytes of pages that the arena holds for keys and values, whether they are full or not.

@@ -1,6 +1,7 @@
 package dev.rediscover.playground;
 
 import dev.rediscover.acl.Visitors;
+import dev.rediscover.config.SecretArguments;
 import dev.rediscover.ops.CacheRecorder;
 import dev.rediscover.ops.ProcessLocale;
 import dev.rediscover.ops.ProcessLogging;
@@ -38,8 +39,9 @@ public final class Main {
     }
     ProcessLogging.install();
     try {
-      ProcessLocale.requireDecoded(arguments);
-      PlaygroundOptions options = PlaygroundOptions.parse(arguments);
+      String[] words = SecretArguments.reveal(arguments);
+      ProcessLocale.requireDecoded(words);
+      PlaygroundOptions options = PlaygroundOptions.parse(words);
       Playground playground =
           options.agrees() ? new RaftPlayground(options) : new ClusterPlayground(options);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(playground), "end"));

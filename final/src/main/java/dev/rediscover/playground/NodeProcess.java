@@ -1,5 +1,6 @@
 package dev.rediscover.playground;
 
+import dev.rediscover.config.SecretArguments;
 import dev.rediscover.ops.CacheRecorder;
 import java.io.IOException;
 import java.io.Writer;
@@ -49,9 +50,11 @@ final class NodeProcess {
       return;
     }
     Files.createDirectories(folder);
+    ProcessBuilder node = new ProcessBuilder(command());
+    SecretArguments.addTo(node, flags);
+    node.command().addAll(List.of("--port", "" + port, "--dir", folder.toString()));
     process =
-        new ProcessBuilder(command())
-            .redirectErrorStream(true)
+        node.redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.to(log().toFile()))
             .start();
     orders = process.outputWriter();
@@ -68,8 +71,6 @@ final class NodeProcess {
     command.removeIf(CacheOption::isOutdated);
     command.addAll(
         List.of("-Drediscover.playground=yes", "-cp", System.getProperty("java.class.path"), MAIN));
-    command.addAll(flags);
-    command.addAll(List.of("--port", "" + port, "--dir", folder.toString()));
     return command;
   }
 

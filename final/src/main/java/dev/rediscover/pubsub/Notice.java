@@ -14,6 +14,12 @@ final class Notice {
   static void send(Subscriber to, int protocol, String what, Slice name, int count) {
     RespWriter message = new RespWriter();
     message.protocol(protocol);
+    write(message, what, name, count);
+    to.deliver(message.bytes());
+  }
+
+  /// Appends the notice that [#send] would send.
+  static void write(RespWriter message, String what, Slice name, int count) {
     message.push(3);
     message.bulk(what);
     if (name == null) {
@@ -22,6 +28,5 @@ final class Notice {
       message.bulk(name);
     }
     message.integer(count);
-    to.deliver(message.bytes());
   }
 }

@@ -23,7 +23,9 @@ import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// SUBSCRIBE, PUBLISH and their relatives.
 ///
@@ -146,14 +148,32 @@ public record PubSubCommands(Channels channels, PublishListener listener) {
       if (call.count() == 1) {
         names.addAll(subscriber.subscriptions().of(kind));
       }
-      for (Slice name : names) {
-        channels.unsubscribe(subscriber, kind, name);
-        Notice.send(subscriber, reply.protocol(), kind.ended(), name, count(subscriber, kind));
-      }
-      if (names.isEmpty()) {
-        Notice.send(subscriber, reply.protocol(), kind.ended(), null, count(subscriber, kind));
+      // All allocations come first, so a command that gets OOM has ended no subscription.
+      subscriber.deliver(endNotices(subscriber, kind, names, reply.protocol()));
+      for (int i = 0; i < names.size(); i++) {
+        channels.unsubscribe(subscriber, kind, names.get(i));
       }
     };
+  }
+
+  /// Encodes the confirmations for ending these subscriptions, some of which may not exist.
+  private static byte[] endNotices(
+      Subscriber subscriber, Kind kind, List<Slice> names, int protocol) {
+    RespWriter notices = new RespWriter();
+    notices.protocol(protocol);
+    Set<Slice> subscribed = subscriber.subscriptions().of(kind);
+    Set<Slice> ended = new HashSet<>();
+    int before = count(subscriber, kind);
+    for (Slice name : names) {
+      if (subscribed.contains(name)) {
+        ended.add(name);
+      }
+      Notice.write(notices, kind.ended(), name, before - ended.size());
+    }
+    if (names.isEmpty()) {
+      Notice.write(notices, kind.ended(), null, before);
+    }
+    return notices.bytes();
   }
 
   private void publish(Call call, RespWriter reply) {

@@ -45,6 +45,7 @@ public final class DumpPayload {
   private final ValueFormat format;
   private ByteArrayOutputStream all;
   private boolean believes;
+  private long accepted;
 
   // Created on first use, because their buffers are large.
   private RdbWriter packing;
@@ -74,15 +75,27 @@ public final class DumpPayload {
     Value object = keyspace.object(handle);
     int type = object == null ? RdbType.STRING : format.typeByte(object);
     out.octet(type);
+    writeValue(keyspace, handle, out);
+    finish(type, out);
+    byte[] payload = all.toByteArray();
+    all = null;
+    return payload;
+  }
+
+  /// The length of a record's value in a payload or an RDB file. It keeps no copy of the value.
+  public long valueLength(Keyspace keyspace, int handle, boolean packs) {
+    RdbWriter out = new RdbWriter((chunk, _) -> chunk, packs, false);
+    writeValue(keyspace, handle, out);
+    return out.written();
+  }
+
+  private void writeValue(Keyspace keyspace, int handle, RdbWriter out) {
+    Value object = keyspace.object(handle);
     if (object == null) {
       out.string(keyspace.string(handle, new Slice()));
     } else {
       format.write(object, out);
     }
-    finish(type, out);
-    byte[] payload = all.toByteArray();
-    all = null;
-    return payload;
   }
 
   /// Whether a payload holds a string.
@@ -173,7 +186,18 @@ public final class DumpPayload {
 
   /// Whether a payload is to be read.
   boolean isAccepted(Slice payload) {
-    return believes ? payload.length() >= FOOTER_BYTES : isSound(payload);
+    boolean yes = believes ? payload.length() >= FOOTER_BYTES : isSound(payload);
+    accepted += yes ? 1 : 0;
+    return yes;
+  }
+
+  /// How many payloads RESTORE has read, and thereby validated, since [#resetStatistics()].
+  public long accepted() {
+    return accepted;
+  }
+
+  public void resetStatistics() {
+    accepted = 0;
   }
 
   /// Whether a payload has a version that we know, and the checksum of its bytes.

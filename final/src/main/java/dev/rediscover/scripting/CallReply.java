@@ -39,9 +39,16 @@ final class CallReply implements Overflow {
     return isLost;
   }
 
+  /// Allocates room for this much more, and returns whether there was memory for it.
+  boolean reserve(long bytes) {
+    long end = writer.mark() + bytes;
+    return !isLost && (end <= array.length || grow(end));
+  }
+
   /// Returns an array that starts with the reply, valid until the next one begins.
   byte[] end() {
     if (size == 0) {
+      array = NO_BYTES;
       return writer.array();
     }
     take(writer.array(), 0, writer.size());

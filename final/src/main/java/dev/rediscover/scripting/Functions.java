@@ -349,6 +349,13 @@ public final class Functions {
     return machine == null ? 0 : machine.bytes();
   }
 
+  /// Frees the interpreter's garbage, if there is enough of it.
+  public void shrink() {
+    if (machine != null) {
+      machine.freeGarbageIfGrown();
+    }
+  }
+
   /// Frees the interpreter's native memory.
   public void close() {
     clear();

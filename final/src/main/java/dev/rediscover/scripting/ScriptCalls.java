@@ -16,7 +16,6 @@ import dev.rediscover.scripting.lua.LuaQuota;
 import dev.rediscover.scripting.lua.ScriptMemory;
 import dev.rediscover.sharding.Slots;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /// Runs the commands of a script, each past a gate of its own: `redis.call`.
 ///
@@ -29,7 +28,6 @@ public final class ScriptCalls {
   private final ScriptRules rules;
   private final List<Gate> gates = List.of(this::pass);
   private final CallReply reply;
-  private final BooleanSupplier isReplyLost;
   private ScriptRun run;
 
   /// DEBUG SET-DISABLE-DENY-SCRIPTS.
@@ -42,7 +40,6 @@ public final class ScriptCalls {
     this.rules = rules;
     RequestAdmission admission = new RequestAdmission(engine.budget());
     reply = new CallReply(bytes -> rules.isObeyed(run.caller()) || admission.canAllocate(bytes));
-    isReplyLost = reply::isLost;
   }
 
   /// Lets scripts run commands, too, that aren't for them: some tests want that.
@@ -74,9 +71,13 @@ public final class ScriptCalls {
 
   private byte[] execute(Words words) {
     ScriptSession session = run.session();
-    session.cutWhen(isReplyLost);
+    session.replyTo(reply);
     RespWriter writer = reply.begin(session.protocol());
+    long changes = engine.changes();
     Outcome outcome = engine.executeInside(words, session, writer, gates);
+    if (engine.changes() != changes) {
+      run.changed(reply.isLost());
+    }
     if (outcome == Outcome.REJECTED) {
       String reason = reasonOf(words);
       if (reason != null) {

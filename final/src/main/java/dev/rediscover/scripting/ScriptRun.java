@@ -20,6 +20,8 @@ public final class ScriptRun {
   private final Words command;
   private final long startNanos = System.nanoTime();
   private boolean hasWritten;
+  private boolean hasChangedData;
+  private boolean hasLostReply;
   private boolean isStopped;
   private int slot = NO_SLOT;
 
@@ -79,6 +81,22 @@ public final class ScriptRun {
 
   void writes() {
     hasWritten = true;
+  }
+
+  /// Notes that one of its commands has changed data. If the reply is lost, the script must stop,
+  /// because `pcall` would take the error for a refusal.
+  void changed(boolean isReplyLost) {
+    hasChangedData = true;
+    hasLostReply |= isReplyLost;
+    isStopped |= isReplyLost;
+  }
+
+  boolean hasChangedData() {
+    return hasChangedData;
+  }
+
+  boolean hasLostReply() {
+    return hasLostReply;
   }
 
   /// Whether somebody wants it to end.

@@ -23,6 +23,11 @@ public final class ScriptRunner {
   /// What a script hears that somebody has ended.
   private static final String STOPPED = "ERR Script killed by user with SCRIPT KILL...";
 
+  private static final String STOPPED_AFTER_WRITE =
+      "ERR Script stopped after a write, which is not undone: ";
+
+  private static final String NO_MEMORY_FOR_REPLY = "OOM not enough memory for a reply";
+
   private static final Logger LOG = LoggerFactory.getLogger(ScriptRunner.class);
 
   /// How long others aren't heard while a script takes too long.
@@ -35,7 +40,6 @@ public final class ScriptRunner {
   private final ScriptMemory memory = new ScriptMemory();
   private int propagates = Propagation.ALL;
   private Runnable whileBusy = () -> {};
-  private Runnable afterBusy = () -> {};
   private Runnable passesOn = () -> {};
   private Consumer<Call> begins = call -> {};
   private BooleanSupplier mustAbort = () -> false;
@@ -53,10 +57,9 @@ public final class ScriptRunner {
     this.propagation = propagation;
   }
 
-  /// Says what is done again and again while a script takes too long, and what when it has ended.
-  public void whileBusy(Runnable work, Runnable after) {
+  /// Says what is done again and again while a script takes too long.
+  public void whileBusy(Runnable work) {
     whileBusy = work;
-    afterBusy = after;
   }
 
   /// Sets a condition that ends the running script even if it has written, because the server stops.
@@ -184,6 +187,9 @@ public final class ScriptRunner {
     LuaStack lua = machine.stack();
     try {
       boolean isDone = machine.call(arguments);
+      if (run.hasLostReply()) {
+        throw stoppedBy(NO_MEMORY_FOR_REPLY, run);
+      }
       String error = isDone ? ScriptReply.error(lua) : failure(lua, run);
       if (error == null) {
         new ScriptReply(lua, reply, run.session().protocol() > 2).write();
@@ -192,18 +198,22 @@ public final class ScriptRunner {
       if (lua.type(-1) == LuaStack.TABLE && lua.get(-1, ScriptReply.COUNTED) == LuaStack.BOOLEAN) {
         passesOn.run();
       }
-      throw new RespError(error);
+      throw isDone ? new RespError(error) : stoppedBy(error, run);
     } catch (OutOfMemoryError full) {
       // The script's writes are complete, so this is no failure in the middle of one.
-      throw new RespError(RequestAdmission.REPLY_LOST);
+      throw stoppedBy(
+          run.hasChangedData() ? NO_MEMORY_FOR_REPLY : RequestAdmission.REPLY_LOST, run);
     } finally {
       propagate(Propagation.ALL);
       running = null;
-      if (isBusy) {
-        isBusy = false;
-        afterBusy.run();
-      }
+      isBusy = false;
     }
+  }
+
+  /// Clients take the code `OOM` for a refusal that has changed nothing.
+  private static RespError stoppedBy(String error, ScriptRun run) {
+    boolean misleads = run.hasChangedData() && error.startsWith("OOM ");
+    return new RespError(misleads ? STOPPED_AFTER_WRITE + error : error);
   }
 
   /// What the script failed with, and where.

@@ -1,17 +1,19 @@
 package dev.rediscover.scripting;
 
 import dev.rediscover.command.Session;
-import java.util.function.BooleanSupplier;
+import dev.rediscover.command.traits.ReplyLimit;
 
 /// The connection that a script's commands see: in the database of whoever runs the script, until it chooses
 /// another one for itself.
 ///
 /// Thread: engine.
-public final class ScriptSession implements Session {
+public final class ScriptSession implements Session, ReplyLimit {
   private final Session caller;
   private int database;
   private int protocol = 2;
-  private BooleanSupplier isReplyLost = () -> false;
+
+  /// Null before the script's first command.
+  private CallReply reply;
 
   ScriptSession(Session caller) {
     this.caller = caller;
@@ -63,13 +65,18 @@ public final class ScriptSession implements Session {
     return true;
   }
 
-  void cutWhen(BooleanSupplier condition) {
-    isReplyLost = condition;
+  void replyTo(CallReply newReply) {
+    reply = newReply;
   }
 
   @Override
   public boolean isCut(long replyBytes) {
-    return isReplyLost.getAsBoolean();
+    return reply != null && reply.isLost();
+  }
+
+  @Override
+  public boolean hasRoomForReply(long bytes) {
+    return reply == null || reply.reserve(bytes);
   }
 
   @Override

@@ -14,11 +14,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /// The scripts that EVAL and SCRIPT LOAD have brought, by their digest, and the interpreter that runs them.
 ///
 /// That is made when the first script comes. It may be replaced at any time between two scripts: each is compiled
 /// when it's needed.
+///
+/// A script that only EVAL has cached can be evicted. The recent ones stay even in a full server,
+/// because an application may follow its EVAL with EVALSHA.
 ///
 /// Thread: engine.
 public final class Scripts {
@@ -27,8 +31,17 @@ public final class Scripts {
 
   private static final int DIGEST_LENGTH = 40;
 
-  /// How many scripts from EVAL are kept, if they are evicted at all.
-  private static final int EVAL_SCRIPTS_MAX = 500;
+  /// How many scripts from EVAL count as recent, as in Redis 7.4.
+  private static final int RECENT_SCRIPTS = 500;
+
+  /// The recent scripts may take 1/128 of the memory limit, and all from EVAL 1/64 of the ceiling.
+  /// Their compiled code takes several times as much.
+  private static final int RECENT_DIVISOR = 128;
+
+  private static final int CEILING_DIVISOR = 64;
+
+  /// Scripts from EVAL may take this much under any limit.
+  private static final long ALLOWED_BYTES = 256 << 10;
 
   private static final class Script {
     final String digest;
@@ -46,11 +59,16 @@ public final class Scripts {
       kind = first == null ? ScriptKind.OLD : first.kind();
       from = first == null ? 0 : first.length();
     }
+
+    long bytes() {
+      return (long) code.length() + BYTES_PER_SCRIPT;
+    }
   }
 
   private final ScriptRunner runner;
   private final ScriptCalls calls;
   private final String version;
+  private final LongSupplier ceilingBytes;
   private final LuaLibraries libraries;
   private final Map<Slice, Script> byDigest = new HashMap<>();
 
@@ -60,16 +78,19 @@ public final class Scripts {
   /// The scripts that SCRIPT LOAD has not loaded, least recently used first.
   private final LinkedHashSet<Script> evictable = new LinkedHashSet<>();
 
-  private boolean evictsEvalScripts;
+  private long evictableBytes;
+  private boolean keepsOnlyRecent;
   private long evicted;
   private LuaMachine machine;
   private long codeBytes;
 
   /// @param version of Redis, as scripts are told
-  public Scripts(ScriptRunner runner, ScriptCalls calls, String version) {
+  public Scripts(
+      ScriptRunner runner, ScriptCalls calls, String version, LongSupplier ceilingBytes) {
     this.runner = runner;
     this.calls = calls;
     this.version = version;
+    this.ceilingBytes = ceilingBytes;
     libraries =
         new LuaLibraries(() ->
             List.of(
@@ -129,7 +150,9 @@ public final class Scripts {
     if (script == null) {
       script = cache(code, runner.memory().limit());
     }
-    evictable.remove(script);
+    if (evictable.remove(script)) {
+      evictableBytes -= script.bytes();
+    }
     return script.digest;
   }
 
@@ -137,31 +160,58 @@ public final class Scripts {
     Script script = byCode.get(code);
     if (script == null) {
       script = cache(code, limit);
-      if (evictsEvalScripts) {
-        evictable.add(script);
-        if (evictable.size() > EVAL_SCRIPTS_MAX) {
-          evict(evictable.removeFirst());
-        }
-      }
+      evictDownTo(
+          keepsOnlyRecent ? RECENT_SCRIPTS - 1 : Integer.MAX_VALUE,
+          ceilingBytes.getAsLong() / CEILING_DIVISOR);
+      evictable.add(script);
+      evictableBytes += script.bytes();
     }
     return script;
+  }
+
+  /// Evicts all but the recent scripts from EVAL, and frees the interpreter's garbage. A full server
+  /// calls this before each eviction of keys, so it is cheap when there is nothing to free.
+  ///
+  /// @param maxmemory 0 if there is none
+  public void shrink(long maxmemory) {
+    if (runner.running() != null) {
+      return;
+    }
+    int countBefore = count();
+    long bytesBefore = bytes();
+    long limit = Math.min(ceilingBytes.getAsLong(), maxmemory == 0 ? Long.MAX_VALUE : maxmemory);
+    evictDownTo(RECENT_SCRIPTS, limit / RECENT_DIVISOR);
+    if (countBefore - count() > RECENT_SCRIPTS) {
+      // Lua never shrinks the table that held their functions.
+      replaceMachine();
+    } else if (machine != null && bytesBefore - bytes() > bytes() / 8) {
+      machine.freeGarbage();
+    } else if (machine != null) {
+      machine.freeGarbageIfGrown();
+    }
+  }
+
+  private void evictDownTo(int count, long bytes) {
+    while (evictable.size() > count || evictableBytes > Math.max(bytes, ALLOWED_BYTES)) {
+      evict(evictable.removeFirst());
+    }
   }
 
   private void evict(Script script) {
     byDigest.remove(Slice.of(script.digest));
     byCode.remove(script.code);
     codeBytes -= script.code.length();
-    runner.memory().add(-script.code.length() - BYTES_PER_SCRIPT);
+    evictableBytes -= script.bytes();
+    runner.memory().add(-script.bytes());
     evicted++;
     if (script.function != 0) {
       machine.stack().forget(script.function);
     }
   }
 
-  /// Sets whether the scripts that EVAL caches from now on can be evicted, as in Redis 7.4.
-  public void setEvictsEvalScripts(boolean yes) {
-    evictsEvalScripts = yes;
-    evictable.clear();
+  /// Sets whether old scripts from EVAL are evicted even if there is room, as in Redis 7.4.
+  public void setKeepsOnlyRecent(boolean yes) {
+    keepsOnlyRecent = yes;
   }
 
   /// The number of scripts evicted since the last [#resetStatistics()].
@@ -179,7 +229,7 @@ public final class Scripts {
     byDigest.put(Slice.of(script.digest), script);
     byCode.put(script.code, script);
     codeBytes += code.length();
-    runner.memory().add(code.length() + BYTES_PER_SCRIPT);
+    runner.memory().add(script.bytes());
     return script;
   }
 
@@ -217,6 +267,7 @@ public final class Scripts {
     byDigest.clear();
     byCode.clear();
     evictable.clear();
+    evictableBytes = 0;
     codeBytes = 0;
     replaceMachine();
   }
@@ -241,7 +292,7 @@ public final class Scripts {
     if (script == null) {
       throw new RespError("NOSCRIPT No matching script. Please use EVAL.");
     }
-    if (evictsEvalScripts && evictable.contains(script)) {
+    if (evictable.contains(script)) {
       evictable.addLast(script);
     }
     check(script.kind, onlyReads, isInCluster);

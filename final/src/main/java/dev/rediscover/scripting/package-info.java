@@ -17,6 +17,6 @@
 /// replicated, and `Functions` compiles it on demand.
 ///
 /// After `busy-reply-threshold`, an instruction hook polls the sockets from inside the script.
-/// `BusyDoor` answers most commands with BUSY and accepts those that stop the script. Events for
-/// the script's own client and from other nodes are deferred.
+/// `BusyScriptHandler` answers most commands with BUSY and accepts those that stop the script.
+/// `InputDeferral` holds the input of the script's caller and of other nodes.
 package dev.rediscover.scripting;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 record BusyScriptPoller(
     EngineEventLoop loop, ClientIo io, ClientSubsystem clients, Shutdown shutdown) {
   void attachTo(ScriptRunner runner) {
-    runner.whileBusy(this::poll, this::afterScript);
+    runner.whileBusy(this::poll);
   }
 
   private void poll() {
@@ -33,10 +33,5 @@ record BusyScriptPoller(
     }
     io.commits().flushWithinTurn(io.outbox()::flush);
     loop.sendFlushed();
-  }
-
-  /// Runs the deferred events after the script's command.
-  private void afterScript() {
-    io.busyDoor().takeLater().forEach(loop.tasks()::execute);
   }
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.server;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.config.SecretArguments;
 import dev.rediscover.connection.FaultLog;
 import dev.rediscover.ops.CacheRecorder;
 import dev.rediscover.ops.Logging;
@@ -37,12 +38,13 @@ public final class Main {
     ProcessLogging.install();
     StructuredLog.install(config);
     try {
-      ProcessLocale.requireDecoded(arguments);
+      String[] words = SecretArguments.reveal(arguments);
+      ProcessLocale.requireDecoded(words);
       PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-      if (!CommandLineFlags.apply(arguments, config, System.in, out)) {
+      if (!CommandLineFlags.apply(words, config, System.in, out)) {
         return;
       }
-      Daemon.launch(config, Main.class.getName(), arguments).ifPresent(System::exit);
+      Daemon.launch(config, Main.class.getName(), words).ifPresent(System::exit);
       Logging.follow(config);
     } catch (IllegalArgumentException wrong) {
       fail(wrong, BAD_USAGE);

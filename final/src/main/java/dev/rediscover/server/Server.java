@@ -28,6 +28,7 @@ import dev.rediscover.server.plugin.PluginSubsystem;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.raft.RaftSubsystem;
 import dev.rediscover.server.raft.shards.RaftShards;
+import dev.rediscover.server.raft.shards.ShardFolders;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.server.replication.ReplicationSubsystem;
 import dev.rediscover.server.scripting.ScriptingSubsystem;
@@ -63,7 +64,7 @@ public final class Server implements AutoCloseable {
       Config config, Environment environment, EngineEventLoop loop, RaftShards shards, int shard) {
     this.loop = loop;
     var keyLocks = new KeyLocks();
-    var rdbLock = new RdbFileLock(config, this::port);
+    var rdbLock = new RdbFileLock(config);
     core =
         ServerCore.create(
             config,
@@ -77,7 +78,7 @@ public final class Server implements AutoCloseable {
     scripting = new ScriptingSubsystem(core);
     var cron = new Cron(core);
     var keyspace = new KeyspaceSubsystem(core);
-    clients = new ClientSubsystem(core);
+    clients = new ClientSubsystem(core, this::clusterLinks);
     var replication = new ReplicationSubsystem(core);
     role = replication.role();
     files = new PersistenceSubsystem(core, role, rdbLock);
@@ -102,7 +103,13 @@ public final class Server implements AutoCloseable {
             raft,
             shutdown,
             new PubSubSubsystem(core.subscribers().channels(), messages),
-            new MonitoringSubsystem(core, scripting, role.replicas(), migration::cachedSockets),
+            new MonitoringSubsystem(
+                core,
+                scripting,
+                role.replicas(),
+                cluster.bus(),
+                files.payload(),
+                migration::cachedSockets),
             new ServerCommands(core, shutdown),
             new ConfigCommands(core, this::resetStatistics),
             new DebugCommands(core, files, role, cluster.bus(), scripting.calls(), cron::setPaused),
@@ -111,7 +118,9 @@ public final class Server implements AutoCloseable {
 
     new BusyScriptPoller(loop, core.io(), clients, shutdown).attachTo(core.scriptRunner());
     shutdownRequests = new ShutdownRequests(core, shutdown, files.finalSave(), cluster, subsystems);
-    ServerLifecycle.DataSource data = raft.isOn() ? raft::load : files::load;
+    ServerLifecycle.DataSource fromFiles =
+        (Consumer<@Nullable IOException> done) -> files.load(port(), done);
+    ServerLifecycle.DataSource data = raft.isOn() ? raft::load : fromFiles;
     lifecycle = new ServerLifecycle(loop, context.faults(), subsystems, clients, cron, data);
   }
 
@@ -130,6 +139,10 @@ public final class Server implements AutoCloseable {
 
   private boolean isLoadingFromPrimary() {
     return role.isLoading();
+  }
+
+  private int clusterLinks() {
+    return cluster.bus().links().size();
   }
 
   private void resetStatistics() {
@@ -154,6 +167,7 @@ public final class Server implements AutoCloseable {
   /// @param prepare receives the server before its engine thread starts
   static Server start(Config config, Environment environment, Consumer<Server> prepare)
       throws IOException {
+    ShardFolders.prepare(config);
     RaftShards shards = new RaftShards(config.raft.raftShards.get().intValue());
     Server first = startShard(config, environment, shards, 0, prepare);
     try {

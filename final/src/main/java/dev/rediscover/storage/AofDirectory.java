@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +126,23 @@ final class AofDirectory implements AutoCloseable {
       directory.delete("temp-" + name + ".manifest");
     } catch (IOException _) {
       // It does not exist, or the next update overwrites it.
+    }
+  }
+
+  /// Deletes the AOF, and the directory unless it has side files. The manifest goes first, so that
+  /// a crash cannot leave one that names missing files.
+  ///
+  /// Thread: disk.
+  void delete() throws IOException {
+    Manifest manifest = Manifest.load(directory, name);
+    Files.deleteIfExists(path.resolve(name + ".manifest"));
+    directory.sync();
+    for (LogPart part :
+        Stream.concat(manifest.parts().stream(), manifest.history().stream()).toList()) {
+      Files.deleteIfExists(path.resolve(part.name()));
+    }
+    if (directory.list().isEmpty()) {
+      Files.delete(path);
     }
   }
 

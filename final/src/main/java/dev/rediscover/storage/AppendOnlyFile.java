@@ -167,6 +167,18 @@ public final class AppendOnlyFile implements RewriteRun.Owner, AutoCloseable {
     }
   }
 
+  /// Whether this is the [RecoveryAof].
+  boolean isForRecovery() {
+    return settings.path().endsWith(RecoveryAof.DIRECTORY);
+  }
+
+  /// Turns the AOF off and deletes its files.
+  void delete() throws IOException {
+    stop();
+    output.end();
+    files.delete(settings);
+  }
+
   /// All data are about to be replaced by another node's. Until that has happened there is nothing that
   /// could be logged, and what the files hold stays.
   public void suspend() {

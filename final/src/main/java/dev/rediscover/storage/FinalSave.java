@@ -25,8 +25,7 @@ public final class FinalSave {
 
   /// Writes it.
   ///
-  /// @param saves whether a snapshot is wanted. While data are loaded there is none, whoever wants it. There is
-  ///     one nevertheless if the last one has keys that FLUSHALL has removed
+  /// @param saves whether a snapshot is wanted. While data are loaded there is none, whoever wants it
   /// @param force whether the process ends even if it can't be written
   /// @param acceptsLoss whether the process exits even if the AOF lacks acknowledged writes
   /// @throws IOException if the process must not end: something would be lost
@@ -53,7 +52,11 @@ public final class FinalSave {
       hasFailed = true;
     }
     try {
-      snapshots.stop((saves || snapshots.history().hasUnsavedFlush()) && !isLoading.getAsBoolean());
+      boolean writesSnapshot = saves && !isLoading.getAsBoolean();
+      snapshots.stop(writesSnapshot);
+      if (writesSnapshot && log.isForRecovery()) {
+        deleteRecoveryAof();
+      }
     } catch (IOException failed) {
       if (saves && !force) {
         throw new IOException(
@@ -61,6 +64,16 @@ public final class FinalSave {
       }
       LOG.warn("Error trying to save the DB. Exit anyway: {}", failed.getMessage());
       hasFailed = true;
+    }
+  }
+
+  /// The snapshot has all the data, so the state of the AOF only matters if it cannot be deleted.
+  private void deleteRecoveryAof() {
+    try {
+      log.delete();
+      hasFailed = false;
+    } catch (IOException stays) {
+      LOG.warn("Cannot delete {}: {}", RecoveryAof.DIRECTORY, stays.toString());
     }
   }
 

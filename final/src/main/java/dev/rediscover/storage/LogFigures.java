@@ -6,6 +6,7 @@ package dev.rediscover.storage;
 /// @param isRewriting whether it's being made short
 /// @param isScheduled whether that is to begin as soon as possible
 /// @param lastRewriteSeconds how long the last rewrite took; -1 if there was none
+/// @param lastRewriteBytes the most memory that the last rewrite took at a time
 /// @param rewriteSeconds how long the one that is under way has taken; -1 if there is none
 /// @param rewriteFailed whether the last one failed
 /// @param rewrites since the start
@@ -23,6 +24,7 @@ public record LogFigures(
     boolean isRewriting,
     boolean isScheduled,
     long lastRewriteSeconds,
+    long lastRewriteBytes,
     long rewriteSeconds,
     boolean rewriteFailed,
     long rewrites,

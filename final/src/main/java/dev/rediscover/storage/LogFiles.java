@@ -13,6 +13,7 @@ import dev.rediscover.persistence.ValueFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,6 +172,15 @@ final class LogFiles {
   void releaseUnused(boolean isKept) {
     current = isKept ? current : null;
     locks.releaseExcept(current);
+  }
+
+  /// Deletes the AOF after the disk thread's queued work, and waits for that.
+  void delete(LogSettings settings) throws IOException {
+    ChunkFile.Step deletion = locks.acquire(settings)::delete;
+    IOException failure = CompletableFuture.supplyAsync(deletion::attempt, diskThread).join();
+    if (failure != null) {
+      throw failure;
+    }
   }
 
   /// Releases all locks.

@@ -34,10 +34,7 @@ public final class RdbSaver implements AutoCloseable {
   private record Idle() implements State {}
 
   /// A background save.
-  ///
-  /// @param isForFlush whether it was started automatically, to persist a FLUSHALL
-  private record Saving(SnapshotFile file, SnapshotWalk walk, RdbInfo header, boolean isForFlush)
-      implements State {}
+  private record Saving(SnapshotFile file, SnapshotWalk walk, RdbInfo header) implements State {}
 
   private record Stopped() implements State {}
 
@@ -97,13 +94,17 @@ public final class RdbSaver implements AutoCloseable {
 
   /// Saves while all clients wait. No background save may be running.
   public void save() throws IOException {
+    save(header.get());
+  }
+
+  private void save(RdbInfo info) throws IOException {
     SnapshotSettings settings = begin();
     SnapshotFile file = target.create(settings, engine.budget().ceiling());
     IOException failure;
     try {
       failure =
           new WaitingSave(engine.databases(), format)
-              .write(file, settings, header.get(), new Pace(keyDelayMicros));
+              .write(file, settings, info, new Pace(keyDelayMicros));
     } catch (RuntimeException | OutOfMemoryError fault) {
       // Saving only reads the data, so the server can continue and try again.
       engine.memory().releaseSpare();
@@ -116,11 +117,6 @@ public final class RdbSaver implements AutoCloseable {
     }
   }
 
-  /// Starts a background save. The [#lock()] must be free.
-  public void saveInBackground() throws IOException {
-    start(false);
-  }
-
   private SnapshotSettings begin() throws IOException {
     if (!(state instanceof Idle)) {
       throw new IOException(isSaving() ? "A save is running" : "The server is shutting down");
@@ -129,7 +125,8 @@ public final class RdbSaver implements AutoCloseable {
     return target.claim();
   }
 
-  private void start(boolean isForFlush) throws IOException {
+  /// Starts a background save. The [#lock()] must be free.
+  public void saveInBackground() throws IOException {
     SnapshotSettings settings;
     SnapshotFile file;
     try {
@@ -147,7 +144,7 @@ public final class RdbSaver implements AutoCloseable {
     Runnable seal = () -> file.finish(failure -> loop.execute(() -> finish(file, failure)));
     LOG.info("Background saving started");
     var walk = new SnapshotWalk(engine, loop, run, file.chunks(), isFull, seal);
-    state = new Saving(file, walk, info, isForFlush);
+    state = new Saving(file, walk, info);
   }
 
   private void finish(SnapshotFile file, @Nullable IOException failure) {
@@ -182,44 +179,36 @@ public final class RdbSaver implements AutoCloseable {
       state = new Idle();
       saving.walk().cancel();
       saving.file().abandon();
-      history.cancelled();
       LOG.info("Background saving cancelled");
       listeners.forEach(listener -> listener.accept(false));
     }
   }
 
-  /// Cancels a running save, which would restore the flushed keys. The existing file would too, so
-  /// a server with save points replaces it as soon as possible.
-  public void onFlushAll(SavePoints points) {
-    cancel();
-    if (!points.points().isEmpty() && !(state instanceof Stopped)) {
-      history.flushed();
-      if (startIfDue(points)) {
-        history.trustCurrent();
+  /// Replaces the file inside FLUSHALL, so that a crash after the reply cannot restore the keys. As
+  /// in Redis, a failure does not fail the command. No background save may be running.
+  ///
+  /// @param changes those of the command, which the engine has not counted yet
+  public void saveFlushed(long changes) {
+    RdbInfo now = header.get();
+    try {
+      // The replication offset is still the one before FLUSHALL, so it does not describe this data.
+      save(new RdbInfo(now.version(), now.createdSeconds(), now.usedBytes(), false, null));
+      history.alsoSaved(changes);
+    } catch (IOException failure) {
+      LOG.warn("FLUSHALL could not replace the RDB file: {}", reason(failure));
+      history.schedule();
+    }
+  }
+
+  /// Starts a background save if one is due and the lock is free.
+  public void startIfDue(SavePoints points) {
+    if (state instanceof Idle && !lock.isHeld() && history.isDue(points)) {
+      try {
+        saveInBackground();
+      } catch (IOException failure) {
+        LOG.warn("The snapshot could not be started: {}", reason(failure));
       }
     }
-  }
-
-  /// Cancels and reschedules a running save that FLUSHALL started, so that a client's own save or
-  /// rewrite can start. Redis saves inside FLUSHALL, so clients do not expect one to be running.
-  public void postponeFlushSave() {
-    if (state instanceof Saving saving && saving.isForFlush()) {
-      history.schedule();
-      cancel();
-    }
-  }
-
-  /// Starts a background save if one is due and the lock is free, and returns whether it did.
-  public boolean startIfDue(SavePoints points) {
-    if (!(state instanceof Idle) || lock.isHeld() || !history.isDue(points)) {
-      return false;
-    }
-    try {
-      start(history.hasUnsavedFlush());
-    } catch (IOException failure) {
-      LOG.warn("The snapshot could not be started: {}", reason(failure));
-    }
-    return isSaving();
   }
 
   /// Refuses all later saves.

@@ -26,7 +26,7 @@ public final class RdbTarget {
     /// For a file that no other server can write.
     Guard NONE = () -> {};
 
-    /// Called before each save. It may change the settings to name a file that is free.
+    /// Called before each save.
     ///
     /// @throws IOException if the file must not be written
     void claim() throws IOException;

@@ -191,6 +191,11 @@ final class RewriteRun {
     return walk == null ? 0 : walk.keys();
   }
 
+  /// The most memory that its snapshot took at a time.
+  long bytesMax() {
+    return walk == null ? 0 : walk.bytesMax();
+  }
+
   /// Keys that there are to write, about.
   long keysInAll() {
     return walk == null ? 0 : walk.keysInAll();

@@ -26,6 +26,7 @@ final class Rewrites {
   private long beganMillis = NEVER;
   private long endedMillis = NEVER;
   private long lastSeconds = -1;
+  private long lastBytes;
 
   private int delayMinutes;
   private long notBeforeMillis = NEVER;
@@ -92,6 +93,7 @@ final class Rewrites {
   }
 
   void ended(long nowMillis, boolean well) {
+    lastBytes = run == null ? 0 : run.bytesMax();
     run = null;
     lastSeconds = (nowMillis - beganMillis) / 1000;
     endedMillis = nowMillis;
@@ -118,6 +120,7 @@ final class Rewrites {
         isRunning(),
         isScheduled,
         lastSeconds,
+        lastBytes,
         beganMillis == NEVER ? -1 : (nowMillis - beganMillis) / 1000,
         lastFailed,
         count,

@@ -21,9 +21,6 @@ public final class SaveHistory {
   private long startMillis;
   private long changesAtStart;
 
-  /// What was saved before the one that is under way.
-  private long changesBefore;
-
   private long changesSaved;
   private long lastSaveMillis;
   private long lastSeconds = -1;
@@ -31,7 +28,6 @@ public final class SaveHistory {
   private long count;
   private long lastBytes;
   private boolean isScheduled;
-  private boolean hasUnsavedFlush;
 
   SaveHistory(Engine engine) {
     this.engine = engine;
@@ -42,24 +38,12 @@ public final class SaveHistory {
   void begins() {
     startMillis = engine.nowMillis();
     changesAtStart = engine.changes();
-    changesBefore = changesSaved;
     isScheduled = false;
   }
 
   /// Makes a save due, whatever the save points say.
   public void schedule() {
     isScheduled = true;
-  }
-
-  /// Records a FLUSHALL, which makes a save due.
-  void flushed() {
-    hasUnsavedFlush = true;
-    schedule();
-  }
-
-  /// Whether a restart would restore keys that FLUSHALL has removed.
-  boolean hasUnsavedFlush() {
-    return hasUnsavedFlush;
   }
 
   /// It has ended.
@@ -71,18 +55,10 @@ public final class SaveHistory {
     lastSeconds = seconds();
     if (well) {
       count++;
-      hasUnsavedFlush = false;
       lastFailed = false;
       lastSaveMillis = engine.nowMillis();
       changesSaved = changesAtStart;
-    } else {
-      changesSaved = changesBefore;
     }
-  }
-
-  /// It was given up: what it was to save is not saved.
-  void cancelled() {
-    changesSaved = changesBefore;
   }
 
   /// One in the background has failed, or could not begin.
@@ -90,9 +66,15 @@ public final class SaveHistory {
     lastFailed = true;
   }
 
-  /// The one that has just begun counts as saved, unless it fails: nobody needs another one.
-  void trustCurrent() {
-    changesSaved = changesAtStart;
+  /// Counts the changes of the running command as saved.
+  void alsoSaved(long changes) {
+    changesSaved += changes;
+  }
+
+  /// Counts changes that no command has made, so that they reach a save point too.
+  public void addChanges(long changes) {
+    changesSaved -= changes;
+    changesAtStart -= changes;
   }
 
   /// What the node holds is in a file.

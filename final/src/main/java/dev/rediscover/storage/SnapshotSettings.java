@@ -12,9 +12,4 @@ import java.nio.file.Path;
 /// @param syncsOften whether the disk gets its work piece by piece: `rdb-save-incremental-fsync`
 /// @param uses what is kept of how keys were used, for eviction
 public record SnapshotSettings(
-    Path folder, String name, boolean packs, boolean sums, boolean syncsOften, RdbSave.Uses uses) {
-  /// The same settings for another file in the same folder.
-  public SnapshotSettings withName(String otherName) {
-    return new SnapshotSettings(folder, otherName, packs, sums, syncsOften, uses);
-  }
-}
+    Path folder, String name, boolean packs, boolean sums, boolean syncsOften, RdbSave.Uses uses) {}

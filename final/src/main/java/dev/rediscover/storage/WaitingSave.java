@@ -22,7 +22,7 @@ record WaitingSave(Databases databases, ValueFormat format) {
   /// @param pace how long it takes at least
   /// @return why it could not be written, or null
   IOException write(SnapshotFile file, SnapshotSettings settings, RdbInfo info, Pace pace) {
-    while (pace.mustWait(databases.size())) {
+    while (pace.mustWait(databases.size() - 1)) {
       LockSupport.parkNanos(this, WAIT_NANOS);
     }
     file.chunks().waits();

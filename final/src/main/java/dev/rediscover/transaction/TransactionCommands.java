@@ -4,6 +4,7 @@ import static dev.rediscover.command.CommandFlag.ALLOW_BUSY;
 import static dev.rediscover.command.CommandFlag.FAST;
 import static dev.rediscover.command.CommandFlag.LOADING;
 import static dev.rediscover.command.CommandFlag.NOSCRIPT;
+import static dev.rediscover.command.CommandFlag.READONLY;
 import static dev.rediscover.command.CommandFlag.SKIP_SLOWLOG;
 import static dev.rediscover.command.CommandFlag.STALE;
 import static dev.rediscover.command.KeyFlag.RO;
@@ -16,6 +17,7 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Session;
 import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.command.traits.CommandTraits;
+import dev.rediscover.command.traits.ReplyLimit;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
@@ -38,6 +40,8 @@ import java.util.Set;
 public final class TransactionCommands {
   private static final String ABORTED =
       "EXECABORT Transaction discarded because of previous errors.";
+
+  private static final String DISCARDED = "EXECABORT Transaction discarded because of: ";
 
   /// The reply to a command that could not get its working memory.
   public static final String NO_MEMORY = "OOM not enough memory to run the command";
@@ -112,11 +116,23 @@ public final class TransactionCommands {
         return;
       }
       reply.array(transaction.size());
+      boolean hasOnlyRead = true;
       for (Transaction.Queued queued : transaction.commands()) {
+        if (hasOnlyRead && !queued.command().is(READONLY)) {
+          hasOnlyRead = false;
+          abortIfReplyIsLost(client);
+        }
         run(queued, client, reply);
       }
     } finally {
       forget(client);
+    }
+  }
+
+  /// The writes may delete what the reads before them were to deliver, as DEL does after LRANGE.
+  private static void abortIfReplyIsLost(TransactionClient client) {
+    if (client instanceof ReplyLimit limit && !limit.hasRoomForReply(0)) {
+      throw new RespError(DISCARDED + ReplyLimit.NO_ROOM);
     }
   }
 
@@ -181,7 +197,7 @@ public final class TransactionCommands {
         return;
       }
       reply.rollback(start);
-      reply.error("EXECABORT Transaction discarded because of: " + bare(call.error()));
+      reply.error(DISCARDED + bare(call.error()));
     } else if (client.transaction() != null && client.transaction().isOpen()) {
       client.transaction().refuse();
     }

@@ -4,9 +4,11 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.CollectionValue;
 import dev.rediscover.collection.PackedValues;
 import dev.rediscover.command.Call;
+import dev.rediscover.command.traits.ReplyLimit;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
 import dev.rediscover.store.StoreException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// A key that a command works on, and the collection that it holds, if any.
@@ -99,6 +101,22 @@ public final class Holder<V extends CollectionValue> {
 
   public Keyspace keyspace() {
     return keyspace;
+  }
+
+  /// Refuses to pop elements that the reply has no room for.
+  ///
+  /// @param elements passes on each of them; it is not called for a small collection
+  public void admitPop(Consumer<Consumer<Slice>> elements) {
+    if (value.bytes() > ReplyLimit.UNCHECKED_BYTES) {
+      long[] bytes = {0};
+      elements.accept(element -> bytes[0] += element.length() + ReplyLimit.FRAMING_BYTES);
+      ReplyLimit.require(call, bytes[0]);
+    }
+  }
+
+  /// As [#admitPop(Consumer)], for one element.
+  public void admitPop(Slice element) {
+    ReplyLimit.require(call, element.length());
   }
 
   /// Says that the collection was changed: a new one is put under the key, the key of an empty one is

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Configuration files as other Redis versions, editors and YAML users write them.
 final class ConfigSyntaxTest {
+  private static final String HASH = "5e88".repeat(16);
+
   @TempDir private Path folder;
 
   private Config read(String name, String text, Charset encoding) throws IOException {
@@ -86,6 +88,69 @@ final class ConfigSyntaxTest {
   void ambiguousYamlIsRejectedWithItsLine(String line) {
     assertThatThrownBy(() -> read("a.yaml", "hz: 10\n" + line + "\n"))
         .hasMessageContaining("a.yaml, line 2: ");
+  }
+
+  /// `HASH` stands for a password hash, and `|` for a line break.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          user: app on >old ~* +@all #HASH -@dangerous; 1
+          user: app on >old ~* +@all #HASH; 1
+          user: app on >old ~* +@all #typo -@dangerous (+get ~a) # the app; 1
+          user: "app on >old ~* +@all" #HASH off; 1
+          user:|  - bob on >😀 # a comment|  - app on >old ~* +@all #HASH -@dangerous|hz: 9; 3
+          user:|- app on >old ~* +@all|  #HASH -@dangerous; 3
+          user:|  bob: on|  app: on >old ~* +@all #HASH -@dangerous; 3
+          user:|  app: #HASH on; 2
+          user:|  app: #HASH|    on ~* +@all; 2
+          user:|  app:|    - on|    - #HASH|    - +@all; 4
+          user:|  app: [on, +@all,|    #HASH, -@dangerous,|    ~*]; 3
+          hz: 9|masterauth:|  #secret; 3
+          tls-key-file-pass: #secret; 1
+          """)
+  void ruleOrSecretThatACommentCutsIsRejectedWithItsLine(String lines, int line) {
+    for (String lineBreak : List.of("\n", "\r\n")) {
+      String text = lines.replace("HASH", HASH).replace("|", lineBreak);
+      assertThatThrownBy(() -> read("a.yaml", text))
+          .hasMessageContainingAll("a.yaml, line " + line + ": ", "in quotes", "space after #")
+          .hasMessageNotContaining(HASH);
+    }
+  }
+
+  @Test
+  void ordinaryCommentsAndQuotedHashesLoad() throws IOException {
+    String text =
+        """
+        requirepass: a#b #production
+        masterauth: "c #d" #quoted
+        raft-secret:
+        #masteruser: bob
+        masteruser: e
+          #indented
+        hz: 9 #fast
+        user: #all of them
+          - a on +@all # -@dangerous
+          - b on +@all #admin (temporary), turn off later
+          - c on +@all #-@dangerous
+          #- d on #HASH +@all
+          - "e on #HASH" #see #123
+          - >-
+            f on #HASH
+            -@dangerous
+        #HASH
+        """;
+    Config config = read("a.yaml", text.replace("HASH", HASH));
+    assertThat(config.security.requirepass.get()).isEqualTo("a#b");
+    assertThat(config.replication.masterauth.get()).isEqualTo("c #d");
+    assertThat(config.users())
+        .containsExactly(
+            List.of("a", "on", "+@all"),
+            List.of("b", "on", "+@all"),
+            List.of("c", "on", "+@all"),
+            List.of("e", "on", "#" + HASH),
+            List.of("f", "on", "#" + HASH, "-@dangerous"));
   }
 
   @Test

@@ -165,7 +165,7 @@ final class ReplyBufferTest {
     RespWriter writer = replies.writerFor(client);
     writer.ok();
     long start = writer.mark();
-    client.runningReply().begin(start);
+    client.runningReply().begin(start, null);
     for (int i = 0; i < 500; i++) {
       writer.bulk(new byte[10_000]);
     }

@@ -75,6 +75,7 @@ final class LargeWriteEvictionTest {
     fill(16_000, 1000);
     engine.admission().setLogCopies(() -> AOF_COPIES);
     engine.memory().clientBytes(2 * MB);
+    engine.memory().requestBytes(2 * MB);
     assertThat(set("large", 2 * MB)).isBetween(2000L, 2500L);
 
     // The AOF and the connection hold their copies until the end of the turn.
@@ -90,15 +91,15 @@ final class LargeWriteEvictionTest {
     server.ask("MULTI");
     server.ask("SET", "large", "v".repeat(2 * MB));
     assertThat(server.ask("EXEC")).isEqualTo("*1\r\n+OK\r\n");
-    assertThat(engine.evictedKeys()).isBetween(2000L, 2500L);
+    assertThat(engine.evictedKeys()).as("for the queue and the value").isBetween(4000L, 4600L);
   }
 
   @Test
   void temporaryCopies_takeAtMostHalfOfTheReserve_forAllServersTogether() {
     fill(16_000, 1000);
-    engine.admission().setLogCopies(() -> 12);
+    engine.admission().setLogCopies(() -> 11);
     set("alone", 2 * MB);
-    long peak = engine.memory().liveBytes() + 12 * 2 * MB;
+    long peak = engine.memory().liveBytes() + 11 * 2 * MB;
     assertThat(peak).isBetween(ceiling + RESERVE / 3, ceiling + RESERVE / 2);
 
     Engine other = new LoggedEngine().engine();
@@ -152,11 +153,14 @@ final class LargeWriteEvictionTest {
   }
 
   @Test
-  void arrivingRequest_causesOneBatchOfEvictionsPerTickAtMaxmemory() {
+  void clientBuffers_causeOneBatchOfEvictionsPerTickAtMaxmemory_butALargeRequestNone() {
     fill(16_000, 1000);
     engine.budget().setCeiling(MemoryCeiling.fixed(1L << 40, RESERVE));
     engine.housekeeping().memoryLimit().setMaxBytes(ceiling);
     engine.memory().clientBytes(8 * MB);
+    engine.memory().requestBytes(8 * MB);
+    assertThat(tick()).isZero();
+    engine.memory().requestBytes(0);
     assertThat(tick()).isEqualTo(500);
   }
 
@@ -165,7 +169,7 @@ final class LargeWriteEvictionTest {
     fill(80_000, 200);
     engine.housekeeping().useEviction(EvictionPolicy.ALLKEYS_RANDOM, EvictionSettings.DEFAULT);
     engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, 26 * MB));
-    engine.admission().setLogCopies(() -> 12);
+    engine.admission().setLogCopies(() -> 2);
     LongAccumulator peak = new LongAccumulator(Math::max, 0);
     LongSupplier buffers =
         () -> {
@@ -174,14 +178,14 @@ final class LargeWriteEvictionTest {
           return bytes;
         };
     engine.budget().setBuffers(buffers, () -> {});
-    assertThat(set("large", MB)).isGreaterThan(50_000);
+    assertThat(set("large", 4 * MB)).isGreaterThan(40_000);
     assertThat(peak.get()).isLessThan(ceiling + 3 * MB);
   }
 
   @Test
   void longEviction_stopsEarlyIfItsDeletionsWillNotFit() {
     fill(40_000, 200);
-    engine.admission().setLogCopies(() -> 12);
+    engine.admission().setLogCopies(() -> 11);
     engine.budget().setBuffers(() -> 2000 * engine.evictedKeys(), () -> {});
     engine.budget().setUnsent(() -> 2000 * engine.evictedKeys());
 
@@ -222,13 +226,13 @@ final class LargeWriteEvictionTest {
 
   @Test
   void longEviction_continuesIfTheLogCanBeDrained() {
-    fill(40_000, 200);
-    engine.admission().setLogCopies(() -> 12);
+    fill(60_000, 200);
+    engine.admission().setLogCopies(() -> 6);
     AtomicLong drainedKeys = new AtomicLong();
     engine.budget().setBuffers(() -> 2000 * (engine.evictedKeys() - drainedKeys.get()), () -> {});
     engine.budget().setAofLimit(_ -> drainedKeys.set(engine.evictedKeys()));
 
-    assertThat(2000 * set("large", 2 * MB)).isGreaterThan(RESERVE);
+    assertThat(2000 * set("large", 4 * MB)).isGreaterThan(RESERVE);
   }
 
   @Test

@@ -63,10 +63,12 @@ final class LuaMemoryLimitTest {
         "local t = {('x'):rep(999)} for i = 1, 15 do t = {t, t} end cjson.encode(t)"
       })
   void exceedingTheLimit_endsTheScript_evenInsidePcall(String body) {
-    assertThat(eval(body)).startsWith(EXCEEDED);
-    assertThat(eval("pcall(function() " + body + " end) return 1")).startsWith(EXCEEDED);
+    String afterWrite = "-ERR Script stopped after a write, which is not undone: ";
+    String error = body.contains("SETRANGE") ? afterWrite + EXCEEDED.substring(1) : EXCEEDED;
+    assertThat(eval(body)).startsWith(error);
+    assertThat(eval("pcall(function() " + body + " end) return 1")).startsWith(error);
     assertThat(eval("pcall(function() " + body + " end) redis.call('SET', 'after', 1)"))
-        .startsWith(EXCEEDED);
+        .startsWith(error);
     assertThat(wire.ask("EXISTS", "after")).isEqualTo(":0\r\n");
     assertThat(info("used_memory_lua")).isLessThan(1 << 20);
   }

@@ -160,4 +160,9 @@ public final class ServerInternals {
   public void terminate() {
     server.shutdownRequests().terminate();
   }
+
+  /// Ends the running script and every later one, so that the server of a failed test can close.
+  public void abortScripts() {
+    server.core.scriptRunner().abortWhen(() -> true);
+  }
 }

@@ -59,14 +59,9 @@ final class DirectChannel extends SocketlessChannel {
       return;
     }
     ClientHandler handler = (ClientHandler) context.handler();
-    try {
-      for (int from = 0; from < request.length && isOpen; from += READ_BYTES) {
-        int length = Math.min(READ_BYTES, request.length - from);
-        handler.channelRead(context, Unpooled.wrappedBuffer(request, from, length));
-      }
-      handler.channelReadComplete(context);
-    } catch (RuntimeException | Error failure) {
-      handler.exceptionCaught(context, failure);
+    for (int from = 0; from < request.length && isOpen; from += READ_BYTES) {
+      int length = Math.min(READ_BYTES, request.length - from);
+      handler.channelRead(context, Unpooled.wrappedBuffer(request, from, length));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.rediscover.config.Config;
 import dev.rediscover.config.RedisConfReader;
 import dev.rediscover.server.EmbeddedServer;
 import dev.rediscover.server.PortlessServer;
+import dev.rediscover.storage.RecoveryAof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -44,6 +45,9 @@ final class DirectServer implements AutoCloseable {
     this.directory = directory == null ? Files.createTempDirectory("rediscache-") : directory;
     try {
       config.general.dir.set(this.directory.toString());
+      if (isPersistent) {
+        RecoveryAof.configure(config);
+      }
       server = new PortlessServer<>(config, EngineLender::new);
     } catch (IOException | RuntimeException cannotStart) {
       deleteTemporaryDirectory();

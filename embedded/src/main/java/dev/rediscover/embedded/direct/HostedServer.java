@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread: any.
 @NullMarked
 public final class HostedServer implements AutoCloseable {
-  /// Servers that share a directory choose their RDB files by port, which does not identify a cache
-  /// or a server on a free port. So a directory has a single owner.
+  /// Gives a directory a single owner even without save points, when no data file is locked.
   private static final String LOCK_FILE = "rediscache.lock";
 
   private @Nullable LockFile lock;

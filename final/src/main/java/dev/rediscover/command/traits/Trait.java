@@ -65,6 +65,10 @@ public enum Trait {
   USES_PRIMARY_STATE,
   /// Uses client IDs or subscriber counts, which differ between servers.
   NAMES_CONNECTIONS,
+  /// Stops the server that runs it, or changes its users, plugins, settings or files.
+  ADMINISTERS_SERVER,
+  /// Its arguments after the subcommand are pairs of a setting and its new value.
+  CHANGES_SETTINGS,
   /// Reports the sections of the server's state that its arguments name.
   REPORTS_SECTIONS,
   /// Only returns its argument, so it can mark a position in a log of commands.

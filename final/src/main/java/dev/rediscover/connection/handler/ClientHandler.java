@@ -36,9 +36,12 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
   private final TurnBuffers buffers;
   private final NetworkStats traffic;
   private final FaultLog faults;
-  private final BusyDoor busyDoor;
+  private final BusyScriptHandler busyScripts;
   private ChannelHandlerContext context;
   private DuplexChannel channel;
+
+  /// The channel reports this too early while an [InputDeferral] holds the last input.
+  private boolean hasInputEnded;
 
   /// Takes the socket after the last reply, or null if it is to be closed.
   private Consumer<DuplexChannel> newOwner;
@@ -54,7 +57,7 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
       TurnBuffers buffers,
       NetworkStats traffic,
       FaultLog faults,
-      BusyDoor busyDoor) {
+      BusyScriptHandler busyScripts) {
     this.client = client;
     this.reader = reader;
     this.outbox = outbox;
@@ -65,7 +68,7 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
     this.buffers = buffers;
     this.traffic = traffic;
     this.faults = faults;
-    this.busyDoor = busyDoor;
+    this.busyScripts = busyScripts;
   }
 
   @Override
@@ -77,35 +80,19 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf received = (ByteBuf) message;
-    if (busyDoor.isOpen()) {
-      readWhileBusy(received);
-      return;
-    }
     try {
       traffic.countReceived(received.readableBytes());
       if (client.output().isThreaded()) {
         traffic.countThreadedRead();
       }
-      reader.read(client, received);
-    } finally {
-      received.release();
-    }
-  }
-
-  private void readWhileBusy(ByteBuf received) {
-    try {
-      if (busyDoor.putsOff(client)) {
-        busyDoor.readLater(
-            channel,
-            received,
-            own -> {
-              channelRead(context, own);
-              channelReadComplete(context);
-            });
-      } else if (!client.state().isEnding()) {
-        traffic.countReceived(received.readableBytes());
-        busyDoor.read(client, received);
+      if (busyScripts.isBusy()) {
+        busyScripts.read(client, received);
+      } else {
+        reader.read(client, received);
+        sendReplies();
       }
+    } catch (RuntimeException | Error fault) {
+      commandsFailed(fault);
     } finally {
       received.release();
     }
@@ -114,27 +101,38 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
   @Override
   public void resume() {
     if (client.state().isResuming() && channel.isActive()) {
-      reader.resume(client);
-      channelReadComplete(context);
-      if (channel.isInputShutdown()) {
+      try {
+        reader.resume(client);
+        sendReplies();
+      } catch (RuntimeException | Error fault) {
+        commandsFailed(fault);
+      }
+      if (hasInputEnded) {
         endUnlessHeld();
       }
     }
   }
 
-  @Override
-  public void channelReadComplete(ChannelHandlerContext context) {
-    if (busyDoor.isOpen()) {
-      return;
-    }
+  /// The call that fills the shared reply buffer also empties it, here or in [#commandsFailed], so
+  /// no other connection's event can send or discard these replies.
+  private void sendReplies() {
     send(buffers.replies());
     outbox.flushSoon(client);
+  }
+
+  private void commandsFailed(Throwable fault) {
+    // During a busy script, the buffer belongs to the script's caller.
+    if (!busyScripts.isBusy()) {
+      forgetReply();
+    }
+    exceptionCaught(context, fault);
   }
 
   /// Sends what was written, and looks whether the client may stay.
   @Override
   public void flush() {
     try {
+      outbox.flushReplicas();
       flushAndLook();
     } catch (IOException | RuntimeException failed) {
       exceptionCaught(context, failed);
@@ -218,11 +216,8 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
     if (event == OUTPUT_SENT) {
       clientMemory.count(client);
     } else if (event == ChannelInputShutdownEvent.INSTANCE) {
-      if (busyDoor.isOpen() && busyDoor.isOf(client)) {
-        busyDoor.later(this::endUnlessHeld);
-      } else {
-        endUnlessHeld();
-      }
+      hasInputEnded = true;
+      endUnlessHeld();
     }
   }
 
@@ -256,7 +251,6 @@ public final class ClientHandler extends ChannelInboundHandlerAdapter implements
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    forgetReply();
     // A reset by the peer is everyday life; anything else is a bug and must be seen.
     if (!(cause instanceof IOException)) {
       String error = faults.note("closing client " + client.address(), cause);

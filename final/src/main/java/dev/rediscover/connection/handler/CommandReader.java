@@ -16,7 +16,6 @@ import dev.rediscover.resp.RespReader;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 
 /// Reads commands out of the bytes that a client has sent, and runs them.
 ///
@@ -36,12 +35,6 @@ public final class CommandReader {
 
   /// More of an unfinished command than this is not copied again with each read.
   private static final int REST_BYTES_MAX = LargeRequests.BYTES_MIN;
-
-  /// The parser's index has an offset and a length for each argument.
-  private static final int INDEX_BYTES_PER_ARGUMENT = 2 * Integer.BYTES;
-
-  /// An empty argument with its framing.
-  private static final int ARGUMENT_BYTES_MIN = 6;
 
   private final Engine engine;
   private final CommandRunner runner;
@@ -76,17 +69,16 @@ public final class CommandReader {
     }
   }
 
-  private void consume(Client client, ByteBuf bytes) {
+  private void consume(Client client, ByteBuf received) {
     if (client.peer() == Client.Peer.USER && client.output().lacksMemoryFor(0)) {
       refuseRequest(client);
     }
-    if (bytes instanceof ParsedInput parsed
+    if (received instanceof ParsedInput parsed
         && client.state().isRunning()
         && client.input().partialRequest() == null
         && parsed.continues(client.input().reader())) {
       runParsed(client, parsed);
     }
-    ByteBuf received = bytes;
     while (received.isReadable() && !client.state().isEnding() && !client.input().isRefused()) {
       if (client.input().partialRequest() == null) {
         int length = received.readableBytes();
@@ -99,7 +91,7 @@ public final class CommandReader {
         received.readBytes(lent, from, length);
         read(client, lent, from, from + length);
       } else {
-        received = continueRequest(client, received);
+        continueRequest(client, received);
       }
     }
   }
@@ -123,8 +115,7 @@ public final class CommandReader {
     client.activity().done(0);
   }
 
-  /// @return the bytes that are left
-  private ByteBuf continueRequest(Client client, ByteBuf received) {
+  private void continueRequest(Client client, ByteBuf received) {
     PartialRequest request = client.input().partialRequest();
     int before = request.length();
     boolean isComplete = request.fill(received);
@@ -133,16 +124,11 @@ public final class CommandReader {
       engine.beginBatch();
       int uncut = client.activity().queryBytes() + request.length() - before;
       client.activity().received(engine.systemMillis(), uncut);
-      return received;
+      return;
     }
-    // If the request is a long script, other clients are read into the socket buffer meanwhile.
-    int length = received.readableBytes();
-    byte[] left = buffers.received(length);
-    received.readBytes(left, 0, length);
     client.input().setAside(null);
     read(client, request.array(), 0, request.length());
     request.recycle();
-    return Unpooled.wrappedBuffer(left, 0, length);
   }
 
   /// How many bytes are to be left free before those that come from a client: an unfinished command that
@@ -160,7 +146,7 @@ public final class CommandReader {
     RespReader reader = client.input().reader();
     engine.beginBatch();
     client.activity().received(engine.systemMillis(), reader.pendingBytes() + to - from);
-    if (from == 0 && !hasMemoryFor(reader, to)) {
+    if (from == 0 && !hasMemoryFor(client, to)) {
       refuseRequest(client);
       return;
     }
@@ -201,38 +187,30 @@ public final class CommandReader {
     }
   }
 
-  /// The buffer of an unfinished request and the index of its arguments double when they are full.
-  private boolean hasMemoryFor(RespReader reader, int more) {
-    long pending = reader.pendingBytes();
-    if (pending <= RequestAdmission.UNCHECKED_BYTES) {
-      return true;
-    }
-    long buffer = Math.max(2 * (pending + reader.freeBytes()), pending + more);
-    long index = reader.heldBytes() - pending;
-    long longerIndex = index + (long) more / ARGUMENT_BYTES_MIN * INDEX_BYTES_PER_ARGUMENT;
-    boolean indexGrows =
-        index > RequestAdmission.UNCHECKED_BYTES
-            && Long.highestOneBit(longerIndex) > Long.highestOneBit(index);
-    return clientMemory.makeRoomForRequest(
-        (more > reader.freeBytes() ? buffer : 0)
-            + (indexGrows ? 2 * Long.highestOneBit(longerIndex) : 0));
+  private boolean hasMemoryFor(Client client, int more) {
+    long growth = client.input().growthFor(more);
+    return growth == 0 || clientMemory.makeRoomForRequest(growth);
+  }
+
+  private void refuseRequest(Client client) {
+    buffers.forgetCommands();
+    refuseRequest(client, buffers.replies().writerFor(client));
   }
 
   /// The rest of the request cannot be skipped, so the connection closes. A held client first gets
   /// the replies to the commands that it has waiting.
-  private void refuseRequest(Client client) {
+  static void refuseRequest(Client client, RespWriter reply) {
     client.input().refuse();
     client.input().setAside(null);
-    buffers.forgetCommands();
     if (client.state().isRunning()) {
-      buffers.replies().writerFor(client).error("OOM not enough memory to receive the request");
+      reply.error("OOM not enough memory to receive the request");
       client.closeAfterReply();
     }
   }
 
   /// A blocked client is read up to `client-query-buffer-limit`, as in Redis. Its FIN queues behind
   /// its input, so with reading paused it would pop an element after it has disconnected.
-  private void closeIfTooMuchWaits(Client client) {
+  static void closeIfTooMuchWaits(Client client) {
     RespReader reader = client.input().reader();
     if (reader.pendingBytes() > reader.limits().queryBufferMaxBytes()) {
       client.usage().setExceeded(ExceededLimit.QUERY_BUFFER);
@@ -279,17 +257,21 @@ public final class CommandReader {
         client.state().held().endsWith(malformed);
         return;
       }
-      if (malformed.isSilent()) {
-        client.usage().setExceeded(ExceededLimit.QUERY_BUFFER);
-      } else {
-        reply.error(malformed);
-      }
-      client.closeAfterReply();
+      closeAfter(malformed, client, reply);
     } finally {
       if (pending - client.input().reader().pendingBytes() > LargeRequests.BYTES_MAX) {
         buffers.forgetCommands();
       }
     }
+  }
+
+  static void closeAfter(ProtocolException malformed, Client client, RespWriter reply) {
+    if (malformed.isSilent()) {
+      client.usage().setExceeded(ExceededLimit.QUERY_BUFFER);
+    } else {
+      reply.error(malformed);
+    }
+    client.closeAfterReply();
   }
 
   /// Reads some commands ahead, then runs them.

@@ -9,8 +9,9 @@ import io.netty.channel.ChannelConfig;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import java.nio.ByteBuffer;
 
-/// One buffer that all connections are read into, one after the other: whoever gets it copies what is
-/// in it and lets it go before the next one is read.
+/// One buffer that all connections are read into, one after the other. It belongs to one read until
+/// that read's handler releases it, and any read in the meantime gets a buffer of its own. So a
+/// connection sees only its own bytes, even if a busy script polls the sockets.
 ///
 /// A buffer for each read would have to be found and given back, and would be of a size that is guessed:
 /// a read that fills it is followed by another one, which finds nothing.
@@ -113,11 +114,13 @@ public final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocat
       }
 
       @Override
-      public ByteBuf allocate(ByteBufAllocator ignored) {
+      public ByteBuf allocate(ByteBufAllocator allocator) {
         if (next.buffer == null) {
           next.buffer = Unpooled.wrappedBuffer(ByteBuffer.allocateDirect(next.bytes));
         }
-        return next.buffer.clear().retain();
+        return next.buffer.refCnt() == 1
+            ? next.buffer.clear().retain()
+            : allocator.ioBuffer(next.bytes);
       }
     };
   }

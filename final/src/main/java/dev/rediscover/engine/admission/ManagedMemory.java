@@ -19,6 +19,9 @@ public interface ManagedMemory {
 
     long clientBytes();
 
+    /// Returns the part of [#clientBytes()] that is large requests, which are arriving or running.
+    long requestBytes();
+
     long freeCellBytes();
 
     /// Returns the size of the pooled arrays, which [#releaseSpare()] drops.
@@ -57,6 +60,9 @@ public interface ManagedMemory {
   /// Removes keys according to `maxmemory-policy`.
   interface Evictor {
     MemoryLimit memoryLimit();
+
+    /// Frees what must go before any key, such as old scripts, and returns whether there was any.
+    boolean shrinkCaches();
 
     /// Returns how much eviction is sure to free, but at most `wanted`.
     long evictableBytes(long wanted);

@@ -55,12 +55,6 @@ final class MemoryAccount {
   /// more of them, so the reserve covers them up to [MemoryCeiling#evictionLogBytesMax()].
   private long evictionLogBytes;
 
-  /// The request of the last large write. It is temporary, because the write has stored its own
-  /// copy, but it is part of the clients' memory until that is counted again.
-  private long spentRequestBytes;
-
-  private long clientBytesWithRequest;
-
   /// @param allowanceBytes the most that is written between two reports
   MemoryAccount(
       Counters memory,
@@ -103,31 +97,27 @@ final class MemoryAccount {
     bufferBytes = bytes;
   }
 
-  /// Notes the request of a write that was admitted, in place of the previous one.
-  void setSpentRequest(long bytes) {
-    spentRequestBytes = bytes;
-    clientBytesWithRequest = memory.clientBytes();
-  }
-
   /// Claims the usage plus a demand from the ceiling, in place of the previous claim, and drops the
   /// pooled arrays if they do not fit beside it. Returns by how much the total exceeds the limit.
   long claim(MemoryDemand demand, Limit limit) {
     if (!snapshot.isRunning()) {
       ceilingBeforeSnapshot = ceiling.bytes();
     }
-    if (memory.clientBytes() != clientBytesWithRequest) {
-      spentRequestBytes = 0;
-    }
     long saving = savingBytes();
     long buffered = bufferedBytes();
-    long temporary = buffered + spentRequestBytes;
+    long temporary = buffered + memory.requestBytes();
     long lasting =
-        dataBytes() - spentRequestBytes + copiedBytes() + tableGrowth(demand.keys()) - debtBytes;
+        dataBytes()
+            - memory.requestBytes()
+            + copiedBytes()
+            + tableGrowth(demand.keys())
+            - debtBytes;
     // The debt is a part of the overdraft.
     long overdraft = limit == Limit.OVERDRAFT ? ceiling.overdraftBytes() - debtBytes : 0;
     long lent = Math.max(0, temporaryRoom(buffered) - overdraft);
     report(lasting + saving + Math.max(0, temporary - lent));
-    borrowedBytes = debtBytes + Math.min(temporary, lent);
+    // A request's buffer doubles. Its unused part is soon free again, so no key should go for it.
+    borrowedBytes = debtBytes + Math.min(temporary, lent) + memory.requestBytes() / 2;
     ceiling.checkHeap(borrowedBytes);
     // A write's temporary copies are gone before a snapshot needs memory for the next value.
     long afterwards = demand.keptBytes() + Math.max(saving, savingBytes(demand.valueBytes()));
@@ -146,7 +136,9 @@ final class MemoryAccount {
 
   /// Returns whether eviction can lower the last claim by this much. Its DELs must fit into their
   /// share, and they displace temporary copies from the reserve, which takes more eviction.
-  boolean canFree(long bytes, Limit limit, EvictionForecast forecast) {
+  ///
+  /// @param allowedBytes the most that may be evicted
+  boolean canFree(long bytes, long allowedBytes, Limit limit, EvictionForecast forecast) {
     long debt = limit == Limit.CEILING ? borrowable(bytes) : 0;
     long logRoom = ceiling.evictionLogBytesMax() - evictionLogBytes();
     for (long freed = bytes - debt; ; ) {
@@ -156,7 +148,7 @@ final class MemoryAccount {
               - Math.min(Math.max(0, lentBytes - debt - logged), temporaryBytes);
       long missing = bytes + displaced - debt - freed;
       if (missing <= 0 || logged > logRoom) {
-        return logged <= Math.max(0, logRoom);
+        return logged <= Math.max(0, logRoom) && Math.max(freed, bytes) <= allowedBytes;
       }
       freed += Math.max(missing, bytes / 16);
     }

@@ -33,6 +33,9 @@ public final class MemoryBudget {
   /// A write with many keys takes long anyway, so its step has one more batch for this many.
   private static final int KEYS_PER_BATCH = 100;
 
+  /// A write evicts at most this many times its size.
+  private static final int EVICTION_FACTOR = 3;
+
   private static final int HEAP_ROUNDS = 4;
   private static final int SCAN_STEPS = 1000;
   private static final int RELEASE_STEPS = 1000;
@@ -50,6 +53,10 @@ public final class MemoryBudget {
   private LongConsumer aofLimit = _ -> {};
   private long allowance;
   private long replayedBytes;
+
+  /// The estimate of the last write that asked for memory.
+  private long writeBytes;
+
   private boolean isTight;
 
   public MemoryBudget(Counters memory, Reclaimer reclaimer, Evictor evictor) {
@@ -128,6 +135,17 @@ public final class MemoryBudget {
     return canAllocate(bytes);
   }
 
+  /// Returns whether the heap can hold this much of a reply beside the memory that its write was
+  /// granted. It frees nothing, because the write may be in the middle of a change.
+  boolean canHoldReply(long bytes) {
+    return ceiling().heapHasRoom(bytes + writeBytes);
+  }
+
+  /// Notes that the last write needs no more memory.
+  public void endWrite() {
+    writeBytes = 0;
+  }
+
   /// Frees deleted values and flushed keys for a few milliseconds, and returns their memory to the
   /// ceiling. Returns whether more are left.
   public boolean releaseSlice() {
@@ -154,9 +172,12 @@ public final class MemoryBudget {
     return bytes <= ceiling().bytes() - ceiling().usedBytes() + reclaimer.lazyFreeBytes();
   }
 
-  /// As [#canAllocate(long)], but evicts keys if necessary. Call it between commands only.
+  /// As [#canAllocate(long)], but reclaims free space. It evicts keys only if the heap lacks its
+  /// usual headroom, because a large request may yet be refused. Call it between commands only.
   public boolean makeRoomForRequest(long bytes) {
-    return canAllocate(bytes) || (bytes < ceiling().bytes() / 2 && makeRoomOnHeap(bytes));
+    long usual = ceiling().share(Share.HEADROOM) + ceiling().share(Share.UNCHECKED);
+    EvictionLimit eviction = bytes <= usual ? EvictionLimit.UNLIMITED : EvictionLimit.FORBIDDEN;
+    return canAllocate(bytes) || (bytes < ceiling().bytes() / 2 && makeRoomOnHeap(bytes, eviction));
   }
 
   /// Returns whether a write with this estimate exceeds the arena's limit on the number of cells,
@@ -194,6 +215,7 @@ public final class MemoryBudget {
 
   /// Takes memory from the allowance, and returns false if that is used up.
   boolean tryTake(long bytes) {
+    writeBytes = bytes;
     allowance -= bytes;
     return allowance >= 0;
   }
@@ -210,27 +232,23 @@ public final class MemoryBudget {
     noteCopy(Math.max(peak, ALLOWANCE_MAX));
     // Lazy freeing must keep up with new data: each write frees about as much as it may take.
     reclaimer.release(Math.max(peak, ALLOWANCE_MAX) / WriteCost.ELEMENT_BYTES);
-    boolean hasLargeRequest = demand.requestBytes() > SMALL_BYTES;
-    if (hasLargeRequest) {
-      account.setSpentRequest(0);
-    }
-    if (peak > SMALL_BYTES && limit == Limit.CEILING) {
-      keepPaceWithMaxmemory(demand.keptBytes() + demand.requestBytes());
-    }
     boolean fits;
     if (limit == Limit.HEAP) {
       while (account.claim(MemoryDemand.NONE, Limit.OVERDRAFT) > 0 && relieveSnapshot()) {}
       fits = canAllocate(peak);
     } else {
-      boolean isWithinLimit = account.claim(demand, limit) <= 0 || makeRoom(demand, limit);
-      fits = isWithinLimit && makeRoomOnHeap(peak);
+      EvictionLimit eviction = evictionLimit(demand, limit);
+      fits =
+          fitsMaxmemory(demand, limit)
+              && (account.claim(demand, limit) <= 0 || makeRoom(demand, limit, eviction))
+              && makeRoomOnHeap(peak, eviction);
     }
     if (!fits) {
       account.claim(MemoryDemand.NONE, limit);
       return false;
     }
-    if (hasLargeRequest) {
-      account.setSpentRequest(demand.requestBytes());
+    if (peak > SMALL_BYTES && limit == Limit.CEILING) {
+      keepPaceWithMaxmemory(demand.keptBytes());
     }
     largestValue.note(demand.valueBytes());
     long total = ceiling().usedBytes();
@@ -244,12 +262,39 @@ public final class MemoryBudget {
     return true;
   }
 
+  /// What the server is above its limit already does not count, and a small write may always make
+  /// room for its copies.
+  private EvictionLimit evictionLimit(MemoryDemand demand, Limit limit) {
+    if (demand.peakBytes() <= SMALL_BYTES) {
+      return EvictionLimit.UNLIMITED;
+    }
+    long own = Math.max(EVICTION_FACTOR * demand.sizeBytes(), ceiling().reserveBytes() / 8);
+    long excess = Math.max(0, account.claim(MemoryDemand.NONE, limit));
+    return new EvictionLimit(databases::usedBytes, own + excess);
+  }
+
+  /// Eviction for `maxmemory` follows a write, so one that is too large would empty the cache.
+  private boolean fitsMaxmemory(MemoryDemand demand, Limit limit) {
+    long maxBytes = evictor.memoryLimit().maxBytes();
+    long request = Math.min(memory.requestBytes(), demand.keptBytes());
+    long excess = lastingBytes() + request - maxBytes;
+    return maxBytes == 0
+        || limit != Limit.CEILING
+        || request <= SMALL_BYTES
+        || excess <= 0
+        || evictor.evictableBytes(excess) >= excess;
+  }
+
+  private long lastingBytes() {
+    return memory.limitedBytes() - memory.requestBytes();
+  }
+
   /// Above `maxmemory` each command evicts one batch, which a large write outruns. So once eviction
   /// is two such writes behind, the write evicts up to twice its size.
   private void keepPaceWithMaxmemory(long bytes) {
     long maxBytes = evictor.memoryLimit().maxBytes();
-    long goal = Math.max(maxBytes + 2 * bytes, memory.limitedBytes() - 2 * bytes);
-    while (maxBytes > 0 && memory.limitedBytes() > goal && evict(memory.limitedBytes() - goal)) {}
+    long goal = Math.max(maxBytes + 2 * bytes, lastingBytes() - 2 * bytes);
+    while (maxBytes > 0 && lastingBytes() > goal && evict(lastingBytes() - goal)) {}
   }
 
   /// Reclaims free space for a write from a log or a primary, as admission did when the write was
@@ -275,7 +320,7 @@ public final class MemoryBudget {
   }
 
   /// The collector may waste space that no counter sees, so a cache evicts some more if needed.
-  private boolean makeRoomOnHeap(long bytes) {
+  private boolean makeRoomOnHeap(long bytes, EvictionLimit eviction) {
     for (int round = 0; !canAllocate(bytes); round++) {
       if (snapshot.bytes() > 0 && snapshot.relieve()) {
         while (snapshot.relieve()) {}
@@ -285,10 +330,10 @@ public final class MemoryBudget {
         reclaimAll();
         continue;
       }
-      long portion = (bytes / 4) << round;
+      long portion = Math.min((bytes / 4) << round, eviction.remainingBytes());
       long goal = databases.usedBytes() - portion;
       var forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
-      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes) || !evict(portion)) {
+      if (round >= HEAP_ROUNDS || !fitsHeapAfterEviction(bytes, eviction) || !evict(portion)) {
         return false;
       }
       long left = databases.usedBytes() - goal;
@@ -308,25 +353,27 @@ public final class MemoryBudget {
   }
 
   /// Returns whether there are keys to evict, and enough of them for this allocation.
-  private boolean fitsHeapAfterEviction(long bytes) {
-    long evictable = evictor.evictableBytes(Math.max(1, bytes));
+  private boolean fitsHeapAfterEviction(long bytes, EvictionLimit eviction) {
+    long evictable =
+        Math.min(evictor.evictableBytes(Math.max(1, bytes)), eviction.remainingBytes());
     return evictable > 0 && canAllocate(bytes - evictable - freeCells.reclaimableBytes());
   }
 
   /// Frees garbage first, and evicts only for what defragmentation cannot reclaim. That runs last,
   /// so that one pass also reclaims the cells of the evicted keys. After one step, it borrows what
   /// these two are sure to free later.
-  private boolean makeRoom(MemoryDemand demand, Limit limit) {
+  private boolean makeRoom(MemoryDemand demand, Limit limit, EvictionLimit eviction) {
     account.recheckHeap();
     if (account.bufferedBytes() + memory.clientBytes() > ceiling().bytes() / 4
         || account.isEvictionLogFull()) {
       shedBuffers.run();
     }
     boolean isEvicting = false;
+    int evictions = 0;
     EvictionForecast forecast = null;
     int batches = BATCHES_PER_STEP + demand.keys() / KEYS_PER_BATCH;
     while (account.claim(demand, limit) > 0) {
-      if (reclaimer.release(RELEASE_STEPS) || relieveSnapshot()) {
+      if (reclaimer.release(RELEASE_STEPS) || relieveSnapshot() || evictor.shrinkCaches()) {
         continue;
       }
       long excess = account.claim(demand, limit);
@@ -345,11 +392,22 @@ public final class MemoryBudget {
         if (forecast == null) {
           forecast = new EvictionForecast(databases::usedBytes, unsentBytes);
         }
-        if (!account.canFree(bytes, limit, forecast)) {
+        // After the first batch has shown what its DELs cost, a refusal would only waste keys.
+        long allowed = evictions <= 1 ? eviction.remainingBytes() : Long.MAX_VALUE;
+        if (!account.canFree(bytes, allowed, limit, forecast)) {
+          if (evictions == 0 && isLargestValueGone()) {
+            continue;
+          }
           return false;
         }
       }
-      isEvicting = isEvicting || isWorthEvicting(bytes, demand);
+      if (!isEvicting && isWorthEvicting(bytes, demand, eviction)) {
+        // Its probe of the heap may have cleared the canary, so the claim is made again.
+        isEvicting = true;
+        batches++;
+        continue;
+      }
+      evictions += isEvicting ? 1 : 0;
       if (!(isEvicting && evict(bytes)) && !isLargestValueGone()) {
         // The evicted keys may have left free cells that no pass reclaims. The overdraft covers
         // them.
@@ -381,10 +439,11 @@ public final class MemoryBudget {
   }
 
   /// No key is evicted for a write that cannot fit anyway, or to make room for a stalled log.
-  private boolean isWorthEvicting(long bytes, MemoryDemand demand) {
+  private boolean isWorthEvicting(long bytes, MemoryDemand demand, EvictionLimit eviction) {
     return account.bufferedBytes() <= ceiling().bytes() / 4
         && evictor.evictableBytes(bytes) >= bytes
-        && (demand.peakBytes() <= SMALL_BYTES || fitsHeapAfterEviction(demand.peakBytes()));
+        && (demand.peakBytes() <= SMALL_BYTES
+            || fitsHeapAfterEviction(demand.peakBytes(), eviction));
   }
 
   /// Evicts one batch, and returns whether it removed any key. The DELs of small keys can take more
@@ -412,7 +471,7 @@ public final class MemoryBudget {
   /// loading and expiry.
   public void cron() {
     if (account.recallDebt()) {
-      makeRoom(MemoryDemand.NONE, Limit.CEILING);
+      makeRoom(MemoryDemand.NONE, Limit.CEILING, EvictionLimit.UNLIMITED);
     }
     if (isTight || account.savingBytes() > 0) {
       largestValue.scan(SCAN_STEPS);

@@ -3,6 +3,7 @@ package dev.rediscover.engine.admission;
 import dev.rediscover.engine.admission.MemoryAccount.Limit;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.transaction.TransactionCommands;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Admission control for the heap that requests take outside the data set: unfinished requests,
@@ -18,7 +19,7 @@ public final class RequestAdmission {
   /// The reply to a command that could not get its working memory.
   public static final String NO_MEMORY = TransactionCommands.NO_MEMORY;
 
-  /// Replaces a reply that does not fit.
+  /// Replaces a reply that does not fit, if its command has changed no data.
   public static final String REPLY_LOST =
       "OOM the command has run, but there is not enough memory for its reply";
 
@@ -34,15 +35,20 @@ public final class RequestAdmission {
 
   /// Returns whether this much may be allocated. It may use the reserve, and evicts no key.
   public boolean canAllocate(long bytes) {
-    return admit(bytes, false);
+    return admit(bytes, budget::canAllocate);
   }
 
-  /// As [#canAllocate(long)], but evicts keys if necessary. Call it between commands only.
+  /// As [#canAllocate(long)], but see [MemoryBudget#makeRoomForRequest(long)].
   public boolean makeRoom(long bytes) {
-    return admit(bytes, true);
+    return admit(bytes, budget::makeRoomForRequest);
   }
 
-  private boolean admit(long bytes, boolean mayEvict) {
+  /// As [#canAllocate(long)], but safe in the middle of a write: see [MemoryBudget#canHoldReply].
+  public boolean canHoldReply(long bytes) {
+    return admit(bytes, budget::canHoldReply);
+  }
+
+  private boolean admit(long bytes, LongPredicate heapHasRoom) {
     if (bytes <= credit) {
       credit -= bytes;
       return true;
@@ -50,8 +56,7 @@ public final class RequestAdmission {
     long headroom = budget.ceiling().share(Share.HEADROOM);
     long wanted = bytes + headroom;
     boolean fits =
-        (bytes < headroom / 2 && budget.ceiling().isHeapUnused(wanted))
-            || (mayEvict ? budget.makeRoomForRequest(wanted) : budget.canAllocate(wanted));
+        (bytes < headroom / 2 && budget.ceiling().isHeapUnused(wanted)) || heapHasRoom.test(wanted);
     credit = fits ? headroom / 2 : 0;
     return fits;
   }

@@ -25,6 +25,8 @@ public enum Share {
   EVICTION_LOG(4),
   /// What stays free behind an admitted request.
   HEADROOM(8),
+  /// The replies of reads for which the direct memory has no room.
+  READ_REPLIES(8),
   /// The most that an allocation, a snapshot or an eviction adds before it is checked.
   UNCHECKED(16),
   /// Bytes that wait for the disk at the ceiling.

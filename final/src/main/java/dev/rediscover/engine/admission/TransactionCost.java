@@ -9,6 +9,7 @@ import dev.rediscover.command.KeyFlag;
 import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.Trait;
 import dev.rediscover.resp.Words;
+import dev.rediscover.store.Keyspace;
 import dev.rediscover.transaction.Transaction;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,8 +17,9 @@ import org.jspecify.annotations.NullMarked;
 
 /// The estimated memory that EXEC needs for all queued commands.
 ///
-/// Each command is estimated against the data as it is before EXEC. Growth counts once per key,
-/// because a thousand SETBITs on a new key allocate its string only once.
+/// Each command is estimated against the data as it is before EXEC, plus the [EarlierResults] that
+/// it copies. Growth counts once per key, because a thousand SETBITs on a new key allocate its
+/// string only once.
 ///
 /// Thread: engine.
 ///
@@ -31,6 +33,9 @@ record TransactionCost(long bytes, long logBytes, boolean addsData) {
   static TransactionCost of(
       Transaction transaction, Databases databases, int firstDatabase, int logCopies) {
     Map<Target, Long> growth = new HashMap<>();
+    EarlierResults results = new EarlierResults();
+    boolean copies =
+        transaction.commands().stream().anyMatch(each -> EarlierResults.copies(each.command()) > 0);
     int database = firstDatabase;
     long sum = 0;
     long logBytes = 0;
@@ -43,9 +48,11 @@ record TransactionCost(long bytes, long logBytes, boolean addsData) {
         long request = WriteCost.ofRequest(words, logCopies);
         sum += request;
         logBytes += request - WriteCost.ofRequest(words, 0);
-        long more =
-            WriteCost.ofGrowth(
-                CommandTraits.cost(command), words, databases.get(database), logCopies);
+        Keyspace keyspace = databases.get(database);
+        long more = WriteCost.ofGrowth(CommandTraits.cost(command), words, keyspace, logCopies);
+        if (copies) {
+          more += results.add(command, words, writtenKey(command, words), keyspace, more);
+        }
         if (more > 0) {
           growth.merge(new Target(database, writtenKey(command, words)), more, Math::max);
         }

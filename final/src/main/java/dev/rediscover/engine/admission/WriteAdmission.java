@@ -7,7 +7,6 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.traits.CommandTraits;
 import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.command.traits.Trait;
-import dev.rediscover.engine.admission.ManagedMemory.Counters;
 import dev.rediscover.engine.admission.MemoryAccount.Limit;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.rdb.DumpPayload;
@@ -34,7 +33,6 @@ public final class WriteAdmission {
   private static final long SHORT_QUEUE_BYTES = 256 << 10;
 
   private final MemoryBudget budget;
-  private final Counters memory;
   private IntSupplier logCopySource = () -> 0;
   private LongConsumer refusalListener = _ -> {};
 
@@ -46,8 +44,7 @@ public final class WriteAdmission {
 
   private CostModel lastKind = CostModel.PLAIN;
 
-  public WriteAdmission(MemoryBudget budget, Counters memory) {
-    this.memory = memory;
+  public WriteAdmission(MemoryBudget budget) {
     this.budget = budget;
   }
 
@@ -63,9 +60,10 @@ public final class WriteAdmission {
 
   /// Admits a write command.
   ///
+  /// @param isFirst whether a refusal leaves no script or transaction half done
   /// @return false if it only reads with these arguments, or leaves the writing to a script
   /// @throws RespError if there is no memory for it
-  public boolean admit(Call call) {
+  public boolean admit(Call call, boolean isFirst) {
     Command command = call.command();
     Words words = call.words();
     CostModel kind = costModel(command);
@@ -78,7 +76,7 @@ public final class WriteAdmission {
       budget.noteCopy(WriteCost.stringLength(call.keyspace(), words.word(1)));
     }
     if (!budget.tryTake(WriteCost.ofRequest(words, logCopies) + growth)) {
-      admitSlowly(kind, call, growth);
+      admitSlowly(kind, call, growth, isFirst);
     }
     if (isSimple) {
       return command.group() != CommandGroup.SCRIPTING
@@ -109,7 +107,7 @@ public final class WriteAdmission {
     return WriteCost.ofGrowth(kind, call.words(), call.keyspace(), logCopySource.getAsInt());
   }
 
-  private void admitSlowly(CostModel kind, Call call, long knownGrowth) {
+  private void admitSlowly(CostModel kind, Call call, long knownGrowth, boolean isFirst) {
     if (call.isNested()) {
       // The buffer doubles when it is full, and no check of the heap precedes that.
       budget.limitAof(0);
@@ -125,11 +123,11 @@ public final class WriteAdmission {
     if (kind == CostModel.RESTORE && DumpPayload.isString(words.word(3))) {
       valueBytes = Math.max(valueBytes, growth / 2);
     }
-    long request = Math.min(words.wordBytes(), memory.clientBytes());
-    long kept = WriteCost.ofRequest(words, 0) + growth - request - replacedBytes(call, growth);
+    long kept = WriteCost.ofRequest(words, 0) + growth - replacedBytes(call, growth);
     Limit limit = limitOf(kind, call);
     long stored = limit == Limit.HEAP ? 0 : valueBytes;
-    var demand = new MemoryDemand(bytes, kept, stored, words.count() / 2, request);
+    long size = isFirst ? WriteCost.ofElements(words) + growth : MemoryDemand.UNBOUNDED;
+    var demand = new MemoryDemand(bytes, kept, stored, words.count() / 2, size);
     require(budget.take(demand, limit), bytes);
   }
 
@@ -160,8 +158,17 @@ public final class WriteAdmission {
     } else if (!CommandTraits.has(call, Trait.ENDS_TRANSACTION) && !transaction.isDoomed()) {
       boolean addsData = call.command().is(CommandFlag.DENYOOM);
       Limit other = transaction.queuedBytes() < SHORT_QUEUE_BYTES ? Limit.HEAP : Limit.OVERDRAFT;
-      long bytes = call.words().copyBytes();
-      take(bytes, bytes, addsData ? Limit.CEILING : other);
+      Words words = call.words();
+      long bytes = words.copyBytes();
+      if (addsData && bytes > SHORT_QUEUE_BYTES) {
+        // Its cost at EXEC is included, so that no key is evicted for a transaction that must fail.
+        long request = WriteCost.ofRequest(words, logCopySource.getAsInt());
+        long logBytes = request - WriteCost.ofRequest(words, 0);
+        takeForTransaction(bytes + request, logBytes, WriteCost.ofElements(words), Limit.CEILING);
+      } else {
+        require(
+            budget.tryTake(bytes) || budget.take(bytes, addsData ? Limit.CEILING : other), bytes);
+      }
     }
   }
 
@@ -170,21 +177,25 @@ public final class WriteAdmission {
       TransactionCost cost =
           TransactionCost.of(
               transaction, call.databases(), call.session().database(), logCopySource.getAsInt());
-      // The overdraft stays free for commands that need more than their estimate.
-      long lent = budget.ceiling().temporaryBytesMax() - budget.ceiling().overdraftBytes();
-      long kept = cost.bytes() - Math.min(cost.logBytes(), Math.max(0, lent));
-      take(cost.bytes(), kept, cost.addsData() ? Limit.CEILING : Limit.HEAP);
+      // The queue has evicted one of the three parts already.
+      long size = (cost.bytes() - cost.logBytes()) / 3 * 2;
+      takeForTransaction(
+          cost.bytes(), cost.logBytes(), size, cost.addsData() ? Limit.CEILING : Limit.HEAP);
     }
+  }
+
+  private void takeForTransaction(long bytes, long logBytes, long sizeBytes, Limit limit) {
+    // The overdraft stays free for commands that need more than their estimate.
+    long lent = budget.ceiling().temporaryBytesMax() - budget.ceiling().overdraftBytes();
+    long kept = bytes - Math.min(logBytes, Math.max(0, lent));
+    var demand = new MemoryDemand(bytes, kept, 0, 0, sizeBytes);
+    require(budget.tryTake(bytes) || budget.take(demand, limit), bytes);
   }
 
   /// Returns whether a script may add data. Keys are evicted for it now, so that usually none
   /// disappears while it runs.
   public boolean hasRoomForScript() {
     return budget.tryTake(1 << 10) || budget.take(1 << 10, Limit.CEILING);
-  }
-
-  private void take(long bytes, long keptBytes, Limit limit) {
-    require(budget.tryTake(bytes) || budget.take(MemoryDemand.of(bytes, keptBytes), limit), bytes);
   }
 
   private void require(boolean granted, long bytes) {

@@ -40,6 +40,11 @@ public final class WriteCost {
     return mayStore && find(words, 2, "STORE") < 0 && find(words, 2, "STOREDIST") < 0;
   }
 
+  /// Returns the size of the arguments as elements of the data set.
+  static long ofElements(Words words) {
+    return words.wordBytes() + (long) ELEMENT_BYTES * words.count();
+  }
+
   /// Returns the cost of the arguments: their stored form and their copies for the write logs.
   static long ofRequest(Words words, int logCopies) {
     long bytes = words.wordBytes();
@@ -67,7 +72,8 @@ public final class WriteCost {
           onlyReads(kind, words)
               ? 0
               : SortCost.of(words, keyspace, option(words, 2, "LIMIT", 2), ELEMENT_BYTES);
-      case SPOP -> logCopies * elements(object(keyspace, words.word(1)), number(words, 2, 1));
+      // The members are copied before they are removed.
+      case SPOP -> (1 + logCopies) * elements(object(keyspace, words.word(1)), number(words, 2, 1));
       case MIGRATE -> payloads(words, keyspace);
       case XREADGROUP -> delivery(words, keyspace, logCopies);
       case XCLAIM, XAUTOCLAIM -> claim(kind, words, keyspace, logCopies);
@@ -245,7 +251,7 @@ public final class WriteCost {
     return handle == Keyspace.NONE ? null : keyspace.object(handle);
   }
 
-  private static long usedBytes(Keyspace keyspace, Slice key) {
+  static long usedBytes(Keyspace keyspace, Slice key) {
     int handle = keyspace.record(key);
     return handle == Keyspace.NONE ? 0 : keyspace.usedBytes(handle);
   }

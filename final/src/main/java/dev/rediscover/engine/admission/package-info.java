@@ -23,9 +23,9 @@
 ///    **overdraft**.
 /// 3. **Reclaiming**, which loses no key: it frees flushed keys and deleted values, advances a
 ///    snapshot ([SnapshotCopies]), and defragments pages ([FreeCells]).
-/// 4. **Eviction**, if it can make enough room ([EvictionForecast]). A write does one step of a
-///    long eviction and leaves the rest as a **debt**, which the periodic task repays. The debt is
-///    bounded, so sustained large writes soon do all of their own eviction.
+/// 4. **Eviction**, if three times the write's size makes enough room ([EvictionForecast]). A write
+///    does one step of a long eviction and leaves the rest as a **debt**, which the periodic task
+///    repays. The debt is bounded, so sustained large writes soon do all of their own eviction.
 ///
 /// Otherwise the write gets `OOM`. A write from the AOF, a primary or the Raft log only reclaims,
 /// and is never refused. [RequestAdmission] checks the memory that connections hold.

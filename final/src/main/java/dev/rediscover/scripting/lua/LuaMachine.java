@@ -29,6 +29,9 @@ public final class LuaMachine implements AutoCloseable {
   /// Growth during one script that is not worth a full collection at its end.
   private static final long IGNORED_GROWTH_BYTES = 1 << 20;
 
+  /// Growth that is not worth a full collection even when the server lacks memory.
+  private static final long IGNORED_GARBAGE_BYTES = 64 << 10;
+
   private final LuaQuota quota = new LuaQuota();
   private final ScriptMemory memory;
   private final LuaBinding lua;
@@ -223,17 +226,33 @@ public final class LuaMachine implements AutoCloseable {
     }
     stack.size(0);
     if (quota.isExceeded() || bytes() > 2 * reportedBytes + IGNORED_GROWTH_BYTES) {
-      for (String arguments : List.of("KEYS", "ARGV")) {
-        stack.pushNil();
-        setGlobal(arguments);
-      }
-      collectGarbage();
+      freeGarbage();
     }
     if (heap != null && heap.tryUnmeter()) {
       watchHeap();
       lua.collectGarbage(lua.mainState());
     }
     report(bytes());
+  }
+
+  /// Frees all garbage and the last script's arguments, unless a script is running.
+  public void freeGarbage() {
+    if (depth > 0) {
+      return;
+    }
+    for (String arguments : List.of("KEYS", "ARGV")) {
+      stack.pushNil();
+      setGlobal(arguments);
+    }
+    collectGarbage();
+    report(bytes());
+  }
+
+  /// As [#freeGarbage()], if the interpreter has grown enough since the last full collection.
+  public void freeGarbageIfGrown() {
+    if (reportedBytes > collectedBytes + collectedBytes / 8 + IGNORED_GARBAGE_BYTES) {
+      freeGarbage();
+    }
   }
 
   /// Whether code and persistent data leave a script less than half of this limit.
@@ -254,6 +273,7 @@ public final class LuaMachine implements AutoCloseable {
   private void report(long bytes) {
     memory.add(bytes - reportedBytes);
     reportedBytes = bytes;
+    collectedBytes = Math.min(collectedBytes, bytes);
   }
 
   /// Restores the finalizer that watches the heap, which a stack overflow may have prevented.

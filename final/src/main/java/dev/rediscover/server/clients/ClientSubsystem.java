@@ -21,6 +21,7 @@ import dev.rediscover.storage.Loading;
 import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Client connections: the listening ports, CLIENT, timeouts and the sending of replies.
@@ -36,12 +37,14 @@ public final class ClientSubsystem implements Subsystem {
   private final Users users;
   private final Loading loading;
   private final Closing closing;
+  private final IntSupplier clusterLinks;
   private final ClientPeaks peaks = new ClientPeaks();
   private final ConnectionAcceptor acceptor;
   private final ClientPorts ports;
 
   /// Prepares the ports, and the cleanup after a client has disconnected.
-  public ClientSubsystem(ServerCore core) {
+  public ClientSubsystem(ServerCore core, IntSupplier clusterLinks) {
+    this.clusterLinks = clusterLinks;
     this.context = core.context();
     this.io = core.io();
     this.subscribers = core.subscribers();
@@ -89,13 +92,17 @@ public final class ClientSubsystem implements Subsystem {
             context.engine().watches(),
             subscribers.tracking(),
             peaks,
+            clusterLinks,
             context.config(),
             context.clock()));
   }
 
   /// Implements RESET: discards the client's transaction, watches and subscriptions.
   public void reset(Client client) {
-    io.outbox().replyModeChanged();
+    // During a busy script, the outbox follows the script's caller instead.
+    if (!io.busyScripts().isBusy()) {
+      io.outbox().replyModeChanged();
+    }
     context.engine().forget(client);
     subscribers.monitors().remove(client);
     subscribers.channels().forget(client);

@@ -9,6 +9,7 @@ import dev.rediscover.server.info.InfoLines;
 import dev.rediscover.server.info.InfoSection;
 import dev.rediscover.tracking.Tracking;
 import dev.rediscover.transaction.Watches;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -21,6 +22,7 @@ record ClientsSection(
     Watches watches,
     Tracking tracking,
     ClientPeaks peaks,
+    IntSupplier clusterLinks,
     Config config,
     LongSupplier clock)
     implements InfoSection {
@@ -29,7 +31,7 @@ record ClientsSection(
     long nowMillis = clock.getAsLong();
     lines
         .line("connected_clients", clients.users())
-        .line("cluster_connections", 0)
+        .line("cluster_connections", clusterLinks.getAsInt())
         .line("maxclients", config.clients.maxclients.get())
         .line("client_recent_max_input_buffer", peaks.input().max(nowMillis))
         .line("client_recent_max_output_buffer", peaks.output().max(nowMillis))

@@ -7,6 +7,7 @@ import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.connection.handler.ClientHandler;
 import dev.rediscover.connection.handler.Closing;
 import dev.rediscover.connection.handler.CommandReader;
+import dev.rediscover.connection.handler.InputDeferral;
 import dev.rediscover.connection.handler.TurnBuffers;
 import dev.rediscover.resp.RespLimits;
 import dev.rediscover.server.core.AccessControl;
@@ -76,8 +77,9 @@ final class ConnectionAcceptor {
             buffers,
             io.traffic(),
             context.faults(),
-            io.busyDoor());
+            io.busyScripts());
     client.setConnection(handler);
+    InputDeferral.addTo(channel.pipeline(), () -> io.busyScripts().defers(client));
     channel.pipeline().addLast(handler);
   }
 

@@ -13,6 +13,7 @@ import dev.rediscover.acl.Users;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.traits.CommandRows;
+import dev.rediscover.command.traits.Trait;
 import dev.rediscover.connection.Logins;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
@@ -34,6 +35,7 @@ record UserCommands(Users users, Logins logins, AclFile file) {
     // formatter:off
     acl.add("DELUSER", -3, NONE, this::delUser, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("6.0.0", "O(N) for N connections", "Deletes users and closes their connections.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .tips("request_policy:all_nodes", "response_policy:all_succeeded").syntax("username ...");
     acl.add("GETUSER",  3, NONE, this::getUser, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("6.0.0", "O(N) for N rules", "Returns a user's ACL rules.").syntax("username")
@@ -43,12 +45,15 @@ record UserCommands(Users users, Logins logins, AclFile file) {
     acl.add("LIST",     2, NONE, this::list,    ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("6.0.0", "O(N) for N users", "Lists all users with their ACL rules.");
     acl.add("LOAD",     2, NONE, this::load,    ADMIN, NOSCRIPT, LOADING, STALE)
-        .doc("6.0.0", "O(N) for N users", "Reloads users from the ACL file.");
+        .doc("6.0.0", "O(N) for N users", "Reloads users from the ACL file.")
+        .traits(Trait.ADMINISTERS_SERVER);
     acl.add("SAVE",     2, NONE, this::save,    ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("6.0.0", "O(N) for N users", "Writes all users to the ACL file.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .tips("request_policy:all_nodes", "response_policy:all_succeeded");
     acl.add("SETUSER", -3, NONE, this::setUser, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("6.0.0", "O(N) for N rules", "Creates a user or changes its ACL rules.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .tips("request_policy:all_nodes", "response_policy:all_succeeded")
         .syntax("username [rule ...]").changed("6.2.0", "Supports channel patterns.")
         .changed("7.0.0", "Supports selectors and read-only or write-only key patterns.");

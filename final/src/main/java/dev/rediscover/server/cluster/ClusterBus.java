@@ -24,8 +24,10 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,7 +132,7 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
     }
     loop = eventLoop;
     routing.gate().on();
-    ClusterSettings settings = new ClusterSettings(config, clientPort);
+    ClusterSettings settings = new ClusterSettings(config, replication, clientPort);
     sockets = new BusSockets(config, encryption, routing.plainPorts(), loop, this);
     sockets.listen(settings.busPort());
     // TCP loses no message on a connection that stays open, so a PING is repeated only on a new
@@ -301,6 +303,17 @@ public final class ClusterBus implements BusSockets.Events, AutoCloseable {
   /// Takes no message of this type from now on, for tests; -1: takes all.
   public void drop(int type) {
     droppedType = type;
+  }
+
+  /// The links to and from the known nodes; none outside a cluster.
+  public List<Link> links() {
+    if (!isOn()) {
+      return List.of();
+    }
+    return membership.map().nodes().stream()
+        .flatMap(each -> Stream.of(each.link(), each.inbound()))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /// Bytes that wait on a link.

@@ -149,15 +149,7 @@ final class ClusterReplies {
   }
 
   void links(Call call, RespWriter reply) {
-    List<Link> links = new ArrayList<>();
-    for (ClusterNode each : map().nodes()) {
-      if (each.link() != null) {
-        links.add(each.link());
-      }
-      if (each.inbound() != null) {
-        links.add(each.inbound());
-      }
-    }
+    List<Link> links = node.links();
     reply.array(links.size());
     for (Link link : links) {
       long unsent = node.unsentBytes(link);

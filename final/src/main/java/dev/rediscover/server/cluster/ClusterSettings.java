@@ -5,6 +5,7 @@ import dev.rediscover.cluster.Membership;
 import dev.rediscover.cluster.MembershipSettings;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.Setting;
+import dev.rediscover.server.replication.Replication;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -17,6 +18,7 @@ final class ClusterSettings {
   private static final int PORT_MAX = 65_535;
 
   private final Config config;
+  private final Replication replication;
 
   /// Of an encrypted cluster it is that for clients that encrypt.
   private final int port;
@@ -26,8 +28,9 @@ final class ClusterSettings {
 
   /// @param clientPort that the server listens on for clients
   /// @throws IOException if there's none left for other nodes: the message is one sentence for the user
-  ClusterSettings(Config config, int clientPort) throws IOException {
+  ClusterSettings(Config config, Replication replication, int clientPort) throws IOException {
     this.config = config;
+    this.replication = replication;
     boolean isEncrypted = config.tls.tlsCluster.get();
     port = isEncrypted ? config.tls.tlsPort.get().intValue() : clientPort;
     plainPort = isEncrypted && config.network.port.get() > 0 ? clientPort : 0;
@@ -69,7 +72,7 @@ final class ClusterSettings {
     return new MembershipSettings(
         config.cluster.clusterNodeTimeout.get(),
         config.cluster.clusterRequireFullCoverage.get(),
-        config.cluster.clusterReplicaNoFailover.get(),
+        config.cluster.clusterReplicaNoFailover.get() || replication.lacksData(),
         config.cluster.clusterReplicaValidityFactor.get(),
         config.replication.replPingReplicaPeriod.get() * 1000,
         config.cluster.clusterMigrationBarrier.get(),
@@ -98,6 +101,7 @@ final class ClusterSettings {
             config.replication.replPingReplicaPeriod)) {
       setting.whenSet(_ -> node.settings(clock.getAsLong(), current()));
     }
+    replication.onLacksDataChange(() -> node.settings(clock.getAsLong(), current()));
     config.cluster.clusterAllowReadsWhenDown.whenSet(_ -> tell(gate));
     config.cluster.clusterAllowPubsubshardWhenDown.whenSet(_ -> tell(gate));
     config.cluster.clusterPreferredEndpointType.whenSet(

@@ -5,7 +5,7 @@ import dev.rediscover.connection.CommandRunner;
 import dev.rediscover.connection.Commits;
 import dev.rediscover.connection.Outbox;
 import dev.rediscover.connection.OutputPage;
-import dev.rediscover.connection.handler.BusyDoor;
+import dev.rediscover.connection.handler.BusyScriptHandler;
 import dev.rediscover.ops.NetworkStats;
 import dev.rediscover.scripting.ScriptRunner;
 import dev.rediscover.storage.Durability;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param commits defers replies until the writes before them are durable
 /// @param outbox the clients that have output to send at the end of the event-loop iteration
-/// @param busyDoor answers clients while a script exceeds `busy-reply-threshold`
+/// @param busyScripts answers clients while a script exceeds `busy-reply-threshold`
 @NullMarked
 public record ClientIo(
     Clients clients,
@@ -26,7 +26,7 @@ public record ClientIo(
     CommandRunner runner,
     Commits commits,
     Outbox outbox,
-    BusyDoor busyDoor,
+    BusyScriptHandler busyScripts,
     NetworkStats traffic) {
   /// Creates the path.
   ///
@@ -47,7 +47,7 @@ public record ClientIo(
         new CommandRunner(context.engine(), outbox, commits, stats.calls(), context.faults()),
         commits,
         outbox,
-        new BusyDoor(scripts, context.engine(), outbox),
+        new BusyScriptHandler(scripts, context.engine(), outbox),
         stats.traffic());
   }
 }

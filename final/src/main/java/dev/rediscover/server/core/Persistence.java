@@ -69,7 +69,7 @@ public record Persistence(
             disk,
             diskThread,
             environment.uptime(),
-            lock::isHeld);
+            () -> lock.isHeld() || isLoadingFromPrimary.getAsBoolean());
     lock.register(SnapshotLock.User.AOF_REWRITE, aof::isRewriting);
     context.writeLogs().addFile(aof.output(), aof.output()::bufferedBytes);
     engine.budget().setAofLimit(aof.output()::makeRoom);

@@ -80,13 +80,14 @@ public record ConfigCommands(
         .tips("request_policy:all_nodes", "response_policy:all_succeeded");
     rows.add("REWRITE", 2, NONE, this::rewrite, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("2.8.0", "O(1)", "Saves the current configuration to the configuration file.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .tips("request_policy:all_nodes", "response_policy:all_succeeded");
     rows.add("SET", -4, NONE, this::set, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("2.0.0", "O(N), where N is the number of settings",
              "Changes configuration settings at run time.")
         .tips("request_policy:all_nodes", "response_policy:all_succeeded")
         .syntax("data={parameter value} ...").changed("7.0.0", "Accepts multiple settings.")
-        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY, Trait.CHANGES_SETTINGS);
     // formatter:on
   }
 

@@ -18,6 +18,7 @@ import dev.rediscover.config.Config;
 import dev.rediscover.config.SettingKind;
 import dev.rediscover.connection.Client;
 import dev.rediscover.engine.Engine;
+import dev.rediscover.eviction.RankedEviction;
 import dev.rediscover.rdb.DumpPayload;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
@@ -30,6 +31,7 @@ import dev.rediscover.server.core.Subsystem;
 import dev.rediscover.server.keyspace.KeyspaceDigest;
 import dev.rediscover.server.persistence.DebugStorage;
 import dev.rediscover.server.persistence.PersistenceSubsystem;
+import dev.rediscover.server.persistence.StorageGate;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.TableStatistics;
@@ -122,7 +124,12 @@ public record DebugCommands(
       case "POPULATE" -> populate(call, reply);
       case "DIGEST" -> reply.simple(KeyspaceDigest.of(engine.databases()));
       case "DIGEST-VALUE" -> digestValue(call, reply);
-      case "RELOAD" -> storage.reload(call, reply);
+      case "RELOAD" -> {
+        if (node.isIncomplete()) {
+          throw new RespError(StorageGate.LOADING);
+        }
+        storage.reload(call, reply);
+      }
       case "REPLYBUFFER" -> replyBuffer(call, reply);
       case "LOADAOF" -> storage.loadLog(reply);
       case "AOF-FLUSH-SLEEP" -> storage.flushSleep(call, reply);
@@ -171,21 +178,27 @@ public record DebugCommands(
     reply.ok();
   }
 
-  private static void object(Call call, RespWriter reply) {
+  private void object(Call call, RespWriter reply) {
     Keyspace keyspace = call.keyspace();
     int handle = keyspace.record(call.word(2));
     if (handle == Keyspace.NONE) {
       throw RespError.noSuchKey();
     }
-    Slice value = new Slice();
-    String encoding = ObjectCommands.encoding(keyspace, handle, value);
+    // The LFU policies keep a counter in place of the time of the last access.
+    long idle = ((RankedEviction) keyspace.eviction()).idleSeconds(handle);
+    long lru =
+        idle == RankedEviction.UNKNOWN
+            ? idle
+            : ServerSection.lruClock(call.nowMillis() - idle * 1000);
     reply.simple(
         String.format(
             Locale.ROOT,
-            "Value at:0x%08x refcount:1 encoding:%s serializedlength:%d lru:0 lru_seconds_idle:0",
+            "Value at:0x%08x refcount:1 encoding:%s serializedlength:%d lru:%d lru_seconds_idle:%d",
             handle,
-            encoding,
-            value.length()));
+            ObjectCommands.encoding(keyspace, handle, call.scratch()),
+            payload.valueLength(keyspace, handle, config.snapshots.rdbCompression.get()),
+            lru,
+            idle));
   }
 
   /// Of one database.

@@ -12,20 +12,20 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Help;
 import dev.rediscover.command.KeySpec;
 import dev.rediscover.command.traits.CommandRows;
-import dev.rediscover.connection.ClientMemory;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.info.MemoryFigures;
 import dev.rediscover.store.Keyspace;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /// MEMORY: what keys cost.
 ///
 /// Thread: engine.
 ///
 /// @param purge implements MEMORY PURGE
-record MemoryCommands(Engine engine, ClientMemory clientMemory, Runnable purge) {
+record MemoryCommands(Engine engine, Supplier<MemoryOverheads> overheads, Runnable purge) {
   void addTo(CommandTable table) {
     CommandRows rows =
         new CommandRows(table, CommandGroup.SERVER)
@@ -66,7 +66,7 @@ record MemoryCommands(Engine engine, ClientMemory clientMemory, Runnable purge) 
 
   private void stats(Call call, RespWriter reply) {
     MemoryStats.write(
-        MemoryFigures.of(engine.memory()), clientMemory.bytes(), engine.databases(), reply);
+        MemoryFigures.of(engine.memory()), overheads.get(), engine.databases(), reply);
   }
 
   private void mallocStats(Call call, RespWriter reply) {

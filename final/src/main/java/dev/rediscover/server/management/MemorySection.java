@@ -1,7 +1,6 @@
 package dev.rediscover.server.management;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.connection.ClientMemory;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.admission.JvmMemoryLimits;
 import dev.rediscover.scripting.Functions;
@@ -9,16 +8,22 @@ import dev.rediscover.scripting.Scripts;
 import dev.rediscover.server.info.InfoLines;
 import dev.rediscover.server.info.InfoSection;
 import dev.rediscover.server.info.MemoryFigures;
+import java.util.function.Supplier;
 
 /// INFO memory: what the data take, what the pages, the heap and the process take for them.
 ///
 /// Thread: engine.
 record MemorySection(
-    Engine engine, ClientMemory clientMemory, Scripts scripts, Functions functions, Config config)
+    Engine engine,
+    Supplier<MemoryOverheads> overheads,
+    Scripts scripts,
+    Functions functions,
+    Config config)
     implements InfoSection {
   @Override
   public void write(InfoLines lines) {
     MemoryFigures figures = MemoryFigures.of(engine.memory());
+    MemoryOverheads parts = overheads.get();
     long systemBytes = JvmMemoryLimits.ofThisJvm().systemBytes();
     used(figures, lines);
     lines
@@ -40,10 +45,11 @@ record MemorySection(
         .line("mem_replication_backlog", figures.backlog())
         .line("mem_total_replication_buffers", figures.backlog() + figures.replicas())
         .line("mem_clients_slaves", figures.replicas())
-        .line("mem_clients_normal", clientMemory.bytes())
-        .lines(0, "mem_cluster_links", "mem_aof_buffer")
+        .line("mem_clients_normal", parts.clients())
+        .line("mem_cluster_links", parts.clusterLinks())
+        .line("mem_aof_buffer", parts.aofBuffer())
         .line("mem_allocator", "rediscover-arena")
-        .line("mem_overhead_db_hashtable_rehashing", 0)
+        .line("mem_overhead_db_hashtable_rehashing", parts.rehashing())
         .line("active_defrag_running", 0)
         .line("lazyfree_pending_objects", engine.keyspaces().lazyFreePending())
         .line("lazyfreed_objects", engine.keyspaces().lazyFreed())

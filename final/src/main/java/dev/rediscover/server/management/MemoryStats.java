@@ -25,20 +25,20 @@ final class MemoryStats {
   }
 
   static void write(
-      MemoryFigures figures, long clientBytes, Databases databases, RespWriter reply) {
+      MemoryFigures figures, MemoryOverheads parts, Databases databases, RespWriter reply) {
     MemoryStats stats = new MemoryStats(reply);
     stats.put("peak.allocated", figures.peak());
     stats.put("total.allocated", figures.used());
     stats.put("startup.allocated", figures.start());
     stats.put("replication.backlog", figures.backlog());
     stats.put("clients.slaves", figures.replicas());
-    stats.put("clients.normal", clientBytes);
-    stats.put("cluster.links", 0);
-    stats.put("aof.buffer", 0);
-    stats.put("lua.caches", 0);
-    stats.put("functions.caches", 0);
+    stats.put("clients.normal", parts.clients());
+    stats.put("cluster.links", parts.clusterLinks());
+    stats.put("aof.buffer", parts.aofBuffer());
+    stats.put("lua.caches", parts.scripts());
+    stats.put("functions.caches", parts.functions());
     stats.databases(databases);
-    stats.keys(figures, databases.size());
+    stats.keys(figures, parts, databases.size());
     stats.put("allocator.allocated", figures.used());
     stats.put("allocator.active", figures.held());
     stats.put("allocator.resident", figures.heap());
@@ -51,11 +51,11 @@ final class MemoryStats {
     stats.write();
   }
 
-  private void keys(MemoryFigures figures, long count) {
+  private void keys(MemoryFigures figures, MemoryOverheads parts, long count) {
     put("overhead.db.hashtable.lut", tableBytes);
-    put("overhead.db.hashtable.rehashing", 0);
+    put("overhead.db.hashtable.rehashing", parts.rehashing());
     put("overhead.total", figures.overhead());
-    put("db.dict.rehashing.count", 0);
+    put("db.dict.rehashing.count", parts.rehashingTables());
     put("keys.count", count);
     put("keys.bytes-per-key", count == 0 ? 0 : (figures.used() - figures.start()) / count);
     put("dataset.bytes", figures.dataset());

@@ -2,11 +2,12 @@ package dev.rediscover.server.management;
 
 import dev.rediscover.acl.DenialLog;
 import dev.rediscover.command.CommandTable;
-import dev.rediscover.connection.ClientMemory;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.ops.CommandStats;
 import dev.rediscover.ops.EventLoopStats;
 import dev.rediscover.ops.LatencyEvents;
+import dev.rediscover.rdb.DumpPayload;
+import dev.rediscover.server.cluster.ClusterBus;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.core.ServerStats;
@@ -16,6 +17,7 @@ import dev.rediscover.server.info.InfoSection;
 import dev.rediscover.server.replication.Replicas;
 import dev.rediscover.server.scripting.ScriptingSubsystem;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// SLOWLOG, LATENCY, MEMORY, and the sections of INFO that draw on several subsystems.
@@ -27,7 +29,8 @@ public final class MonitoringSubsystem implements Subsystem {
   private final ServerStats stats;
   private final EventLoopStats loopStats;
   private final DenialLog denials;
-  private final ClientMemory clientMemory;
+  private final Supplier<MemoryOverheads> overheads;
+  private final DumpPayload payload;
   private final InfoSection memorySection;
   private final InfoSection statsSection;
 
@@ -38,21 +41,24 @@ public final class MonitoringSubsystem implements Subsystem {
       ServerCore core,
       ScriptingSubsystem scripting,
       Replicas replicas,
+      ClusterBus bus,
+      DumpPayload payload,
       IntSupplier migrateSockets) {
     this.context = core.context();
     this.stats = core.stats();
     this.loopStats = core.loop().stats();
     this.denials = core.access().denials();
-    this.clientMemory = core.io().limits().memory();
+    this.overheads = () -> MemoryOverheads.of(core, scripting, bus);
+    this.payload = payload;
     Engine engine = context.engine();
     memorySection =
         new MemorySection(
-            engine, clientMemory, scripting.scripts(), scripting.functions(), context.config());
+            engine, overheads, scripting.scripts(), scripting.functions(), context.config());
     statsSection =
         new StatsSection(
             engine,
             core.io().clients(),
-            clientMemory,
+            core.io().limits().memory(),
             stats.traffic(),
             loopStats,
             denials,
@@ -60,7 +66,8 @@ public final class MonitoringSubsystem implements Subsystem {
             stats.commands(),
             replicas,
             migrateSockets,
-            scripting.scripts()::evicted);
+            scripting.scripts()::evicted,
+            payload::accepted);
     engine.housekeeping().expiryClock().plugIn(nanos -> record(LatencyEvents.EXPIRE_CYCLE, nanos));
     engine
         .housekeeping()
@@ -78,7 +85,7 @@ public final class MonitoringSubsystem implements Subsystem {
     new SlowLogCommands(stats.slowLog()).addTo(table);
     new LatencyCommands(table, stats.commands(), stats.latency(), context.clock()).addRows();
     Runnable purge = context.isEmbedded() ? context.engine().memory()::releaseSpare : System::gc;
-    new MemoryCommands(context.engine(), clientMemory, purge).addTo(table);
+    new MemoryCommands(context.engine(), overheads, purge).addTo(table);
   }
 
   @Override
@@ -102,5 +109,6 @@ public final class MonitoringSubsystem implements Subsystem {
     stats.commands().reset();
     loopStats.reset();
     denials.resetStatistics();
+    payload.resetStatistics();
   }
 }

@@ -67,7 +67,8 @@ public record ServerCommands(NodeContext context, Info info, Monitors monitors, 
              ALLOW_BUSY)
         .doc("1.0.0", "O(N) for N keys to save", "Stops the server, saving first if configured.")
         .syntax("[save-selector=(NOSAVE | SAVE)] [NOW @7.0.0] [FORCE @7.0.0] [ABORT @7.0.0]")
-        .changed("7.0.0", "Accepts `NOW`, `FORCE` and `ABORT`.");
+        .changed("7.0.0", "Accepts `NOW`, `FORCE` and `ABORT`.")
+        .traits(Trait.ADMINISTERS_SERVER);
     rows.add("TIME", 1, NONE, this::time, LOADING, STALE, FAST)
         .doc("2.6.0", "O(1)", "Returns the server's clock time.").tips("nondeterministic_output");
     // formatter:on

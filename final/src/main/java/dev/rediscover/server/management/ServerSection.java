@@ -5,6 +5,7 @@ import dev.rediscover.config.ReleaseVersion;
 import dev.rediscover.server.info.InfoLines;
 import dev.rediscover.server.info.InfoSection;
 import dev.rediscover.server.info.Version;
+import dev.rediscover.server.process.SystemdNotifier;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
@@ -37,7 +38,7 @@ record ServerSection(
         .line("uptime_in_days", upSeconds / 86_400)
         .line("hz", config.general.hz.get())
         .line("configured_hz", config.general.hz.get())
-        .line("lru_clock", nowMillis / 1000 & LRU_CLOCK_MAX)
+        .line("lru_clock", lruClock(nowMillis))
         .line("executable", EXECUTABLE)
         .line("config_file", config.file() == null ? "" : config.file())
         .line("io_threads_active", config.network.ioThreads.get() > 1 ? 1 : 0);
@@ -47,6 +48,10 @@ record ServerSection(
     listeners(lines);
     lines.line("server_name", "rediscover").line("java_version", Runtime.version());
     lines.line("rediscover_version", ReleaseVersion.get());
+  }
+
+  static long lruClock(long millis) {
+    return millis / 1000 & LRU_CLOCK_MAX;
   }
 
   /// As in Redis, a listener's number identifies its kind.
@@ -80,7 +85,7 @@ record ServerSection(
         .line("atomicvar_api", "none")
         .line("gcc_version", "0.0.0")
         .line("process_id", ProcessHandle.current().pid())
-        .line("process_supervised", "no")
+        .line("process_supervised", SystemdNotifier.isSupervised(config) ? "systemd" : "no")
         .line("run_id", runId)
         .line("tcp_port", port == 0 ? config.tls.tlsPort.get() : port);
   }

@@ -85,8 +85,7 @@ public final class Shutdown implements Subsystem {
     }
     endWaiters.add(client, command);
     requested.add(newMode);
-    // Not before its other replies have left, and a FLUSHALL that came with it has begun its
-    // snapshot.
+    // Not before its other replies have left.
     context.loop().nextTurn(() -> context.loop().execute(this::beginRequested));
   }
 

@@ -36,7 +36,8 @@ record StatsSection(
     CommandStats commandStats,
     Replicas replicas,
     IntSupplier migrationSockets,
-    LongSupplier evictedScripts)
+    LongSupplier evictedScripts,
+    LongSupplier validatedPayloads)
     implements InfoSection {
   @Override
   public void write(InfoLines lines) {
@@ -63,9 +64,9 @@ record StatsSection(
         .line("tracking_total_keys", engine.tracking().keys())
         .line("tracking_total_items", engine.tracking().items())
         .line("tracking_total_prefixes", engine.tracking().prefixes())
-        .line("unexpected_error_replies", 0)
+        .line("unexpected_error_replies", engine.replayErrors())
         .line("total_error_replies", commandStats.errorReplies())
-        .line("dump_payload_sanitizations", 0)
+        .line("dump_payload_sanitizations", validatedPayloads.getAsLong())
         .line("total_reads_processed", traffic.reads())
         .line("total_writes_processed", traffic.writes())
         .line("io_threaded_reads_processed", traffic.threadedReads())

@@ -42,7 +42,12 @@ public final class MigrationSubsystem implements Subsystem {
     SlotLink.Factory links =
         (loop, listener) ->
             new SlotLink(
-                loop, context.loop(), context.config(), core.encryption(), io.busyDoor(), listener);
+                loop,
+                context.loop(),
+                context.config(),
+                core.encryption(),
+                io.busyScripts(),
+                listener);
     keys =
         new Migrations(
             context,
@@ -50,7 +55,7 @@ public final class MigrationSubsystem implements Subsystem {
             keyLocks,
             core.waits().reruns(),
             core.persistence().formats(),
-            io.busyDoor(),
+            io.busyScripts(),
             core.encryption());
     var ownership = new SlotOwnership(cluster, routing.slots(), routing.gate(), io.clients());
     var journal = new ImportJournal(context.engine(), ownership, replication);

@@ -2,8 +2,8 @@ package dev.rediscover.server.migration;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.config.Config;
-import dev.rediscover.connection.handler.BusyDoor;
-import dev.rediscover.connection.handler.LinkHold;
+import dev.rediscover.connection.handler.BusyScriptHandler;
+import dev.rediscover.connection.handler.InputDeferral;
 import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.resp.ProtocolException;
 import dev.rediscover.resp.ReplyReader;
@@ -45,7 +45,7 @@ public final class SlotLink extends ChannelInboundHandlerAdapter {
   private final EngineLoop tasks;
   private final Config config;
   private final Encryption encryption;
-  private final BusyDoor busyDoor;
+  private final BusyScriptHandler busyScripts;
   private final Listener listener;
   private final ReplyReader replies = new ReplyReader();
   private final CommandBytes bytes = new CommandBytes();
@@ -61,20 +61,20 @@ public final class SlotLink extends ChannelInboundHandlerAdapter {
       EngineLoop tasks,
       Config config,
       Encryption encryption,
-      BusyDoor busyDoor,
+      BusyScriptHandler busyScripts,
       Listener listener) {
     this.loop = loop;
     this.tasks = tasks;
     this.config = config;
     this.encryption = encryption;
-    this.busyDoor = busyDoor;
+    this.busyScripts = busyScripts;
     this.listener = listener;
   }
 
   /// Connects. The listener hears how it ends, later.
   public void connect(String host, int port) {
     Transport.connections(loop, CONNECT_MILLIS_MAX)
-        .handler(encryption.toNode(LinkHold.before(busyDoor, this)))
+        .handler(InputDeferral.before(busyScripts, encryption.toNode(this)))
         .connect(host, port)
         .addListener(connected -> {
           if (!connected.isSuccess()) {

@@ -36,6 +36,7 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
   private static final int BATCH_BYTES = 128 << 10;
   private static final long LARGE_BYTES = 1 << 20;
   static final long UNSENT_BYTES_MAX = 4 << 20;
+  private static final Slice CRLF = Slice.of("\r\n");
   private static final Slice SET = Slice.of("SET");
   private static final Slice AT_MILLI = Slice.of("PXAT");
   private static final Slice RESTORE = Slice.of("RESTORE");
@@ -205,7 +206,15 @@ final class SlotSnapshot implements RecordSink, AutoCloseable {
     commands++;
     batch.array(words.length);
     for (Slice word : words) {
-      batch.bulk(word);
+      if (word.length() <= BATCH_BYTES) {
+        batch.bulk(word);
+      } else {
+        // The batch would grow to this size, and then double for the terminator.
+        handOver();
+        link.write(Slice.of("$" + word.length() + "\r\n"));
+        link.write(word);
+        link.write(CRLF);
+      }
     }
   }
 

@@ -62,7 +62,7 @@ record PersistenceSection(
   }
 
   private static void writeLoading(Following primary, InfoLines lines) {
-    long all = primary.receivedBytes();
+    long all = Math.max(0, primary.receivedBytes());
     lines
         .line("loading_total_bytes", all)
         .line("loading_loaded_bytes", primary.loadedBytes())
@@ -80,7 +80,7 @@ record PersistenceSection(
         .line("aof_rewrites", figures.rewrites())
         .line("aof_rewrites_consecutive_failures", figures.failures())
         .line("aof_last_write_status", status(figures.refusesWrites()))
-        .line("aof_last_cow_size", 0);
+        .line("aof_last_cow_size", figures.lastRewriteBytes());
   }
 
   private static void writeSizes(InfoLines lines, LogFigures figures) {

@@ -1,6 +1,8 @@
 package dev.rediscover.server.persistence;
 
 import dev.rediscover.command.CommandTable;
+import dev.rediscover.command.Handler;
+import dev.rediscover.command.traits.RowBuilder;
 import dev.rediscover.config.Config;
 import dev.rediscover.rdb.DumpCommands;
 import dev.rediscover.rdb.DumpPayload;
@@ -14,8 +16,8 @@ import dev.rediscover.storage.AppendOnlyFile;
 import dev.rediscover.storage.Disk;
 import dev.rediscover.storage.FinalSave;
 import dev.rediscover.storage.RdbSaver;
+import dev.rediscover.storage.RecoveryAof;
 import dev.rediscover.storage.Reload;
-import dev.rediscover.storage.SnapshotSettings;
 import dev.rediscover.storage.SnapshotWarmUp;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -54,9 +56,13 @@ public final class PersistenceSubsystem implements Subsystem {
     this.replication = replication;
     this.fileLock = fileLock;
     payload = new DumpPayload(persistence.formats());
-    finalSave = new FinalSave(persistence::isLoading, snapshots, aof);
+    finalSave =
+        new FinalSave(
+            () -> persistence.loading().isOn() || replication.isIncomplete(), snapshots, aof);
     aof.slowDown(config.snapshots.rdbKeySaveDelay::get);
-    context.engine().databases().whenFlushed(() -> context.loop().nextTurn(this::afterFlushAll));
+    // The RDB file lacks every key of a primary's snapshot, and its own keys are gone.
+    replication.onFullResync(
+        () -> snapshots.history().addChanges(1 + context.engine().databases().size()));
     var gate = new StorageGate(persistence.loading(), snapshots, aof.output(), config);
     core.gates().storage().install(gate);
     core.gates().scripts().beforeBusy(gate::checkLoaded);
@@ -71,16 +77,22 @@ public final class PersistenceSubsystem implements Subsystem {
             context.fatal()));
   }
 
-  /// Runs after the command has ended, so that its changes are counted.
-  private void afterFlushAll() {
-    if (!persistence.loading().isOn()) {
-      snapshots.onFlushAll(config.snapshots.save.get());
-    }
+  /// Makes FLUSHALL cancel a background save, which would restore the keys, and replace the RDB
+  /// file if there are save points.
+  private Handler withSave(Handler flushAll) {
+    return (call, reply) -> {
+      flushAll.run(call, reply);
+      snapshots.cancel();
+      if (!persistence.isLoading() && !config.snapshots.save.get().points().isEmpty()) {
+        snapshots.saveFlushed(call.changes());
+      }
+    };
   }
 
   @Override
   public void addCommands(CommandTable table) {
     new SaveCommands(snapshots, aof).addTo(table);
+    new RowBuilder(table, "FLUSHALL").wrap(this::withSave);
     DumpCommands.addTo(
         table,
         persistence.formats(),
@@ -99,13 +111,16 @@ public final class PersistenceSubsystem implements Subsystem {
 
   /// Starts to load the AOF or the RDB file.
   ///
+  /// @param port the client port
   /// @param done receives the failure, or null
-  public void load(Consumer<@Nullable IOException> done) throws IOException {
-    SnapshotSettings file = fileLock.open(Persistence.snapshotSettings(config));
+  public void load(int port, Consumer<@Nullable IOException> done) throws IOException {
+    RecoveryAof.refuseIfIgnored(config);
+    PortFileMigration.run(config, port);
+    fileLock.update();
     persistence
         .startup()
         .begin(
-            file,
+            Persistence.snapshotSettings(config),
             config.appendOnly.appendonly.get(),
             failure -> {
               if (failure != null) {
@@ -117,7 +132,8 @@ public final class PersistenceSubsystem implements Subsystem {
   }
 
   @Override
-  public void start(EventLoop loop, int port) {
+  public void start(EventLoop loop, int port) throws IOException {
+    fileLock.followSettings();
     snapshots.history().loaded();
     if (!context.isEmbedded()) {
       context.loop().schedule(SnapshotWarmUp::begin, SnapshotWarmUp.DELAY_MILLIS);

@@ -1,21 +1,19 @@
 package dev.rediscover.server.persistence;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.config.Setting;
 import dev.rediscover.storage.LockFile;
 import dev.rediscover.storage.RdbTarget;
-import dev.rediscover.storage.SnapshotSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.IntSupplier;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps two servers from overwriting each other's RDB file. Redis lets servers share a directory,
-/// so the second one is not refused: it switches to a `dbfilename` with its port in it, and returns
-/// to that file after a restart.
+/// Keeps two servers from overwriting each other's RDB file. A server holds the lock whenever it
+/// has save points, and otherwise from its first save.
 ///
 /// Thread: engine.
 @NullMarked
@@ -23,74 +21,89 @@ public final class RdbFileLock implements RdbTarget.Guard {
   private static final Logger LOG = LoggerFactory.getLogger(RdbFileLock.class);
 
   private final Config config;
-  private final IntSupplier port;
   private @Nullable LockFile lock;
   private @Nullable Path lockedFile;
 
   /// Creates a lock that is not held yet.
-  ///
-  /// @param port the client port, which names the RDB file if another server has the usual name
-  public RdbFileLock(Config config, IntSupplier port) {
+  public RdbFileLock(Config config) {
     this.config = config;
-    this.port = port;
   }
 
-  /// Chooses the file at start-up. A server that has no save points or no file yet takes no lock
-  /// until it saves.
+  /// Locks an RDB file, or returns null if another server has locked it.
+  static @Nullable LockFile tryAcquire(Path file) throws IOException {
+    return LockFile.tryAcquire(file.resolveSibling(file.getFileName() + ".lock"));
+  }
+
+  /// Locks the configured file if the server has save points. A directory that cannot be written is
+  /// only logged, because the server can still load its data.
   ///
-  /// @param configured the file that the settings name
-  /// @return the file to load: the server's own if it exists, or else the configured one
-  SnapshotSettings open(SnapshotSettings configured) {
-    if (Files.exists(configured.folder().resolve(privateName()))) {
-      usePrivateName("it saved there when it last shared this directory");
-    }
-    if (!config.snapshots.save.get().points().isEmpty() && Files.exists(file())) {
-      try {
-        claim();
-      } catch (IOException failed) {
-        LOG.warn("Saving will fail: {}", failed.toString());
+  /// @throws IOException if another server has locked the file
+  void update() throws IOException {
+    if (config.snapshots.save.get().points().isEmpty()) {
+      if (!file().equals(lockedFile)) {
+        release();
       }
+      return;
     }
-    return Files.exists(file())
-        ? configured.withName(config.snapshots.dbfilename.get())
-        : configured;
+    try {
+      if (tryLock()) {
+        return;
+      }
+    } catch (IOException unwritable) {
+      LOG.warn("Saving will fail: {}", unwritable.toString());
+      return;
+    }
+    throw inUse();
+  }
+
+  /// Runs [#update()] now and at each CONFIG SET that affects it, which fails if it does.
+  void followSettings() throws IOException {
+    update();
+    for (Setting<?> setting :
+        List.of(config.general.dir, config.snapshots.dbfilename, config.snapshots.save)) {
+      setting.whenSet(_ -> {
+        try {
+          update();
+        } catch (IOException inUse) {
+          throw new IllegalArgumentException(inUse.getMessage(), inUse);
+        }
+      });
+    }
   }
 
   @Override
   public void claim() throws IOException {
-    if (tryLock()) {
-      return;
-    }
-    usePrivateName(file() + " is in use by another server");
     if (!tryLock()) {
-      throw new IOException(file() + " is in use by another server. Set dir or dbfilename");
+      throw inUse();
     }
   }
 
+  private IOException inUse() throws IOException {
+    return new IOException(
+        file()
+            + " is in use by another server. Wait until that server has exited, or give each"
+            + " server its own dir or dbfilename");
+  }
+
+  /// The previous file stays locked if this fails.
   private boolean tryLock() throws IOException {
     Path file = file();
     if (lock == null || !lock.isValid() || !file.equals(lockedFile)) {
+      LockFile acquired = tryAcquire(file);
+      if (acquired == null) {
+        return false;
+      }
       release();
-      lock = LockFile.tryAcquire(file.resolveSibling(file.getFileName() + ".lock"));
+      lock = acquired;
       lockedFile = file;
     }
-    return lock != null;
+    return true;
   }
 
-  private Path file() {
-    return config.general.dir.get().resolve(config.snapshots.dbfilename.get());
-  }
-
-  private String privateName() {
-    return SharedDataDirectory.nameFor(config.snapshots.dbfilename.get(), port.getAsInt());
-  }
-
-  private void usePrivateName(String reason) {
-    String name = privateName();
-    if (!name.equals(config.snapshots.dbfilename.get())) {
-      LOG.warn("This server uses the RDB file {}, because {}", name, reason);
-      config.snapshots.dbfilename.set(name);
-    }
+  /// Links are resolved, so that the server does not take its own lock for another server's.
+  private Path file() throws IOException {
+    Path dir = config.general.dir.get().toFile().getCanonicalFile().toPath();
+    return dir.resolve(config.snapshots.dbfilename.get());
   }
 
   @Override

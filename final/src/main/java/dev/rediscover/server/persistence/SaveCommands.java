@@ -33,9 +33,10 @@ record SaveCommands(RdbSaver snapshots, AppendOnlyFile log) {
     CommandRows rows = new CommandRows(table, CommandGroup.SERVER);
     rows.add("SAVE", 1, NONE, this::save, ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
         .doc("1.0.0", "O(N) for N keys", "Writes an RDB snapshot, blocking all clients.")
-        .traits(Trait.SURVIVES_OUT_OF_MEMORY);
+        .traits(Trait.SURVIVES_OUT_OF_MEMORY, Trait.ADMINISTERS_SERVER);
     rows.add("BGSAVE", -1, NONE, this::background, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
         .doc("1.0.0", "O(1)", "Writes an RDB snapshot in the background.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .syntax("[SCHEDULE @3.2.2]")
         .changed("3.2.2", "Accepts `SCHEDULE`.");
     rows.add("BGREWRITEAOF", 1, NONE, this::rewrite, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
@@ -83,7 +84,6 @@ record SaveCommands(RdbSaver snapshots, AppendOnlyFile log) {
   }
 
   private void refuseWhileSaving() {
-    snapshots.postponeFlushSave();
     if (snapshots.lock().isHeld() && !log.isRewriting()) {
       throw new RespError("ERR Background save already in progress");
     }
@@ -93,7 +93,6 @@ record SaveCommands(RdbSaver snapshots, AppendOnlyFile log) {
     if (log.isRewriting()) {
       throw new RespError("ERR Background append only file rewriting already in progress");
     }
-    snapshots.postponeFlushSave();
     boolean begun = log.rewrite(!call.isNested());
     reply.simple("Background append only file rewriting " + (begun ? "started" : "scheduled"));
   }

@@ -13,6 +13,7 @@ import dev.rediscover.command.CommandGroup;
 import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Help;
 import dev.rediscover.command.traits.CommandRows;
+import dev.rediscover.command.traits.Trait;
 import dev.rediscover.config.AccessLevel;
 import dev.rediscover.config.ModuleDirective;
 import dev.rediscover.connection.Client;
@@ -43,12 +44,15 @@ record ModuleCommands(PluginRegistry modules, Supplier<AccessLevel> access) {
         .tips("nondeterministic_output_order");
     rows.add("LOAD", -3, NONE, this::load, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
         .doc("4.0.0", "O(1)", "Loads a plugin from a jar.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .syntax("path [arg ...]");
     rows.add("LOADEX", -3, NONE, this::loadEx, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
         .doc("7.0.0", "O(1)", "Loads a plugin from a jar; CONFIG is not supported.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .syntax("path [configs=CONFIG {name value} +...] [ARGS string ...]");
     rows.add("UNLOAD", 3, NONE, this::unload, ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
         .doc("4.0.0", "O(1)", "Unloads a plugin that has no data types.")
+        .traits(Trait.ADMINISTERS_SERVER)
         .syntax("name");
     rows.add("HELP", 2, NONE, ModuleCommands::help, LOADING, STALE)
         .doc("5.0.0", "O(1)", "Describes the subcommands.");

@@ -1,6 +1,7 @@
 package dev.rediscover.server.process;
 
 import dev.rediscover.config.Config;
+import dev.rediscover.config.SecretArguments;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,8 +45,9 @@ public final class Daemon {
       return OptionalInt.empty();
     }
     checkReadableAgain(config);
-    Process child =
-        new ProcessBuilder(command(mainClass, arguments)).redirectErrorStream(true).start();
+    ProcessBuilder builder = new ProcessBuilder(command(mainClass)).redirectErrorStream(true);
+    SecretArguments.addTo(builder, List.of(arguments));
+    Process child = builder.start();
     try (OutputStream input = child.getOutputStream()) {
       input.write(config.standardInput());
     }
@@ -65,7 +67,7 @@ public final class Daemon {
     }
   }
 
-  private static List<String> command(String mainClass, String[] arguments) {
+  private static List<String> command(String mainClass) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -77,7 +79,6 @@ public final class Daemon {
     }
     command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-D" + CHILD_PROPERTY + "=true"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
-    command.addAll(List.of(arguments));
     return command;
   }
 

@@ -21,7 +21,8 @@ public final class SystemdNotifier {
 
   private SystemdNotifier() {}
 
-  static boolean isSupervised(Config config) {
+  /// Returns whether systemd has started this process and expects its notifications.
+  public static boolean isSupervised(Config config) {
     String mode = config.general.supervised.get();
     return (mode.equals("systemd") || mode.equals("auto")) && !socketName().isEmpty();
   }

@@ -1,5 +1,6 @@
 package dev.rediscover.server.raft;
 
+import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Command;
 import dev.rediscover.command.CommandTable;
@@ -15,32 +16,30 @@ import dev.rediscover.storage.PluginReplay;
 import dev.rediscover.storage.ReplayLimits;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Executes committed batches of the Raft log on the engine.
 ///
 /// Thread: engine.
 @NullMarked
 final class BatchApplier {
-  private static final Logger LOG = LoggerFactory.getLogger(BatchApplier.class);
-
   private final Engine engine;
   private final Consumer<String> onCheckMarker;
+  private final Completeness completeness;
   private final RespWriter reply = new RespWriter();
-  private boolean hasWarned;
 
   /// @param onCheckMarker receives the id of each RAFT CHECK, at its position in the batch
-  BatchApplier(Engine engine, Consumer<String> onCheckMarker) {
+  BatchApplier(Engine engine, Consumer<String> onCheckMarker, Completeness completeness) {
     this.engine = engine;
     this.onCheckMarker = onCheckMarker;
+    this.completeness = completeness;
   }
 
   /// @param isReplay whether the log already had the batch when it was opened. Its published
   ///     messages and check markers are then skipped
   /// @throws IllegalStateException if the batch needs a database or a plugin that this member does
-  ///     not have, or if a plugin fails
+  ///     not have, or if a command fails. It succeeded on the leader, so their data would differ
   void apply(List<byte[]> chunks, boolean isReplay) {
     RespReader reader = new RespReader(ReplayLimits.RESP);
     Words command = new Words();
@@ -61,6 +60,7 @@ final class BatchApplier {
   }
 
   private void apply(Words command, ReplaySession session, boolean isReplay) {
+    completeness.onCommand(command);
     CommandTable.Row row = engine.table().find(command.word(0));
     if (row != null && consumes(row.command(), command, isReplay)) {
       return;
@@ -72,11 +72,29 @@ final class BatchApplier {
     if (missing != null) {
       throw new IllegalStateException(missing);
     }
-    Outcome outcome = engine.apply(command, session, reply);
+    Outcome outcome = engine.apply(withoutOverflow(command), session, reply);
     if (outcome == Outcome.FAILED || outcome == Outcome.REJECTED) {
-      onFailure(command, Slice.of(reply.array(), 0, reply.size()).toString().strip());
+      throw new IllegalStateException(
+          command.word(0)
+              + " failed on this member: "
+              + Slice.of(reply.array(), 0, reply.size()).toString().strip()
+              + ". Restart it with the leader's release and settings. If that fails too, replace"
+              + " its data (see docs/raft-operations.md)");
     }
     reply.clear();
+  }
+
+  /// Release 1 could log `XGROUP SETID key group id ENTRIESREAD n` with a counter that had
+  /// overflowed. Without the option, the counter becomes unknown.
+  private static Words withoutOverflow(Words words) {
+    boolean hasOverflowed =
+        words.count() == 7
+            && words.word(0).equalsIgnoreCase("XGROUP")
+            && words.word(1).equalsIgnoreCase("SETID")
+            && Numbers.parseLong(words.word(6)).orElse(0) < -1;
+    return hasOverflowed
+        ? Words.of(IntStream.range(0, 5).mapToObj(words::word).toArray(Slice[]::new))
+        : words;
   }
 
   /// Handles the entries that the engine must not execute, and returns whether this is one.
@@ -91,19 +109,5 @@ final class BatchApplier {
     return CommandTraits.has(command, Trait.STARTS_TRANSACTION)
         || CommandTraits.has(command, Trait.EXECUTES_TRANSACTION)
         || (isReplay && CommandTraits.has(command, Trait.PUBLISHES));
-  }
-
-  /// The command succeeded on the leader, so this member's data or settings differ from it.
-  private void onFailure(Words command, String error) {
-    if (PluginReplay.usesPlugin(command, engine)) {
-      throw new IllegalStateException(command.word(0) + " failed on this member: " + error);
-    }
-    if (!hasWarned) {
-      hasWarned = true;
-      LOG.error(
-          "A committed {} failed on this member ({}). Run RAFT CHECK on the leader",
-          command.word(0),
-          error);
-    }
   }
 }

@@ -7,6 +7,7 @@ import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.Identity;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.server.raft.rpc.LoopbackRule;
 import dev.rediscover.server.raft.rpc.RaftSecret;
 import dev.rediscover.server.raft.rpc.RaftTls;
 import dev.rediscover.server.raft.rpc.RaftTransport;
@@ -37,6 +38,7 @@ final class OpenLog {
   private final Encryption encryption;
   private final EngineLoop loop;
   private final int shard;
+  private final LoopbackRule loopback;
 
   /// Null outside Raft mode, where Ratis need not be on the class path.
   private final Cuts cuts;
@@ -53,6 +55,7 @@ final class OpenLog {
     this.encryption = encryption;
     this.loop = loop;
     this.shard = shard;
+    this.loopback = new LoopbackRule(config);
     this.cuts = config.raft.raftMembers.get().isEmpty() ? null : new Cuts();
   }
 
@@ -115,10 +118,10 @@ final class OpenLog {
           RaftAddresses.warnings(self, config).forEach(LOG::warn);
         }
         locked = RaftFolder.lock(folder);
-        InetAddress listening = RaftAddresses.checkRaftPort(self);
-        locked.recover();
+        InetAddress listening = RaftAddresses.checkRaftPort(self, loopback);
+        locked.recover(members.size());
         SlowLookups.resolveLocalHostForRatis();
-        var transport = new RaftTransport(settings, secret, locked, cuts);
+        var transport = new RaftTransport(settings, secret, loopback, locked, cuts);
         AgreedLogs all =
             AgreedLogs.open(
                 self,

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.server.raft.rpc.LoopbackRule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -68,16 +69,34 @@ final class RaftAddresses {
     return matches.getFirst();
   }
 
+  /// Fails if `raft-members` breaks the [LoopbackRule]. A name that does not resolve yet is checked
+  /// when it is used.
+  static void checkExposure(Config config) throws IOException {
+    var rule = new LoopbackRule(config);
+    if (rule.applies()) {
+      for (Member member : config.raft.raftMembers.get()) {
+        checkExposure(member, rule);
+      }
+    }
+  }
+
+  /// Only the first address counts, because a member listens on that one.
+  static void checkExposure(Member member, LoopbackRule rule) throws IOException {
+    Optional<String> refusal =
+        resolve(member.host()).stream()
+            .findFirst()
+            .flatMap(address -> rule.refusal(member.host(), address));
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+  }
+
   /// Problems with this member's address that don't stop it from starting.
   static List<String> warnings(Member self, Config config) {
     List<String> warnings = new ArrayList<>();
     List<InetAddress> own = resolve(self.host());
     boolean isLoopback = isLoopback(own);
-    boolean isProtected =
-        config.tls.tlsCluster.get()
-            || (!config.raftAuth.raftSecret.get().isEmpty()
-                && config.raftAuth.raftSecretRequired.get());
-    if (!isLoopback && !isProtected) {
+    if (!isLoopback && !config.tls.tlsCluster.get() && !config.raftAuth.raftSecretRequired.get()) {
       warnings.add(
           String.format(
               Locale.ROOT,
@@ -130,10 +149,12 @@ final class RaftAddresses {
         : own.contains(bound);
   }
 
-  /// Fails if the Raft port is taken. Ratis would end the process without naming the port.
+  /// Fails if the Raft port is taken, because Ratis would end the process without naming the port,
+  /// or if this member's name has moved to an address that the rule forbids.
   ///
   /// @return the address that it will listen on
-  static InetAddress checkRaftPort(Member self) throws IOException {
+  static InetAddress checkRaftPort(Member self, LoopbackRule rule) throws IOException {
+    checkExposure(self, rule);
     try (var probe = new ServerSocket()) {
       probe.bind(new InetSocketAddress(self.host(), self.raftPort()));
       return probe.getInetAddress();

@@ -20,6 +20,8 @@ import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.raft.gate.PrimaryProbe;
 import dev.rediscover.server.raft.gate.RaftClientState;
+import dev.rediscover.server.raft.rpc.LoopbackRule;
+import dev.rediscover.server.transport.HostNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +170,14 @@ record RaftCommands(RaftMode group, PendingReplies pending, NodeContext context,
     Member more = member(call);
     if (wanted.contains(more)) {
       throw new RespError("ERR " + more.address() + " is already a member");
+    }
+    // The engine must not wait for DNS, so a name is checked when the leader connects to it.
+    if (!HostNames.isName(more.host())) {
+      try {
+        RaftAddresses.checkExposure(more, new LoopbackRule(context.config()));
+      } catch (IOException exposed) {
+        throw new RespError("ERR " + exposed.getMessage());
+      }
     }
     wanted.add(more);
     approach(wanted, reply);

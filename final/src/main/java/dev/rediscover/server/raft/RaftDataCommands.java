@@ -30,7 +30,7 @@ record RaftDataCommands(RaftMode group, PendingReplies pending) {
         .doc("7.0.0", "O(N) for N keys", "Compares the members' digests at one log index.");
     rows.add("DIGEST", 3, NONE, this::digest, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("7.0.0", "O(1)", "Internal: returns a member's digest for RAFT CHECK.");
-    rows.add("RESTORE", -3, NONE, this::restore, ADMIN, NOSCRIPT, STALE)
+    rows.add("RESTORE", -3, NONE, this::restore, ADMIN, NOSCRIPT, LOADING, STALE)
         .doc("7.0.0", "O(N) for N keys", "Loads an RDB file into the group through the Raft log.")
         .syntax("file [REPLACE]");
   }
@@ -83,6 +83,7 @@ record RaftDataCommands(RaftMode group, PendingReplies pending) {
     if (call.words().count() > 3 && !replaces) {
       throw new RespError("ERR syntax error");
     }
+    group.requireIdle();
     requireLeader(call);
     String name = call.word(2).toString();
     if (name.isEmpty() || name.contains("/") || name.contains("\\")) {

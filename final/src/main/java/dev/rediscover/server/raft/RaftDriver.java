@@ -44,6 +44,8 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
 
     void onCheckMarker(String id);
 
+    Completeness completeness();
+
     void onStepDown(long term, String reason);
 
     void restart(String reason);
@@ -96,7 +98,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
     var spool = new Spool(context.config().general.dir::get, context.engine().budget());
     this.session = new RaftSession(self, this, System::nanoTime, spool);
     this.compaction = new RaftCompaction(context.config().raft);
-    this.applier = new BatchApplier(context.engine(), owner::onCheckMarker);
+    this.applier = new BatchApplier(context.engine(), owner::onCheckMarker, owner.completeness());
     this.appends =
         new PacedAppends(
             chunks -> openNode().append(chunks),
@@ -249,6 +251,7 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
         .execute(() -> {
           if (session.onLoad()) {
             compaction.onLoaded(snapshot == null ? 0 : snapshot.toFile().length());
+            owner.completeness().onLoad(snapshot != null);
             files.load(snapshot, failure -> onLoaded(failure, loaded));
           } else {
             loaded.complete(null);

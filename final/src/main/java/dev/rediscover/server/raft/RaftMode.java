@@ -11,6 +11,7 @@ import dev.rediscover.resp.RespError;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.Persistence;
+import dev.rediscover.server.persistence.StorageGate;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.raft.RaftConsistencyCheck.CheckResult;
 import dev.rediscover.server.raft.RaftSession.State;
@@ -76,6 +77,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   private final RaftConsistencyCheck check;
   private final RaftWatch watch;
   private final PauseDetector pauses;
+  private final Completeness completeness = new Completeness(this::updateLoading);
 
   private @Nullable Member self;
   private @Nullable RaftGate gate;
@@ -85,6 +87,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   /// Why the last attempt to reopen the log failed, so that each reason is logged once.
   private @Nullable String openFailure;
 
+  private @Nullable String diskError;
   private int outOfMemoryFailures;
   private boolean isRestoring;
   private boolean isClosed;
@@ -207,15 +210,41 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
 
   /// The code is CLUSTERDOWN and not MISCONF, so that cluster clients look for the new leader.
   private void reportFullDisk(boolean isFull) {
-    String error =
+    diskError =
         isFull ? "CLUSTERDOWN The disk of Raft member " + self().address() + " is full" : null;
-    persistence.loading().setError(error);
-    Objects.requireNonNull(gate).setOutage(error);
+    updateLoading();
+    Objects.requireNonNull(gate).setOutage(diskError);
+  }
+
+  private void updateLoading() {
+    persistence.loading().holdUp(isBusy() || completeness.error() != null);
+    persistence
+        .loading()
+        .setError(diskError != null || isBusy() ? diskError : completeness.error());
+  }
+
+  /// Whether the log is being opened, or this member is running RAFT RESTORE.
+  private boolean isBusy() {
+    return session().state() == State.RECOVERING
+        || session().state() == State.CLOSED
+        || isRestoring;
+  }
+
+  /// Fails with LOADING unless a RAFT RESTORE may start, which it may on incomplete data.
+  void requireIdle() {
+    if (driver == null || isBusy()) {
+      throw new RespError(Objects.requireNonNullElse(diskError, StorageGate.LOADING));
+    }
+  }
+
+  @Override
+  public Completeness completeness() {
+    return completeness;
   }
 
   /// The error for clients while a full disk keeps the log closed, or else null.
   @Nullable String diskError() {
-    return persistence.loading().error();
+    return diskError;
   }
 
   private void onOpened(RaftDriver opened, long lastIndex) {
@@ -332,7 +361,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     Member leader = leader();
     boolean holdsClients = state == State.DRAINING || state == State.TRANSFERRING;
     context.engine().housekeeping().follow(!leads());
-    persistence.loading().holdUp(state == State.RECOVERING || state == State.CLOSED || isRestoring);
+    updateLoading();
     // The gate comes before the pause, so it must let the commands through that are held.
     Objects.requireNonNull(gate)
         .setLeader(leads() || holdsClients ? null : leader == null ? "" : leader.address());
@@ -483,7 +512,12 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     var slots = shards.get(shard).slots();
     RaftRestore restore =
         new RaftRestore(
-            context, persistence.formats(), session(), fileName, key -> slots.has(Slots.of(key)));
+            context,
+            persistence.formats(),
+            session(),
+            completeness,
+            fileName,
+            key -> slots.has(Slots.of(key)));
     isRestoring = true;
     onRoleChanged();
     return restore

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The file is read twice, a few keys at a time. The first pass only validates it, so a damaged
 /// file changes nothing. The second pass executes a RESTORE for each key, and these go through the
-/// Raft log like any other write, so only the leader needs the file.
+/// Raft log like any other write, so only the leader needs the file. [Completeness] keeps clients
+/// away from the partial data on every member.
 ///
 /// Thread: engine.
 @NullMarked
@@ -42,6 +43,7 @@ final class RaftRestore {
   private final NodeContext context;
   private final CollectionFormats formats;
   private final RaftSession session;
+  private final Completeness completeness;
   private final @Nullable Object leadership;
   private final String fileName;
   private final Predicate<Slice> ownsKey;
@@ -64,11 +66,13 @@ final class RaftRestore {
       NodeContext context,
       CollectionFormats formats,
       RaftSession session,
+      Completeness completeness,
       String fileName,
       Predicate<Slice> ownsKey) {
     this.context = context;
     this.formats = formats;
     this.session = session;
+    this.completeness = completeness;
     this.leadership = session.leadership();
     this.fileName = fileName;
     this.ownsKey = ownsKey;
@@ -152,6 +156,7 @@ final class RaftRestore {
     Slice libraries = Slice.of(DumpPayload.ofLibraries(staged.libraries()));
     execute(Words.of(Slice.of("FUNCTION"), Slice.of("RESTORE"), libraries, Slice.of("FLUSH")));
     isValidated = true;
+    completeness.mark(session, false);
     // FLUSHALL would also overwrite the RDB file, which may be the one being restored.
     for (int i = 0; i < staged.count(); i++) {
       client.select(i);
@@ -168,6 +173,9 @@ final class RaftRestore {
       for (int handle : handles.build().toArray()) {
         restoreKey(keyspace, handle);
       }
+    }
+    if (!hasMore) {
+      completeness.mark(session, true);
     }
     session
         .position()

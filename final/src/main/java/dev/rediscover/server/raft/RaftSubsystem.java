@@ -173,7 +173,10 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
   /// Thread: the one that starts the server, before the engine runs.
   public void findSelf() {
     try {
-      self = isOn() ? OwnMemberLookup.find(context.config()) : null;
+      if (isOn()) {
+        self = OwnMemberLookup.find(context.config());
+        RaftAddresses.checkExposure(context.config());
+      }
     } catch (IOException notFound) {
       lookupFailure = notFound;
     }
@@ -221,7 +224,7 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
 
   /// Replaces the loading of the RDB file or the AOF, because a member's data is in its Raft log.
   public void load(Consumer<@Nullable IOException> done) throws IOException {
-    StandaloneData.protect(context.config());
+    member.completeness().setStandaloneFiles(StandaloneData.protect(context.config()));
     done.accept(null);
   }
 

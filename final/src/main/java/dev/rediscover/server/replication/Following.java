@@ -1,8 +1,8 @@
 package dev.rediscover.server.replication;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.command.Outcome;
 import dev.rediscover.command.WriteLog;
+import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.admission.MemoryBudget;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.engine.admission.Share;
@@ -13,6 +13,7 @@ import dev.rediscover.replication.LinkEffects;
 import dev.rediscover.replication.LinkSettings;
 import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.replication.WriteStream;
+import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;
 import dev.rediscover.server.core.Ids;
@@ -26,6 +27,8 @@ import io.netty.channel.EventLoop;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MarkerFactory;
@@ -53,6 +56,9 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
 
   private static final long REFUSED_RETRY_MILLIS = 10_000;
 
+  /// Finds a missing or wrong login in the reason for which a link was closed.
+  private static final Pattern LOGIN_ERROR = Pattern.compile("refuses the login|-NOAUTH|-NOPERM");
+
   private final String host;
   private final int port;
   private final ReplicaLinkContext context;
@@ -74,6 +80,9 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
 
   private PrimaryHandler connection;
 
+  /// Why the connection ended during the load of a snapshot, or null.
+  private String endedDuringLoad;
+
   /// The database that the stream is in behind the snapshot that was loaded last.
   private int loadedDatabase;
 
@@ -85,8 +94,14 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
 
   private boolean isOver;
 
-  /// Why the rest of the current entry is not executed, or null.
-  private String pluginFailure;
+  private long attemptNanos;
+  private LoginFailure loginFailure;
+
+  /// The primary has refused this replica's credentials, or the lack of them.
+  ///
+  /// @param attemptNanos the [System#nanoTime()] at which that connection was opened
+  /// @param message what happened and how to fix it
+  public record LoginFailure(long attemptNanos, String message) {}
 
   /// @param hasHistory whether what the node holds is what the stream says
   /// @param streamChanged what [LinkEffects#streamChanged()] means for this node's own replicas
@@ -96,6 +111,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
       ReplicaLinkContext context,
       FollowingNode node,
       StreamPlace place,
+      PrimarySnapshot snapshot,
       EventLoop loop,
       WriteStream stream,
       LinkSettings settings,
@@ -106,9 +122,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     this.context = context;
     this.node = node;
     this.place = place;
-    this.snapshot =
-        new PrimarySnapshot(
-            context.node(), context.persistence().aof(), context.persistence().formats());
+    this.snapshot = snapshot;
     this.loop = loop;
     this.stream = stream;
     this.streamChanged = streamChanged;
@@ -157,6 +171,11 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     return upMillis;
   }
 
+  /// The last refused login, unless the primary has accepted one since.
+  public Optional<LoginFailure> loginFailure() {
+    return Optional.ofNullable(loginFailure);
+  }
+
   /// Bytes of its stream that have come and wait for the end of a pause.
   public long heldBytes() {
     return held.size();
@@ -177,8 +196,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     return snapshot.loadedBytes();
   }
 
-  /// Whether the snapshot is being loaded, and clients have to wait: what the node had is gone, or is of
-  /// another stream.
+  /// Whether clients get `LOADING` because of a full resync.
   public boolean loads() {
     return snapshot.holdsUp();
   }
@@ -209,15 +227,23 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   ///
   /// @return whether there is more to do at once
   boolean loadSome() {
-    PrimarySnapshot.Progress progress = snapshot.goOn();
+    if (link.state() != ReplicaLink.State.LOADING) {
+      return false;
+    }
+    PrimarySnapshot.Progress progress;
+    // Otherwise the TTLs would count as set by this replica's clients, and it would expire the
+    // keys.
+    context.node().engine().applying(true);
+    try {
+      progress = snapshot.goOn();
+    } finally {
+      context.node().engine().applying(false);
+    }
     switch (progress) {
+      case MORE -> {}
       case WAITS -> context.node().loop().schedule(() -> {}, 1);
-      case WHOLE -> {
-        loadedDatabase = snapshot.end();
-        loaded(true);
-      }
-      case FAILED -> loaded(false);
-      default -> {}
+      case WHOLE -> loaded();
+      case FAILED -> loadFailed();
     }
     return progress == PrimarySnapshot.Progress.MORE;
   }
@@ -238,11 +264,26 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     }
   }
 
-  private void loaded(boolean well) {
-    node.updateGate();
-    applying(() -> link.loaded(now(), well));
-    if (connection != null) {
+  private void loaded() {
+    applying(() -> {
+      loadedDatabase = snapshot.end();
+      link.loaded(now(), true);
+    });
+    if (endedDuringLoad != null) {
+      ended(connection, endedDuringLoad);
+    } else if (connection != null) {
       connection.reads(link.wantsBytes());
+    }
+  }
+
+  private void loadFailed() {
+    if (snapshot.lacksData()) {
+      link.loaded(now(), false);
+    } else {
+      // The old data is intact, so it keeps its replication ID and offset.
+      String reason = "the primary's snapshot could not be loaded";
+      link.closed(now(), reason);
+      close(reason);
     }
   }
 
@@ -251,6 +292,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   @Override
   public void connect() {
     LOG.info("Connecting to primary {}:{}", host, port);
+    attemptNanos = System.nanoTime();
     connection = context.connector().connect(host, port, loop, this);
   }
 
@@ -261,7 +303,12 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
 
   @Override
   public void close(String reason) {
-    LOG.warn("Closing the link to the primary: {}", reason);
+    String message = reason;
+    if (LOGIN_ERROR.matcher(reason).find()) {
+      message += " (set masteruser and masterauth to a user that may run REPLCONF and PSYNC)";
+      loginFailure = new LoginFailure(attemptNanos, message);
+    }
+    LOG.warn("Closing the link to the primary: {}", message);
     disconnect();
     snapshot.giveUp();
     node.updateGate();
@@ -271,6 +318,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   private void disconnect() {
     PrimaryHandler old = connection;
     connection = null;
+    endedDuringLoad = null;
     held.reset();
     largeEntry.clear();
     if (old != null) {
@@ -295,10 +343,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
 
   @Override
   public void load() {
-    if (!snapshot.load()) {
-      // The link must not be called back from here.
-      loop.execute(() -> loaded(false));
-    }
+    snapshot.load();
     node.updateGate();
   }
 
@@ -310,49 +355,76 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   @Override
   public void apply(List<Words> commands) {
     requireReplayable(commands);
-    pluginFailure = null;
-    if (context.node().writeLogs().isOn()) {
-      applied.write(commands, connection.client().database(), this::execute);
-    } else {
-      for (int i = 0; i < commands.size(); i++) {
-        execute(commands.get(i));
+    if (commands.size() > 1) {
+      requireKnown(commands);
+    }
+    Engine engine = context.node().engine();
+    int database = connection.client().database();
+    long changes = engine.changes();
+    for (int i = 0; i < commands.size(); i++) {
+      String error = execute(commands.get(i));
+      if (error != null) {
+        if (engine.changes() != changes) {
+          log(commands.subList(0, i), database);
+          node.transactionTorn();
+        }
+        throw forceFullResync(commands.get(i), error);
       }
     }
-    if (pluginFailure != null) {
-      throw forceFullResync();
-    }
+    log(commands, database);
     if (largeEntry.size() > 0) {
       dropReplicasUnlessRoomFor(largeEntry.size());
     }
   }
 
-  private void execute(Words command) {
-    if (pluginFailure != null) {
-      return;
+  /// Runs after the commands, because one that fails here would make the AOF unloadable.
+  private void log(List<Words> commands, int database) {
+    if (context.node().writeLogs().isOn()) {
+      applied.write(commands, database);
     }
-    Outcome outcome = context.node().engine().apply(command, connection.client(), reply);
-    if (outcome != Outcome.DONE) {
-      String error = new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip();
-      if (PluginReplay.usesPlugin(command, context.node().engine())) {
-        pluginFailure =
-            command.word(0) + " failed on this replica, which needs a full resync: " + error;
-      } else {
-        LOG.warn(
-            MarkerFactory.getMarker("USER_DATA"),
-            "A replicated command failed, so this replica may have diverged: {} replied {}",
-            command.word(0),
-            error);
-      }
-    }
-    reply.clear();
   }
 
-  /// A plugin has failed here but not on the primary. A new replication ID rules out a partial
-  /// resync, and the exception ends the link.
-  private IllegalArgumentException forceFullResync() {
+  /// @return the error by which this replica has missed a write, or null
+  private String execute(Words command) {
+    context.node().engine().apply(command, connection.client(), reply);
+    boolean failed = reply.size() > 0 && reply.array()[0] == '-' && !isMigrationNotice(command);
+    String error = failed ? new String(reply.bytes(), StandardCharsets.ISO_8859_1).strip() : null;
+    reply.clear();
+    return error;
+  }
+
+  /// Redis, Valkey and Rediscover each tell their replicas of a slot migration with their own forms
+  /// of this command. It changes no key.
+  private static boolean isMigrationNotice(Words command) {
+    return command.count() > 1
+        && command.word(0).equalsIgnoreCase("CLUSTER")
+        && command.word(1).equalsIgnoreCase("SYNCSLOTS");
+  }
+
+  /// A primary sends only writes that succeeded, so this replica has diverged. A new replication ID
+  /// rules out a partial resync, also after a restart, and the exception ends the link before the
+  /// entry counts toward the offset.
+  private IllegalArgumentException forceFullResync(Words command, String error) {
+    LOG.warn(
+        MarkerFactory.getMarker("USER_DATA"),
+        "This replica needs a full resync, because it cannot apply the primary's {}: {}",
+        command.word(0),
+        error);
     stream.restart(Ids.next(), stream.offset());
     streamChanged.run();
-    return new IllegalArgumentException(pluginFailure);
+    return new IllegalArgumentException("a command failed on this replica");
+  }
+
+  /// Refuses a transaction with an unknown command before any of it is applied.
+  private void requireKnown(List<Words> commands) {
+    Engine engine = context.node().engine();
+    for (Words command : commands) {
+      try {
+        engine.table().resolve(engine.renames().fromLog(command));
+      } catch (RespError unknown) {
+        throw forceFullResync(command, unknown.getMessage());
+      }
+    }
   }
 
   /// Ends the link before a write goes to the wrong database, or is skipped for lack of a plugin.
@@ -409,8 +481,11 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     dropReplicasIfTooFarBehind();
     applying(() -> link.received(now(), bytes));
     if (link.state().compareTo(ReplicaLink.State.FRAME) >= 0) {
+      loginFailure = null;
       node.isAccepted();
     }
+    // At once, so that no client gets LOADING for a snapshot of a few keys.
+    loadSome();
     if (connection != null) {
       connection.reads(link.wantsBytes());
     }
@@ -460,19 +535,15 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     if (isOver || which != connection) {
       return;
     }
-    LOG.warn("No link to primary {}:{}: {}", host, port, reason);
-    connection = null;
-    held.reset();
-    largeEntry.clear();
-    boolean isHalfLoaded = snapshot.isInPlace();
-    snapshot.giveUp();
-    if (isHalfLoaded) {
-      // What the node had is gone, and what was to come is not there: it must not go on from
-      // either.
-      link.loaded(now(), false);
-    } else {
-      link.closed(now(), reason);
+    if (link.state() == ReplicaLink.State.LOADING) {
+      // The snapshot is complete, and may be the only copy of the data.
+      endedDuringLoad = reason;
+      return;
     }
+    LOG.warn("No link to primary {}:{}: {}", host, port, reason);
+    disconnect();
+    snapshot.giveUp();
+    link.closed(now(), reason);
     node.updateGate();
   }
 
@@ -482,11 +553,10 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     isOver = true;
     disconnect();
     snapshot.giveUp();
-    context.persistence().aof().resume();
   }
 
   /// Whether what the node holds is of the stream, so that it can go on from there.
   boolean hasHistory() {
-    return link.hasHistory() && !snapshot.isInPlace();
+    return link.hasHistory() && !snapshot.lacksData();
   }
 }

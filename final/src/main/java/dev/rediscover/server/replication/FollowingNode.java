@@ -13,6 +13,9 @@ interface FollowingNode {
   /// A full resync has replaced the dataset, and no later command has been applied yet.
   void fullResyncCompleted();
 
+  /// Only the first writes of a transaction were applied, so clients must not read the data set.
+  void transactionTorn();
+
   /// Whether this node has replicas of its own.
   boolean hasReplicas();
 

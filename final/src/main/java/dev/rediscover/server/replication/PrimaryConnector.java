@@ -1,7 +1,7 @@
 package dev.rediscover.server.replication;
 
 import dev.rediscover.connection.Client;
-import dev.rediscover.connection.handler.LinkHold;
+import dev.rediscover.connection.handler.InputDeferral;
 import dev.rediscover.connection.handler.SharedReadBuffer;
 import dev.rediscover.resp.RespLimits;
 import dev.rediscover.server.core.ClientIo;
@@ -35,7 +35,7 @@ record PrimaryConnector(
     }
     Transport.connections(loop, CONNECT_TIMEOUT_MILLIS)
         .option(Transport.READ_BUFFERS, new SharedReadBuffer())
-        .handler(encryption.toPrimary(LinkHold.before(io.busyDoor(), handler), host))
+        .handler(InputDeferral.before(io.busyScripts(), encryption.toPrimary(handler, host)))
         .connect(InetSocketAddress.createUnresolved(host, port), sourceAddress())
         .addListener(connected -> {
           if (!connected.isSuccess()) {

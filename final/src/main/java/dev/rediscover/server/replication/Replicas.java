@@ -50,6 +50,7 @@ public final class Replicas {
   private final ReplicaSnapshots snapshots;
   private final FileSyncs files;
   private final Primary primary;
+  private long flushedOffset;
   private long fullSyncs;
   private long partialSyncs;
   private long refusedPartialSyncs;
@@ -84,6 +85,14 @@ public final class Replicas {
     ackWaiters.plugIn(primary::acknowledged);
     persistence.snapshotLock().register(SnapshotLock.User.DISKLESS_SYNC, snapshots::isRunning);
     io.clients().whenEnding(this::forget);
+    io.outbox().setReplicaFlush(this::flush);
+  }
+
+  private void flush() {
+    if (flushedOffset != stream.offset()) {
+      flushedOffset = stream.offset();
+      sockets.flush(primary, flushedOffset);
+    }
   }
 
   /// The settings are others now, or the node's role.

@@ -15,6 +15,7 @@ import dev.rediscover.server.core.Ids;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.core.Persistence;
 import dev.rediscover.server.core.WaitQueues;
+import dev.rediscover.server.replication.fullsync.PrimarySnapshot;
 import dev.rediscover.server.replication.stream.OwnStream;
 import dev.rediscover.server.replication.stream.StreamKeeper;
 import dev.rediscover.server.replication.stream.StreamPlace;
@@ -38,6 +39,7 @@ public final class Replication implements FailoverNode, FollowingNode {
   private final AckWaiters ackWaiters;
   private final WriteStream stream;
   private final StreamPlace place;
+  private final PrimarySnapshot snapshot;
   private final Replicas replicas;
   private final CommandBytes bytes = new CommandBytes();
 
@@ -47,6 +49,7 @@ public final class Replication implements FailoverNode, FollowingNode {
   private final ReplicaLinkContext linkContext;
   private final List<Runnable> demotionListeners = new ArrayList<>();
   private final List<Runnable> fullResyncListeners = new ArrayList<>();
+  private final List<Runnable> lacksDataListeners = new ArrayList<>();
 
   private EventLoop loop;
   private int ownPort;
@@ -71,6 +74,9 @@ public final class Replication implements FailoverNode, FollowingNode {
     io.clients().whenEnding(ackWaiters::forget);
     stream = new WriteStream(Ids.next(), config.replication.replBacklogSize.get());
     place = new StreamPlace(stream, config);
+    snapshot =
+        new PrimarySnapshot(
+            context, persistence.aof(), persistence.formats(), this::lacksDataChanged);
     replicas =
         new Replicas(
             context,
@@ -83,7 +89,7 @@ public final class Replication implements FailoverNode, FollowingNode {
             this::point,
             this::updateGate);
     failover = new Failover(this, replicas, gates.pause());
-    gate = new RoleGate(config);
+    gate = new RoleGate(config, snapshot);
     gates.role().install(gate);
     keeper = new StreamKeeper(config, stream, context.engine(), this::hasReplicas);
     io.clients().whenEnding(keeper::ended);
@@ -105,6 +111,27 @@ public final class Replication implements FailoverNode, FollowingNode {
   /// applies the commands that follow.
   public void onFullResync(Runnable listener) {
     fullResyncListeners.add(listener);
+  }
+
+  /// Adds a listener that runs when [#lacksData()] changes.
+  public void onLacksDataChange(Runnable listener) {
+    lacksDataListeners.add(listener);
+  }
+
+  private void lacksDataChanged() {
+    dropReplicas("a full resync has discarded this node's data");
+    updateGate();
+    lacksDataListeners.forEach(Runnable::run);
+  }
+
+  /// Whether a full resync has discarded the data set and has not replaced it yet.
+  public boolean lacksData() {
+    return snapshot.lacksData();
+  }
+
+  /// Whether a full resync has left the databases in a state that must not be saved.
+  public boolean isIncomplete() {
+    return snapshot.isIncomplete();
   }
 
   /// Replaces the role that clients see.
@@ -238,6 +265,7 @@ public final class Replication implements FailoverNode, FollowingNode {
             linkContext,
             this,
             place,
+            snapshot,
             loop,
             stream,
             LinkConfig.ofReplica(config, ownPort),
@@ -261,6 +289,7 @@ public final class Replication implements FailoverNode, FollowingNode {
     context.engine().housekeeping().follow(false);
     config.replication.replicaof.set("");
     stream.lead(Ids.next(), hasHistory);
+    gate.setTorn(false);
     keeper.isFollowed(now());
     updateSettings();
     updateGate();
@@ -321,7 +350,13 @@ public final class Replication implements FailoverNode, FollowingNode {
   }
 
   @Override
+  public void transactionTorn() {
+    gate.setTorn(true);
+  }
+
+  @Override
   public void fullResyncCompleted() {
+    gate.setTorn(false);
     fullResyncListeners.forEach(Runnable::run);
   }
 
@@ -389,7 +424,7 @@ public final class Replication implements FailoverNode, FollowingNode {
     return follows() ? followed().link() : null;
   }
 
-  /// Whether a full resync is being loaded.
+  /// Whether a full resync is being loaded, or the node [#lacksData()].
   public boolean isLoading() {
     return gate.isLoading();
   }

@@ -21,6 +21,7 @@ import dev.rediscover.connection.Client;
 import dev.rediscover.replication.Replica;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.server.replication.fullsync.PrimarySnapshot;
 import dev.rediscover.types.Timeout;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,9 @@ record ReplicationCommands(Replication node) {
       throw new RespError("ERR REPLICAOF not allowed while failing over.");
     }
     if (call.is(1, "NO") && call.is(2, "ONE")) {
+      if (node.lacksData()) {
+        throw new RespError("LOADING " + PrimarySnapshot.REMEDY);
+      }
       if (node.follows()) {
         node.lead();
       }

@@ -11,6 +11,7 @@ import dev.rediscover.connection.gate.FeatureGate;
 import dev.rediscover.replication.Primary;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.server.replication.fullsync.PrimarySnapshot;
 import dev.rediscover.transaction.Transaction;
 import java.util.List;
 import java.util.function.Predicate;
@@ -25,18 +26,25 @@ import org.jspecify.annotations.Nullable;
 public final class RoleGate implements FeatureGate.Checks {
   public static final String READ_ONLY = "READONLY You can't write against a read only replica.";
   private static final String LACKS_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
+  private static final String STALE =
+      "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
+  private static final String TORN =
+      "MASTERDOWN This replica could apply only part of a transaction, and awaits a full resync.";
   private static final String LOADING = "LOADING Redis is loading the dataset in memory";
 
   private final Config config;
+  private final PrimarySnapshot snapshot;
   private boolean lacksReplicas;
   private boolean isReadOnly;
+  private boolean isTorn;
   private boolean isStale;
   private boolean isLoading;
   private boolean isLoadingAsync;
   private boolean restricts;
 
-  RoleGate(Config config) {
+  RoleGate(Config config, PrimarySnapshot snapshot) {
     this.config = config;
+    this.snapshot = snapshot;
   }
 
   /// The settings that [#update] reads.
@@ -48,15 +56,22 @@ public final class RoleGate implements FeatureGate.Checks {
         config.replication.minReplicasMaxLag);
   }
 
+  /// Sets whether the data set holds part of a transaction, as of the next [#update].
+  void setTorn(boolean torn) {
+    isTorn = torn;
+  }
+
   /// Recomputes the restrictions. `following` is null on a primary.
   void update(@Nullable Following following, Primary primary, long nowMillis) {
     var settings = config.replication;
     lacksReplicas = following == null && lacksReplicas(primary, nowMillis);
     isReadOnly = following != null && settings.replicaReadOnly.get();
     isStale =
-        following != null && !following.link().isOnline() && !settings.replicaServeStaleData.get();
-    isLoading = following != null && following.loads();
-    isLoadingAsync = following != null && following.loadsBesides();
+        following != null
+            && !following.link().isOnline()
+            && (isTorn || !settings.replicaServeStaleData.get());
+    isLoading = snapshot.holdsUp();
+    isLoadingAsync = snapshot.isServed();
     restricts = lacksReplicas || isReadOnly || isStale || isLoading || isLoadingAsync;
   }
 
@@ -84,13 +99,20 @@ public final class RoleGate implements FeatureGate.Checks {
       checkWriteOfScript();
     }
     if (isStale && needs(call, CommandFlag.STALE, Transaction::needsFreshData)) {
-      throw new RespError(
-          "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+      throw new RespError(isTorn ? TORN : STALE);
+    }
+    if (snapshot.lacksData() && changesRole(call)) {
+      return;
     }
     if ((isLoadingAsync && call.command().is(CommandFlag.NO_ASYNC_LOADING))
         || (isLoading && needs(call, CommandFlag.LOADING, Transaction::needsLoadedData))) {
       throw new RespError(LOADING);
     }
+  }
+
+  /// REPLICAOF, with which an operator ends a wait for a primary that cannot deliver a snapshot.
+  private static boolean changesRole(Call call) {
+    return CommandTraits.has(call, Trait.TRANSFERS_DATA) && call.command().is(CommandFlag.STALE);
   }
 
   @Override

@@ -8,13 +8,13 @@
 ///
 /// 1. The primary appends a write's effect to the backlog, preceded by SELECT if the database has
 ///    changed (`OwnStream.append`).
-/// 2. At the end of the event-loop iteration, each replica is sent as much as its socket accepts
-///    (`ReplicaSockets.feed`).
+/// 2. Each replica is sent as much as its socket accepts: before any reply
+///    (`ReplicaSockets.flush`), and at the end of the event-loop iteration (`ReplicaSockets.feed`).
 /// 3. The replica parses the stream and applies it, bypassing the gates (`Following.received`,
 ///    `Engine.apply`). It appends the same bytes to its own backlog and AOF.
 /// 4. It acknowledges its offset, which releases clients in WAIT ([AckWaiters]).
 ///
 /// A full resync is either diskless (`ReplicaSnapshots`) or sent from an RDB file (`FileSyncs`).
-/// The replica keeps its old data until the snapshot is complete (`PrimarySnapshot`). `StreamPlace`
+/// The replica keeps its old data until the snapshot has loaded (`PrimarySnapshot`). `StreamPlace`
 /// holds the replication ID and offset of the node's snapshots.
 package dev.rediscover.server.replication;

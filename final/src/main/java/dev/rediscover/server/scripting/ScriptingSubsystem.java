@@ -40,11 +40,19 @@ public final class ScriptingSubsystem implements Subsystem {
     context.config().memory.luaMemoryLimit.whenSet(runner.memory()::setLimit);
     runner.memory().onChange(context.engine().memory()::scriptBytes);
     calls = new ScriptCalls(context.engine(), limits);
-    scripts = new Scripts(runner, calls, Version.REDIS);
+    scripts =
+        new Scripts(
+            runner, calls, Version.REDIS, () -> context.engine().budget().ceiling().bytes());
     functions = new Functions(runner, calls, context.engine().databases(), Version.REDIS);
     context.config().general.strictCompatibility.whenSet(calls::setUsesShortestDoubles);
-    context.config().general.strictCompatibility.whenSet(scripts::setEvictsEvalScripts);
+    context.config().general.strictCompatibility.whenSet(scripts::setKeepsOnlyRecent);
     gates.scripts().plugIn(scripts, functions, runner);
+    context.engine().housekeeping().beforeEviction(this::shrink);
+  }
+
+  private void shrink() {
+    scripts.shrink(context.engine().housekeeping().memoryLimit().maxBytes());
+    functions.shrink();
   }
 
   @Override

@@ -6,6 +6,8 @@ import io.netty.channel.socket.DuplexChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: engine.
 @NullMarked
 public final class IoThreads {
+  /// Keeps a thread that has failed from blocking the others for good.
+  private static final long BARRIER_TIMEOUT_SECONDS = 10;
+
   private final EventLoop engine;
   private final List<IoThread> threads = new ArrayList<>();
   private int next;
@@ -40,9 +45,38 @@ public final class IoThreads {
     next = (next + 1) % threads.size();
     socket.config().setRecvByteBufAllocator(thread.readBuffer);
     prepare.accept(socket);
-    RelayedChannel channel = new RelayedChannel(socket, thread);
+    RelayedChannel channel = new RelayedChannel(socket, thread, () -> awaitEverywhere(thread));
     engine.register(channel);
     return channel;
+  }
+
+  /// Ensures that a channel's flushed output is offered to its socket before anything that the
+  /// engine flushes later, on any channel. Without I/O threads, the flush has done that already.
+  public static void writeFirst(Channel channel) {
+    if (channel instanceof RelayedChannel relayed) {
+      relayed.writeFirst();
+    }
+  }
+
+  /// Makes the other threads wait for the work that `first` has been given so far. The engine does
+  /// not wait. The work is published before any thread can wait for it, so there is no deadlock.
+  private void awaitEverywhere(IoThread first) {
+    var done = new CountDownLatch(1);
+    first.toSockets.post(done::countDown);
+    first.toSockets.publish(first.loop);
+    for (IoThread thread : threads) {
+      if (!thread.equals(first)) {
+        thread.toSockets.post(() -> await(done));
+      }
+    }
+  }
+
+  private static void await(CountDownLatch done) {
+    try {
+      done.await(BARRIER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /// Handles what the threads have received or finished sending.

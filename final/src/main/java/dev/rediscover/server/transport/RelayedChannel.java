@@ -30,7 +30,11 @@ final class RelayedChannel extends SocketlessChannel implements SocketRelay.List
   /// About what a socket would have taken at once before it was closed.
   private static final int LAST_BATCH_BYTES = 1 << 22;
 
+  /// With this many unfinished batches, the socket is taken to be full.
+  private static final int IN_FLIGHT_MAX = 1024;
+
   private final DuplexChannel socket;
+  private final Runnable barrier;
   private final Mailbox toSocket;
   private final SocketRelay relay;
   private final ChannelConfig config = new RelayedConfig();
@@ -38,16 +42,21 @@ final class RelayedChannel extends SocketlessChannel implements SocketRelay.List
   private final @Nullable SocketAddress local;
   private final @Nullable SocketAddress remote;
   private @Nullable ChannelOutboundBuffer output;
-  private @Nullable WriteBatch inFlight;
-  private boolean isSent;
+  private final Deque<WriteBatch> inFlight = new ArrayDeque<>(2);
+
+  /// How many of the oldest batches the socket has taken.
+  private int sentBatches;
+
   private boolean isDeliveryScheduled;
   private boolean isInputShutdown;
   private boolean isOutputShutdown;
   private boolean isOpen = true;
 
-  RelayedChannel(DuplexChannel socket, IoThread thread) {
+  /// @param barrier makes the other I/O threads wait for what `thread` has been given
+  RelayedChannel(DuplexChannel socket, IoThread thread, Runnable barrier) {
     super(socket);
     this.socket = socket;
+    this.barrier = barrier;
     local = socket.localAddress();
     remote = socket.remoteAddress();
     toSocket = thread.toSockets;
@@ -105,55 +114,62 @@ final class RelayedChannel extends SocketlessChannel implements SocketRelay.List
 
   /// As with epoll, the end of the input is delivered even while reading is paused.
   private void afterInput(Runnable event) {
-    Runnable delivery =
-        () -> {
-          deliver(true);
-          if (isOpen) {
-            event.run();
-          }
-        };
-    if (config.isAutoRead()) {
-      delivery.run();
-    } else {
-      // Two tasks, so that input that a busy script has deferred to a task comes first.
-      eventLoop().execute(() -> eventLoop().execute(delivery));
+    deliver(true);
+    if (isOpen) {
+      event.run();
     }
   }
 
   @Override
   protected void doWrite(ChannelOutboundBuffer buffer) {
     output = buffer;
-    WriteBatch batch = inFlight;
-    if (batch != null && isSent) {
-      inFlight = null;
-      isSent = false;
-      batch.remove(buffer);
+    while (sentBatches > 0) {
+      sentBatches--;
+      inFlight.removeFirst().remove(buffer);
     }
-    if (inFlight == null && isOpen && !buffer.isEmpty()) {
-      inFlight = send(WriteBatch.of(buffer, 0, BATCH_BYTES));
+    if (inFlight.isEmpty() && isOpen && !buffer.isEmpty()) {
+      send(WriteBatch.of(buffer, 0, BATCH_BYTES));
     }
   }
 
-  private WriteBatch send(WriteBatch batch) {
+  /// See [IoThreads#writeFirst].
+  void writeFirst() {
+    if (isOpen && inFlight.size() < IN_FLIGHT_MAX) {
+      sendRest();
+      barrier.run();
+    }
+  }
+
+  /// Sends the flushed bytes that would otherwise wait for the batches in flight.
+  private void sendRest() {
+    if (output == null || inFlight.isEmpty() || inFlight.getLast().isFile()) {
+      return;
+    }
+    int sentBytes = inFlight.stream().mapToInt(WriteBatch::bytes).sum();
+    WriteBatch rest = WriteBatch.of(output, sentBytes, LAST_BATCH_BYTES);
+    if (!rest.messages().isEmpty()) {
+      send(rest);
+    }
+  }
+
+  private void send(WriteBatch batch) {
     List<Object> messages = batch.messages();
     toSocket.post(() -> relay.write(messages));
-    return batch;
+    inFlight.add(batch);
   }
 
   @Override
   public void sent() {
-    isSent = true;
+    sentBatches++;
     continueWriting();
-    if (isOpen && inFlight == null) {
+    if (isOpen && inFlight.isEmpty()) {
       pipeline().fireUserEventTriggered(ClientHandler.OUTPUT_SENT);
     }
   }
 
   @Override
   protected void doClose() {
-    if (output != null && !output.isEmpty() && inFlight != null && !inFlight.isFile()) {
-      send(WriteBatch.of(output, inFlight.bytes(), LAST_BATCH_BYTES));
-    }
+    sendRest();
     isOpen = false;
     inputs.clear();
     toSocket.post(socket::close);

@@ -15,11 +15,13 @@ import org.jspecify.annotations.NullMarked;
 final class WriteBatch implements ChannelOutboundBuffer.MessageProcessor {
   private final List<Object> messages = new ArrayList<>(1);
   private final int bytesMax;
+  private final boolean isAtFront;
   private int bytesToSkip;
   private int bytes;
   private boolean isFile;
 
   private WriteBatch(int bytesToSkip, int bytesMax) {
+    this.isAtFront = bytesToSkip == 0;
     this.bytesToSkip = bytesToSkip;
     this.bytesMax = bytesMax;
   }
@@ -38,7 +40,7 @@ final class WriteBatch implements ChannelOutboundBuffer.MessageProcessor {
   @Override
   public boolean processMessage(Object message) {
     if (!(message instanceof ByteBuf buffer)) {
-      isFile = messages.isEmpty();
+      isFile = isAtFront && messages.isEmpty();
       if (isFile) {
         messages.add(ReferenceCountUtil.retain(message));
       }
@@ -46,7 +48,9 @@ final class WriteBatch implements ChannelOutboundBuffer.MessageProcessor {
     }
     int skipped = Math.min(bytesToSkip, buffer.readableBytes());
     int length = Math.min(buffer.readableBytes() - skipped, bytesMax - bytes);
-    messages.add(buffer.slice(buffer.readerIndex() + skipped, length).retain());
+    if (length > 0 || isAtFront) {
+      messages.add(buffer.slice(buffer.readerIndex() + skipped, length).retain());
+    }
     bytesToSkip -= skipped;
     bytes += length;
     return bytes < bytesMax;

@@ -37,6 +37,7 @@ final class ListMoves {
     ListValue value = list.value();
     Slice element = new Slice();
     value.get(end == End.LEFT ? 0 : -1, element);
+    list.admitPop(element);
     reply.bulk(element);
     value.remove(end == End.LEFT ? 0 : value.size() - 1, 1, limits);
     list.changed(1);
@@ -50,6 +51,7 @@ final class ListMoves {
     ListValue value = list.value();
     long size = value.size();
     long popped = Math.min(count, size);
+    list.admitPop(each -> value.forEach(end == End.LEFT ? 0 : size - popped, popped, each::accept));
     reply.array(Math.toIntExact(popped));
     if (end == End.LEFT) {
       value.forEach(0, popped, reply::bulk);
@@ -133,6 +135,7 @@ final class ListMoves {
     ListValue list = source.value();
     Slice element = new Slice();
     list.get(from == End.LEFT ? 0 : -1, element);
+    source.admitPop(element);
     reply.bulk(element);
     if (!sameList || from != to) {
       target.valueOr(ListValue::new).push(to, element, limits);

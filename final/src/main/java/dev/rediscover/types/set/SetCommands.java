@@ -225,6 +225,7 @@ public final class SetCommands {
       return;
     }
     Slice member = set.value().random(call.random(), call.scratch()).copy();
+    set.admitPop(member);
     set.value().remove(member);
     set.changed(1);
     call.effect("SREM", call.word(1), member);
@@ -243,6 +244,7 @@ public final class SetCommands {
             Math.min(count, set.value().size()),
             call.random(),
             member -> picked.add(member.copy()));
+    set.admitPop(picked::forEach);
     picked.forEach(set.value()::remove);
     set.changed(picked.size());
     logRemoval(call, picked);

@@ -14,6 +14,7 @@ import dev.rediscover.command.Call;
 import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.command.traits.EventRule;
+import dev.rediscover.command.traits.ReplyLimit;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.store.Keyspace;
@@ -43,6 +44,7 @@ final class StreamGroupReadCommands {
   private static void xReadGroup(Call call, RespWriter reply) {
     StreamReadOptions options = new StreamReadOptions(call, true);
     List<Integer> served = new ArrayList<>();
+    long replyBytes = 0;
     for (int i = options.firstKey(); i < options.keysEnd(); i++) {
       StreamValue stream = stream(call, i, options);
       int idAt = options.idOf(i);
@@ -58,8 +60,10 @@ final class StreamGroupReadCommands {
       StreamId given = stream.groups().get(options.group()).last();
       if (history(call, idAt) != null || stream.lastLive().isAfter(given)) {
         served.add(i);
+        replyBytes += history(call, idAt) == null ? newEntryBytes(stream, given, options) : 0;
       }
     }
+    ReplyLimit.require(call, replyBytes);
     for (int i = options.firstKey(); i < options.keysEnd(); i++) {
       if (!served.contains(i)) {
         StreamGroupKey group = groupToWrite(call, i, options);
@@ -79,6 +83,14 @@ final class StreamGroupReadCommands {
       StreamReply.key(call.word(i), reply);
       serve(call, i, options, reply);
     }
+  }
+
+  /// Estimates the size of the entries that a group gets next, from the stream's average.
+  private static long newEntryBytes(StreamValue stream, StreamId given, StreamReadOptions options) {
+    long each = stream.bytes() / stream.length() + 2 * ReplyLimit.FRAMING_BYTES;
+    long most = options.count() == 0 ? stream.length() : Math.min(stream.length(), options.count());
+    boolean isSmall = each * most <= ReplyLimit.UNCHECKED_BYTES;
+    return each * (isSmall ? most : stream.count(given.next(), StreamId.MAX, most));
   }
 
   /// The id behind which the consumer wants again what he has, or null if he wants what is new.

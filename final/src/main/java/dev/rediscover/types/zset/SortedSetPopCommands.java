@@ -79,6 +79,8 @@ final class SortedSetPopCommands {
       Holder<SortedSetValue> set, boolean max, long count, boolean nested, RespWriter reply) {
     SortedSetValue members = set.value();
     long size = members.size();
+    long from = max ? size - count : 0;
+    set.admitPop(each -> members.range(from, from + count, (member, _) -> each.accept(member)));
     SortedSetValue.Visitor show =
         (member, score) -> {
           if (nested) {

@@ -7,6 +7,7 @@ import static dev.rediscover.engine.admission.Share.HEADROOM;
 import static dev.rediscover.engine.admission.Share.LOG_BUFFERS;
 import static dev.rediscover.engine.admission.Share.LOG_SEGMENT;
 import static dev.rediscover.engine.admission.Share.OVERDRAFT;
+import static dev.rediscover.engine.admission.Share.READ_REPLIES;
 import static dev.rediscover.engine.admission.Share.REPLICA_LAG;
 import static dev.rediscover.engine.admission.Share.SAVING;
 import static dev.rediscover.engine.admission.Share.SNAPSHOT;
@@ -30,6 +31,8 @@ final class ShareTest {
           List.of(OVERDRAFT, FREE_CELLS, FREE_CELLS, SNAPSHOT, LOG_BUFFERS, SAVING),
           "a large write during a save",
           List.of(TEMPORARY, SAVING, HEADROOM, UNCHECKED, DISK_QUEUE),
+          "a large write while other clients do not read",
+          List.of(TEMPORARY, READ_REPLIES, HEADROOM, UNCHECKED, DISK_QUEUE),
           "a long eviction",
           List.of(EVICTION_LOG, OVERDRAFT, FREE_CELLS, FREE_CELLS, LOG_BUFFERS, UNCHECKED),
           "a replica that saves, with a lagging replica of its own",

@@ -130,6 +130,11 @@ final class Cases {
       CONFIG SET appendonly yes; DEBUG LOADAOF, CONFIG SET save 3600~1; FLUSHALL
       """;
 
+  private static final String SUBSCRIPTIONS =
+      """
+      HELLO 3; SUBSCRIBE a b c; UNSUBSCRIBE, HELLO 3; SUBSCRIBE a b c; UNSUBSCRIBE a a other c
+      """;
+
   private static final String CLUSTER =
       """
       CLUSTER COUNTKEYSINSLOT 2592, CLUSTER GETKEYSINSLOT 2592 5, CLUSTER DELSLOTS 2592
@@ -170,7 +175,8 @@ final class Cases {
   }
 
   static final List<String> GROUPS =
-      List.of("policy changes", "reads", "writes", "scripts", "administration", "cluster");
+      List.of(
+          "policy changes", "reads", "writes", "scripts", "administration", "cluster", "pubsub");
 
   static List<Case> of(String group) {
     List<Case> cases = new ArrayList<>();
@@ -186,6 +192,7 @@ final class Cases {
       case "scripts" -> add(cases, SCRIPTS, Fixture.COMPACT, false, true);
       case "administration" -> add(cases, ADMINISTRATION, Fixture.COMPACT, true, true);
       case "cluster" -> add(cases, CLUSTER, Fixture.CLUSTER, true, true);
+      case "pubsub" -> add(cases, SUBSCRIPTIONS, Fixture.COMPACT, true, false);
       default -> throw new IllegalArgumentException(group);
     }
     return cases;

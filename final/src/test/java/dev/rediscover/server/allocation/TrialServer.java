@@ -16,7 +16,6 @@ import dev.rediscover.server.testing.ShakyDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// A server with a disk in memory and no periodic tasks, on which cases run one after another.
@@ -112,11 +111,8 @@ final class TrialServer implements AutoCloseable {
     return run;
   }
 
-  /// FLUSHALL starts its save at the end of the event loop's turn, which can span several tasks.
   private void awaitSnapshots() {
-    var hasTurnEnded = new AtomicBoolean();
-    server.runOnEngine(() -> node.loop.nextTurn(() -> hasTurnEnded.set(true)));
-    server.await("the snapshot ends", () -> hasTurnEnded.get() && !node.snapshots.lock().isHeld());
+    server.await("the snapshot ends", () -> !node.snapshots.lock().isHeld());
   }
 
   /// Checks the invariants, and describes the data, the settings and the writes that were logged.
@@ -125,6 +121,7 @@ final class TrialServer implements AutoCloseable {
     return server.onEngine(() -> {
       List<String> state = new ArrayList<>(ServerState.describe(node, test.command()));
       state.add(ask("FCALL_RO f 0"));
+      state.add(ask("PUBSUB NUMSUB a b c"));
       ask("CLUSTER INFO").lines().filter(line -> line.contains("_assigned:")).forEach(state::add);
       // Expired keys are removed in any order, and in or outside of a transaction.
       logged.stream().filter(entry -> !isTransactionMarker(entry)).sorted().forEach(state::add);

@@ -247,6 +247,11 @@ final class LimitsTest {
       assertThat(wire.ask("DBSIZE")).isEqualTo(":20\r\n");
       holder.send("*2\r\n$4\r\nECHO\r\n$3000000\r\n" + "x".repeat(2_000_000));
       server.await("it is counted", () -> server.node().clientMemory.bytes() > 2_000_000);
+      assertThat(wire.ask("DBSIZE")).as("a request may yet be refused").isEqualTo(":20\r\n");
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "noeviction");
+      assertThat(wire.ask("SET", "k", "v")).startsWith("-OOM ");
+      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
+      wire.ask("CLIENT", "SETNAME", "n".repeat(2_000_000));
       assertThat(wire.ask("DBSIZE")).isNotEqualTo(":20\r\n");
       assertThat(server.info("evicted_keys")).isNotEqualTo("0");
     }

@@ -57,6 +57,22 @@ final class OutputBufferTest {
   }
 
   @Test
+  void killingAClientWithUnreadOutput_keepsTheKillersEarlierReplies() {
+    try (RunningServer server = RunningServer.started();
+        Wire stalled = server.connect();
+        Wire killer = server.connect()) {
+      killer.ask("SET", "k", valueOf(1));
+      String id = stalled.ask("CLIENT", "ID").substring(1).strip();
+      stalled.send("GET k\r\n".repeat(400));
+      server.await(
+          "output is unread",
+          () -> server.node().clients.find(Long.parseLong(id)).output().bytesWithNetty() > 0);
+      killer.send("INCRBY n 5\r\nCLIENT KILL ID " + id + "\r\nPING\r\n");
+      assertThat(killer.readUntil("+PONG\r\n")).isEqualTo(":5\r\n:1\r\n+PONG\r\n");
+    }
+  }
+
+  @Test
   void peerThatReadsLate_getsAllInOrder() {
     int rounds = 180;
     try (RunningServer server = RunningServer.started();

@@ -175,7 +175,7 @@ final class ArenaLimitTest {
       assertThat(wire.ask("MSET", "a", "1", "b", "2")).isEqualTo(OK);
 
       String endless = "for i = 1, 1e9 do redis.call('SET', i, i) end";
-      assertThat(wire.ask("EVAL", endless, "0")).startsWith("-OOM ");
+      assertThat(wire.ask("EVAL", endless, "0")).startsWith("-ERR Script stopped after a write");
       assertAofMatches(server, wire);
     }
   }

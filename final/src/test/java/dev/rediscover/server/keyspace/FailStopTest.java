@@ -9,7 +9,6 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.SlotSet;
@@ -187,14 +186,7 @@ final class FailStopTest {
         case "lazy" -> wire.ask("GET", "a");
         case "active" -> wire.ask("DEBUG", "PAUSE-CRON", "0");
         case "clock jump" -> runFailing(server, engine -> engine.housekeeping().expireAllDue());
-        default ->
-            runFailing(
-                server,
-                engine -> {
-                  // A request that exceeds the capacity, but not half of the ceiling.
-                  engine.budget().setCeiling(MemoryCeiling.fixed(1 << 30, (1 << 20) - (1 << 30)));
-                  engine.budget().makeRoomForRequest(2 << 20);
-                });
+        default -> runFailing(server, engine -> engine.housekeeping().evict(1));
       }
       awaitFailStop(server);
     }

@@ -350,12 +350,29 @@ final class MemoryCeilingTest {
   }
 
   @Test
+  void transaction_isChargedForCopiesOfItsOwnResults() {
+    run("SETRANGE old 700000 x");
+    String digest = ask("DEBUG DIGEST");
+    for (String commands :
+        List.of(
+            "SETRANGE a 700000 x; COPY a b; COPY b c; COPY c d; COPY d e; COPY e f; DEL old",
+            "RENAME old a; COPY a b; BITOP NOT c b; DEL a",
+            "MOVE old 1; SELECT 1; COPY old a; COPY old b; COPY old c")) {
+      leaveRoom(1000 * KB, 8 * MB);
+      run("MULTI; " + commands);
+      assertThat(ask("EXEC")).as(commands).startsWith("-EXECABORT").contains("OOM");
+      assertThat(ask("DEBUG DIGEST")).isEqualTo(digest);
+    }
+  }
+
+  @Test
   void script_stopsWithOom_atTheEndOfTheOverdraft_andItsWritesAreLogged() {
     run("CONFIG SET appendonly yes");
     server.awaitIdle();
     long ceiling = leaveRoom(MB, 4 * MB);
     String script = "for i=1,9999 do redis.call('SET','k'..i,string.rep('v',4000)) end";
-    assertThat(wire.ask("EVAL", script, "0")).startsWith("-OOM ");
+    assertThat(wire.ask("EVAL", script, "0"))
+        .startsWith("-ERR Script stopped after a write, which is not undone: OOM ");
     assertThat(used()).isLessThan(ceiling + MB);
     String digest = ask("DEBUG DIGEST");
     exhaustMemory();

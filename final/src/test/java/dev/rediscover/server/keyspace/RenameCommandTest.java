@@ -183,6 +183,7 @@ final class RenameCommandTest {
     int two = RaftGroup.freePort();
     String group =
         RENAMES
+            + "rename-command HELLO ''\n"
             + "rename-command SELECT USE\nraft-forward yes\nraft-election-timeout 3000\n"
             + String.format(
                 Locale.ROOT, "raft-members '127.0.0.1:%d 127.0.0.1:%d'\nport ", one, two);

@@ -26,6 +26,7 @@ final class RequestMemoryTest {
   private static final String NOT_RECEIVED = "-OOM not enough memory to receive the request\r\n";
   private static final String NOT_RUN = "-OOM not enough memory to run the command";
   private static final String REPLY_LOST = "-OOM the command has run, but";
+  private static final String STOPPED = "-ERR Script stopped after a write, which is not undone: ";
 
   @RegisterExtension final RunningServer server = new RunningServer("enable-debug-command", "yes");
 
@@ -167,10 +168,31 @@ final class RequestMemoryTest {
   }
 
   @Test
+  void scriptWhosePopHasNoRoomForItsReply_keepsTheElements() {
+    for (int i = 0; i < 30; i++) {
+      wire.ask("RPUSH", "jobs", "j".repeat(50 * KB));
+    }
+    setCeiling(1000 * KB);
+    assertThat(wire.ask("EVAL", "return #redis.call('LPOP', 'jobs', 30)", "0"))
+        .startsWith("-OOM not enough memory for the reply");
+    assertThat(wire.ask("EVAL", "return #redis.call('LPOP', 'jobs', 3)", "0")).isEqualTo(":3\r\n");
+    assertThat(wire.ask("LLEN", "jobs")).isEqualTo(":27\r\n");
+  }
+
+  @Test
+  void scriptThatLosesTheReplyOfAWrite_stops_althoughItCatchesTheError() {
+    wire.ask("SET", "k", "v".repeat(1500 * KB));
+    setCeiling(1000 * KB);
+    String script = "redis.pcall('GETDEL', 'k') redis.pcall('SET', 'later', 1) return 'done'";
+    assertThat(wire.ask("EVAL", script, "0")).startsWith(STOPPED);
+    assertThat(wire.ask("EXISTS", "later")).isEqualTo(":0\r\n");
+  }
+
+  @Test
   void readThatFailsAfterAWrite_getsOom_inScriptsAndTransactions() {
     addFailingRead();
     String script = "redis.call('INCR', 'n') return redis.call('READ', 'k')";
-    assertThat(wire.ask("EVAL", script, "0")).startsWith(NOT_RUN);
+    assertThat(wire.ask("EVAL", script, "0")).startsWith(STOPPED).contains(NOT_RUN.substring(1));
     script = "redis.call('INCR', 'n') redis.pcall('READ', 'k') return redis.call('INCR', 'n')";
     assertThat(wire.ask("EVAL", script, "0")).isEqualTo(":3\r\n");
     wire.send("MULTI\r\nINCR n\r\nREAD k\r\nINCR n\r\nEXEC\r\n").readUntil(QUEUED.repeat(3));

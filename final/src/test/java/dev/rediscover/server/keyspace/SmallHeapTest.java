@@ -64,7 +64,7 @@ final class SmallHeapTest {
     String endless = "redis.call('SRANDMEMBER', 'set', -2000000000)";
     assertThat(wire.ask("SRANDMEMBER", "set", "-2000000000")).startsWith(REPLY_LOST);
     assertThat(wire.ask("EVAL", "redis.call('DEL', 'set2') " + endless, "0"))
-        .startsWith(REPLY_LOST);
+        .startsWith("-ERR Script stopped after a write");
 
     try (Wire unread = server.connect(server.port())) {
       unread.flood("GET k0\r\n".repeat(20_000));

@@ -2,7 +2,9 @@ package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
 import static dev.rediscover.server.testing.DataDirectories.ask;
+import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
+import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static dev.rediscover.server.testing.DataDirectories.start;
 import static dev.rediscover.server.testing.DataDirectories.startWithAof;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +16,7 @@ import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,37 +120,59 @@ final class DirectoryLockTest {
   }
 
   @Test
-  void secondServer_savesToItsOwnRdbFile_andFindsItAgain() {
-    String port;
-    try (RunningServer first = start(dir, "save", "3600 1");
-        RunningServer second = start(dir, "save", "3600 1")) {
-      port = "" + second.port();
-      ask(first, "SET", "who", "first");
-      ask(second, "SET", "who", "second");
-      assertThat(ask(first, "SAVE")).isEqualTo(OK);
+  void replacement_isRefused_untilTheOldServerHasExited() {
+    String[] saving = {"save", "3600 1"};
+    try (RunningServer old = start(dir, saving)) {
+      ask(old, "SET", "who", "old");
+      assertThatThrownBy(() -> start(dir, saving).close())
+          .as("before the first save")
+          .hasMessageContainingAll(IN_USE, "dbfilename");
+      assertThat(ask(old, "SAVE")).isEqualTo(OK);
+      try (ServerProcess other =
+          ServerProcess.start("--port", "0", "--dir", dir.toString(), "--save", "3600 1")) {
+        assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
+        assertThat(other.exitCode()).isEqualTo(1);
+      }
+    }
+    assertThat(dir.toFile().list()).containsExactly("dump.rdb");
+    assertRecovers(serverOn(dir, saving), Map.of("who", "old"));
+  }
+
+  @Test
+  void serverWithoutSavePoints_starts_butCannotSaveToALockedFile() {
+    try (RunningServer _ = start(dir, "save", "3600 1");
+        RunningServer second = start(dir)) {
+      assertThat(ask(second, "SAVE")).startsWith("-ERR");
+      assertThat(ask(second, "CONFIG", "SET", "save", "3600 1")).contains(IN_USE);
+      assertThat(ask(second, "CONFIG", "SET", "save", "3600 1", "dbfilename", "own.rdb"))
+          .isEqualTo(OK);
       assertThat(ask(second, "SAVE")).isEqualTo(OK);
     }
-    try (RunningServer second = start(dir, "save", "3600 1", "port", port);
-        RunningServer first = start(dir, "save", "3600 1")) {
-      assertThat(ask(first, "GET", "who")).contains("first");
-      assertThat(ask(second, "GET", "who")).contains("second");
+    assertThat(dir.toFile().list()).containsExactly("own.rdb");
+  }
+
+  @Test
+  void configSet_movesTheLock_unlessTheFileIsInUse(@TempDir Path other) {
+    try (RunningServer first = start(dir, "save", "3600 1");
+        RunningServer second = start(other, "save", "3600 1")) {
+      assertThat(ask(second, "CONFIG", "SET", "dir", dir.toString())).contains(IN_USE);
+      assertThat(ask(first, "CONFIG", "SET", "dir", other.toString())).contains(IN_USE);
+
+      assertThat(ask(first, "CONFIG", "SET", "dbfilename", "first.rdb")).isEqualTo(OK);
+      assertThat(ask(second, "CONFIG", "SET", "dir", dir.toString())).isEqualTo(OK);
+      assertThat(ask(second, "CONFIG", "SET", "dbfilename", "first.rdb")).contains(IN_USE);
+      assertThat(other).isEmptyDirectory();
     }
   }
 
   @Test
-  void loadedRdbFile_isLockedFromTheStart() {
-    try (RunningServer earlier = start(dir)) {
-      ask(earlier, "SET", "who", "first");
-      ask(earlier, "SAVE");
+  void configSet_toALinkToTheSameDirectory_keepsTheLock(@TempDir Path other) throws IOException {
+    Path link = Files.createSymbolicLink(other.resolve("link"), dir);
+    try (RunningServer server = start(dir, "save", "3600 1")) {
+      assertThat(ask(server, "CONFIG", "SET", "dir", link.toString())).isEqualTo(OK);
+      assertThat(ask(server, "SAVE")).isEqualTo(OK);
     }
-    try (RunningServer _ = start(dir, "save", "3600 1");
-        RunningServer second = start(dir)) {
-      ask(second, "SET", "who", "second");
-      assertThat(ask(second, "SAVE")).isEqualTo(OK);
-    }
-    try (RunningServer again = start(dir)) {
-      assertThat(ask(again, "GET", "who")).contains("first");
-    }
+    Files.delete(link);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,8 +13,6 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// The server's snapshots: what was saved is there again, and what can't be saved is said.
 final class SnapshotTest {
@@ -214,7 +213,7 @@ final class SnapshotTest {
     try (RunningServer server = RunningServer.started("dir", data.toString(), "save", "3600 1");
         Wire wire = server.connect()) {
       wire.ask("SET", "a", "1");
-      Files.delete(data);
+      FileTrees.delete(data);
       assertThat(wire.ask("SAVE")).startsWith("-ERR");
       assertThat(wire.ask("INFO", "persistence")).contains("rdb_last_bgsave_status:ok\r\n");
       wire.ask("BGSAVE");
@@ -305,58 +304,11 @@ final class SnapshotTest {
       wire.ask("SET", "a", "1");
       wire.ask("SAVE");
       Files.move(data, folder.resolve("away"));
-      wire.ask("FLUSHALL");
+      assertThat(wire.ask("FLUSHALL")).isEqualTo("+OK\r\n");
+      server.awaitIdle();
       assertThat(server.info("rdb_last_bgsave_status")).isEqualTo("err");
       assertThat(server.info("rdb_changes_since_last_save")).isNotEqualTo("0");
       Files.move(folder.resolve("away"), data);
-    }
-  }
-
-  /// Redis saves inside FLUSHALL, so its clients never find that save in progress.
-  @ParameterizedTest
-  @CsvSource({
-    "SAVE, +OK",
-    "BGSAVE, +Background saving started",
-    "BGREWRITEAOF, +Background append only file rewriting started"
-  })
-  void saveStartedByFlushAll_yieldsToACommand(String command, String reply) {
-    try (RunningServer server = start("save", "3600 1000000");
-        Wire wire = server.connect()) {
-      wire.ask("SET", "flushed", "1");
-      wire.ask("SAVE");
-      wire.ask("CONFIG", "SET", "rdb-key-save-delay", "600000000");
-      // The new key keeps the save running until the delay is lifted.
-      wire.send("FLUSHALL\r\nSET kept 1\r\n");
-      assertThat(wire.readLine() + wire.readLine()).isEqualTo("+OK\r\n+OK\r\n");
-      server.await("the save starts", () -> server.node().snapshots.isSaving());
-
-      wire.send("CONFIG SET rdb-key-save-delay 0\r\n" + command + "\r\n");
-      assertThat(wire.readLine()).isEqualTo("+OK\r\n");
-      assertThat(wire.readLine()).isEqualTo(reply + "\r\n");
-
-      server.awaitIdle();
-      assertThat(server.node().snapshots.history().count()).as("snapshots").isGreaterThan(1);
-      assertThat(wire.ask("DEBUG", "RELOAD", "NOSAVE")).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("KEYS", "*")).isEqualTo("*1\r\n$4\r\nkept\r\n");
-    }
-  }
-
-  /// As with Redis, where FLUSHALL waits for that file.
-  @Test
-  void whatFlushAllRemoved_staysAway_evenIfNobodyWantsALastSnapshot() {
-    try (RunningServer server = start("save", "3600 1000000");
-        Wire wire = server.connect()) {
-      wire.ask("SET", "a", "1");
-      wire.ask("SAVE");
-      server.runOnEngine(() -> {
-        server.node().engine.databases().clear(0);
-        server.node().snapshots.onFlushAll(server.node().config.snapshots.save.get());
-        server.node().finalSave.write(false, false, false);
-      });
-    }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("DBSIZE")).isEqualTo(":0\r\n");
     }
   }
 }

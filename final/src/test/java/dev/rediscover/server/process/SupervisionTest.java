@@ -103,7 +103,8 @@ final class SupervisionTest {
         ServerProcess.startBy(List.of("env", "NOTIFY_SOCKET=" + name), flags)) {
       try (Wire client = Wire.to(server.port())) {
         assertThat(receive(systemd)).contains("READY=1\n");
-        assertThat(client.ask("INFO", "server")).contains("process_id:" + server.pid() + "\r");
+        assertThat(client.ask("INFO", "server"))
+            .contains("process_id:" + server.pid() + "\r", "process_supervised:systemd\r");
       }
       server.signal("TERM");
       assertThat(receive(systemd)).isEqualTo("STOPPING=1\n");

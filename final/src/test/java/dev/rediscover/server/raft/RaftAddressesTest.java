@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rediscover.config.Config;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.Poll;
+import dev.rediscover.server.raft.shards.ShardFolders;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
@@ -69,6 +70,8 @@ class RaftAddressesTest {
     Config first = config("127.0.0.2", "127.0.0.1:7000 127.0.0.2:7000");
     first.general.dir.set(folder.toString());
     first.raftAuth.raftSecret.set("shared");
+    first.raft.raftShards.set("3");
+    ShardFolders.prepare(first);
     Config shard = ShardSettings.of(first, 2);
     assertThat(RaftAddresses.self(shard, 7200).address()).isEqualTo("127.0.0.2:7200");
     assertThat(shard.raftAuth.raftSecret.get()).isEqualTo("shared");
@@ -76,11 +79,11 @@ class RaftAddressesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "203.0.113.1, requirepass, password, yes, true",
+    "203.0.113.1, requirepass, password, no, true",
     "203.0.113.1, raft-secret, secret, no, true",
     "203.0.113.1, raft-secret, secret, yes, false",
     "203.0.113.1, tls-cluster, yes, yes, false",
-    "127.0.0.1, requirepass, password, yes, false",
+    "127.0.0.1, requirepass, password, no, false",
   })
   void warnsOfAnOpenRaftPort(
       String host, String setting, String value, String required, boolean warns) {

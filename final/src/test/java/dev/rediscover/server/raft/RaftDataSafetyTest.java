@@ -2,6 +2,7 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
 import dev.rediscover.persistence.ReplaySession;
@@ -208,13 +209,7 @@ class RaftDataSafetyTest {
     assertThat(group.ask(group.leader(), "EXPIRE", "key", "10000")).isEqualTo(":1\r\n");
     assertThat(check()).contains("\r\nok\r\n");
     int follower = group.follower();
-    RunningServer server = group.server(follower);
-    server.runOnEngine(() -> {
-      var engine = server.node().engine;
-      engine.applying(true);
-      engine.apply(Words.of("EXPIRE", "key", "99999"), new ReplaySession(), new RespWriter());
-      engine.applying(false);
-    });
+    applyOutsideTheLog(group.server(follower), "EXPIRE", "key", "99999");
     assertThat(check()).contains("\r\nmismatch\r\n");
 
     group.stop(follower);
@@ -222,6 +217,50 @@ class RaftDataSafetyTest {
         .contains("\r\nincomplete\r\n", group.address(follower));
     group.start(follower);
     assertThat(check()).contains("\r\nok\r\n");
+  }
+
+  @Test
+  void member_thatCannotApplyACommittedWrite_stops_andRecoversFromItsLog() throws IOException {
+    int follower = group.follower();
+    group.write("before");
+    group.awaitOld(follower, ":1\r\n", "EXISTS", "before");
+    RunningServer server = group.server(follower);
+    applyOutsideTheLog(server, "LPUSH", "counter", "of another type");
+    try {
+      assertThat(group.ask(group.leader(), "INCR", "counter")).isEqualTo(":1\r\n");
+      group.write("after");
+      Poll.until(
+          "it stops or continues",
+          () ->
+              server.death() != null || group.askOld(follower, "EXISTS", "after").startsWith(":"));
+      assertThat(server.death()).contains("INCR failed on this member", "WRONGTYPE");
+    } finally {
+      group.stop(follower);
+      group.start(follower);
+    }
+    group.awaitOld(follower, "$1\r\n1\r\n", "GET", "counter");
+  }
+
+  @Test
+  void overflowedCounter_thatRelease1Logged_isApplied() {
+    int follower = group.follower();
+    int leader = group.leader();
+    assertThat(group.ask(leader, "XGROUP", "CREATE", "s", "g", "0", "MKSTREAM")).isEqualTo(OK);
+    Slice logged = Slice.of("XGROUP SETID s g 297-0 ENTRIESREAD -9223372036854775797\r\n");
+    RunningServer server = group.server(leader);
+    server.runOnEngine(() -> server.node().raftMember().session().onWrite(0, logged));
+    group.write("after");
+    group.awaitOld(follower, ":1\r\n", "EXISTS", "after");
+    assertThat(group.askOld(follower, "XINFO", "GROUPS", "s")).contains("297-0");
+  }
+
+  private static void applyOutsideTheLog(RunningServer server, String... command) {
+    server.runOnEngine(() -> {
+      var engine = server.node().engine;
+      engine.applying(true);
+      engine.apply(Words.of(command), new ReplaySession(), new RespWriter());
+      engine.applying(false);
+    });
   }
 
   @Test

@@ -283,6 +283,37 @@ class RaftFollowerTest {
     assertThat(user).isEqualTo(bulk("default"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SHUTDOWN ABORT",
+        "ACL SETUSER eve",
+        "ACL DELUSER eve",
+        "ACL LOAD",
+        "ACL SAVE",
+        "CONFIG SET masterauth secret",
+        "CONFIG SET notify-keyspace-events Egx protected-mode no",
+        "CONFIG REWRITE",
+        "SAVE",
+        "BGSAVE"
+      })
+  void forwardedConnection_doesNotAdministerTheLeader(String command) {
+    enableForwarding();
+    assertThat(follower.ask("SET", "k", "v")).isEqualTo(OK);
+    assertThat(follower.ask(command.split(" "))).startsWith("-ERR").contains("direct connection");
+    follower.ask("RESET");
+    assertThat(follower.ask(command.split(" "))).contains("direct connection");
+  }
+
+  @Test
+  void forwardedConnection_configuresTheLeadersNotifications() {
+    enableForwarding();
+    assertThat(follower.ask("SET", "k", "v")).isEqualTo(OK);
+    assertThat(follower.ask("CONFIG", "SET", "notify-keyspace-events", "Eg")).isEqualTo(OK);
+    assertThat(leader.ask("CONFIG", "GET", "notify-keyspace-events")).endsWith(bulk("gE"));
+    assertThat(leader.ask("CONFIG", "SET", "notify-keyspace-events", "")).isEqualTo(OK);
+  }
+
   @Test
   void forwarding_doesNotMakeARemoteClientLocal() {
     RunningServer server = group.server(leaderIndex);

@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.Wire;
+import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.testing.RaftGroup;
+import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Seeding a Raft group from an RDB file, and restoring a backup into it.
 @Timeout(240)
@@ -79,6 +85,73 @@ class RaftRestoreTest {
     }
   }
 
+  /// Empties the file as soon as the leader has restored some of its keys.
+  private static void truncateMidway(ServerInternals leader, Path file) {
+    if (leader.engine.databases().size() < 100) {
+      leader.loop.nextTurn(() -> truncateMidway(leader, file));
+      return;
+    }
+    try {
+      Files.write(file, new byte[0]);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private static int awaitLeader(RaftGroup group) {
+    IntPredicate leads = i -> group.ask(i, "INFO", "raft").contains("raft_leads:1");
+    Poll.until("a leader", () -> leads.test(0) || leads.test(1));
+    return leads.test(0) ? 0 : 1;
+  }
+
+  private static void assertBothAreLoading(RaftGroup group) {
+    for (int i = 0; i < 2; i++) {
+      RunningServer member = group.server(i);
+      member.await("partial data", () -> member.node().engine.databases().size() > 100);
+      Poll.until("the log is open", () -> member.info("raft_leader").contains(":"));
+      assertThat(group.askOld(i, "DBSIZE")).startsWith("-LOADING").contains("RAFT RESTORE");
+      assertThat(group.ask(i, "SET", "k", "v")).startsWith("-LOADING");
+    }
+  }
+
+  @Test
+  void interruptedRestore_leavesEveryMemberLoading_untilItIsRepeated() throws IOException {
+    saveStandalone(folder);
+    try (RaftGroup group =
+        new RaftGroup(
+            folder,
+            2,
+            "raft-election-timeout",
+            RaftGroup.STABLE_TIMEOUT,
+            "raft-bytes-kept",
+            "1kb")) {
+      RunningServer first = group.server(group.leader());
+      Path file = Files.copy(folder.resolve("dump.rdb"), folder.resolve(first.port() + "/a.rdb"));
+      try (Wire queued = first.connect();
+          Wire operator = first.connect()) {
+        queued.ask("MULTI");
+        queued.ask("DBSIZE");
+        first.runOnEngine(() -> truncateMidway(first.node(), file));
+        assertThat(operator.ask("RAFT", "RESTORE", "a.rdb", "REPLACE")).contains("incomplete");
+        assertBothAreLoading(group);
+        assertThat(queued.ask("EXEC")).contains("LOADING");
+      }
+
+      // A snapshot is overdue, and one of the partial data would end the LOADING state.
+      group.stop(0);
+      group.stop(1);
+      group.start(0);
+      group.start(1);
+      int leader = awaitLeader(group);
+      assertBothAreLoading(group);
+
+      Files.copy(folder.resolve("dump.rdb"), folder.resolve(group.port(leader) + "/b.rdb"));
+      assertThat(group.ask(leader, "RAFT", "RESTORE", "b.rdb", "REPLACE")).isEqualTo(":12005\r\n");
+      group.awaitOld(leader, ":12001\r\n", "DBSIZE");
+      group.awaitOld(1 - leader, ":12001\r\n", "DBSIZE");
+    }
+  }
+
   @Test
   void rdbFileOfAStandaloneServer_survivesRaftMode_andSeedsTheGroup() throws IOException {
     String digest = saveStandalone(folder);
@@ -98,6 +171,7 @@ class RaftRestoreTest {
                 "127.0.0.1:" + port);
         Wire wire = member.connect()) {
       Poll.until("it leads", () -> wire.ask("INFO", "raft").contains("raft_role:leader"));
+      assertThat(wire.ask("GET", "expiring")).startsWith("-LOADING").contains("dump.rdb");
       assertThat(wire.ask("RAFT", "RESTORE", "dump.rdb")).isEqualTo(":12005\r\n");
       assertThat(wire.ask("DEBUG", "DIGEST")).isEqualTo(digest);
       wire.ask("FLUSHALL");
@@ -107,6 +181,45 @@ class RaftRestoreTest {
       assertThat(folder.resolve("dump.rdb")).hasBinaryContent(rdb);
       wire.ask("SAVE");
       assertThat(folder.resolve("dump.rdb.before-raft")).hasBinaryContent(rdb);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"yes", "no"})
+  void aofOfAStandaloneServer_keepsANewMemberLoading_butAnEmptyRdbFileDoesNot(String appendonly)
+      throws IOException {
+    try (RaftHosts group = RaftHosts.onLoopback(folder, 1)) {
+      Path dir = Files.createDirectories(group.raftFolder(0).getParent());
+      try (var server = RunningServer.startedNow("dir", dir.toString(), "appendonly", "yes");
+          Wire wire = server.connect()) {
+        assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
+        assertThat(wire.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
+      }
+      String[] settings = {
+        "appendonly", appendonly, "raft-election-timeout", RaftGroup.MAX_TIMEOUT
+      };
+      String aof = appendonly.equals("yes") ? "appendonlydir.before-raft" : "appendonlydir";
+      group.start(0, settings);
+      Poll.until("it leads", () -> group.ask(0, "INFO", "raft").contains("raft_leads:1"));
+      assertThat(group.ask(0, "GET", "k")).startsWith("-LOADING").contains("[" + aof + "]");
+
+      group.stop(0);
+      Files.move(dir.resolve(aof), folder.resolve("moved"));
+      group.start(0, settings);
+      group.set("new", "1");
+    }
+  }
+
+  @Test
+  void wipedMember_withItsOwnRdbFile_servesOnceItHasTheGroupsData() throws IOException {
+    try (RaftHosts group = RaftHosts.onLoopback(folder, 3)) {
+      group.startAll();
+      int wiped = (group.set("k", "v") + 1) % 3;
+      group.awaitCaughtUp(wiped, 1);
+      Poll.until("SAVE", () -> group.ask(wiped, "SAVE").equals("+OK\r\n"));
+      group.wipe(wiped);
+      group.start(wiped);
+      Poll.until("it serves", () -> group.ask(wiped, "DBSIZE").equals(":1\r\n"));
     }
   }
 }

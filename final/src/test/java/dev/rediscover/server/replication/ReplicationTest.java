@@ -10,17 +10,14 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.cluster.ClusterEffects;
+import dev.rediscover.server.testing.FakePrimary;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
-import dev.rediscover.server.transport.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -542,29 +539,6 @@ final class ReplicationTest {
     ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "0");
   }
 
-  /// What it had is gone by then, and the rest is not there: it must begin anew, even with a primary whose
-  /// stream it knew.
-  @Test
-  void linkThatEndsWhileTheSnapshotIsLoaded_leavesNoHalfOfIt() {
-    ask(primary, "MSET", "a", "1", "b", "2", "c", "3");
-    follow();
-    try (RunningServer other = RunningServer.startedNow("repl-diskless-sync-delay", "0")) {
-      ask(other, "MSET", "a", "0", "d", "0");
-      ask(replica, "CONFIG", "SET", "key-load-delay", "60000000");
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + other.port());
-      replica.await("it loads", () -> replica.replication().followed().loads());
-      assertThat(ask(replica, "GET", "a")).startsWith("-LOADING");
-      ask(replica, "CLIENT", "KILL", "TYPE", "master");
-      replica.await("it does not", () -> !replica.replication().followed().loads());
-      assertThat(ask(replica, "DBSIZE")).isEqualTo(":0\r\n");
-      ask(replica, "CONFIG", "SET", "key-load-delay", "0");
-    }
-    follow();
-    awaitSame();
-    assertThat(digest(replica)).isEqualTo(digest(primary));
-    assertThat(primary.info("sync_full")).isEqualTo("2");
-  }
-
   @Test
   void endWhileTheSnapshotIsLoaded_savesNoHalfOfIt() {
     ask(primary, "MSET", "a", "1", "b", "2", "c", "3");
@@ -682,67 +656,15 @@ final class ReplicationTest {
   @Test
   void snapshotThatBreaksOff_leavesWhatTheReplicaHad() throws IOException {
     ask(replica, "SET", "mine", "1");
-    try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + listening.getLocalPort());
-      try (Socket link = listening.accept()) {
-        FakePrimary fake = new FakePrimary(link);
-        fake.answer("+PONG", "+OK", "+OK", "+FULLRESYNC " + "a".repeat(40) + " 7");
-        fake.say("$EOF:" + "b".repeat(40) + "\r\nREDIS0010" + "x".repeat(100));
-        replica.await("it comes", () -> replica.replication().followed().receivedBytes() > 0);
-        assertThat(replica.info("master_sync_in_progress")).isEqualTo("1");
-      }
+    try (FakePrimary fake = new FakePrimary()) {
+      fake.beFollowedBy(replica);
+      fake.say("+FULLRESYNC " + FakePrimary.ID + " 7\r\n");
+      fake.say("$EOF:" + "b".repeat(40) + "\r\nREDIS0010" + "x".repeat(100));
+      replica.await("it comes", () -> replica.replication().followed().receivedBytes() > 0);
+      assertThat(replica.info("master_sync_in_progress")).isEqualTo("1");
+      fake.hangUp();
       replica.await("the link is down", () -> replica.replication().followed().receivedBytes() < 0);
       assertThat(ask(replica, "GET", "mine")).isEqualTo("$1\r\n1\r\n");
-    }
-  }
-
-  /// A snapshot that is whole, and damaged.
-  @Test
-  void snapshotThatIsDamaged_isNotServed() throws IOException {
-    ask(replica, "SET", "mine", "1");
-    try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + listening.getLocalPort());
-      try (Socket link = listening.accept()) {
-        FakePrimary fake = new FakePrimary(link);
-        fake.answer("+PONG", "+OK", "+OK", "+FULLRESYNC " + "a".repeat(40) + " 7");
-        String damaged = "REDIS0010\0\1k\1vgarbage";
-        fake.say("$" + damaged.length() + "\r\n" + damaged);
-        fake.awaitEnd();
-      }
-      assertThat(ask(replica, "DBSIZE")).isEqualTo(":0\r\n");
-    }
-  }
-
-  /// `repl-diskless-load swapdb`: the old data are gone as soon as the last key is loaded, and the stream that they were
-  /// of doesn't go on from the new ones.
-  @Test
-  void primaryThatIsLostWithTheEndOfItsSnapshot_isAskedForEverything() throws IOException {
-    ask(primary, "SET", "old", "1");
-    follow();
-    ask(replica, "CONFIG", "SET", "repl-diskless-load", "swapdb");
-    try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + listening.getLocalPort());
-      Socket first = listening.accept();
-      FakePrimary fake = new FakePrimary(first);
-      fake.answer("+PONG", "+OK", "+OK");
-      assertThat(fake.readCommand()).as("the replica has a stream").doesNotStartWith("PSYNC ?");
-      String empty = "REDIS0010\u00ff" + "\0".repeat(8);
-      // The replica finds the snapshot and the end of the connection at once.
-      replica.runOnEngine(() -> {
-        fake.say("+FULLRESYNC " + "a".repeat(40) + " 7\r\n$" + empty.length() + "\r\n" + empty);
-        first.close();
-      });
-      try (Socket second = listening.accept()) {
-        FakePrimary again = new FakePrimary(second);
-        again.answer("+PONG", "+OK", "+OK");
-        String request = again.readCommand();
-        // NIO reports the close one iteration later, when the snapshot may already be loaded.
-        if (Transport.best() == Transport.NIO && request.equals("PSYNC " + "a".repeat(40) + " 8")) {
-          assertThat(ask(replica, "DBSIZE")).isEqualTo(":0\r\n");
-        } else {
-          assertThat(request).isEqualTo("PSYNC ? -1");
-        }
-      }
     }
   }
 
@@ -752,25 +674,17 @@ final class ReplicationTest {
     // The target says only once what it has: with a PING behind that it would never take over.
     ask(primary, "CONFIG", "SET", "repl-ping-replica-period", "3600");
     follow();
-    try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    try (FakePrimary fake = new FakePrimary();
         Wire target = primary.connect()) {
-      int port = listening.getLocalPort();
+      int port = fake.port();
       target.ask("REPLCONF", "listening-port", "" + port, "capa", "eof");
       target.sendCommand("PSYNC", stream(primary), "" + (offset(primary) + 1));
       target.readUntil("+CONTINUE");
       assertThat(ask(primary, "FAILOVER", "TO", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
-      try (Socket first = listening.accept()) {
-        FakePrimary fake = new FakePrimary(first);
-        fake.answer("+PONG", "+OK", "+OK");
-        assertThat(fake.readCommand()).endsWith(" FAILOVER");
-        fake.say("+FULLRESYNC " + "a".repeat(40) + " 7\r\n");
-        primary.await("the failover is done", () -> !primary.replication().failsOver());
-      }
-      try (Socket second = listening.accept()) {
-        FakePrimary fake = new FakePrimary(second);
-        fake.answer("+PONG", "+OK", "+OK");
-        assertThat(fake.readCommand()).startsWith("PSYNC ").doesNotContain("FAILOVER");
-      }
+      assertThat(fake.accept()).endsWith(" FAILOVER");
+      fake.say("+FULLRESYNC " + FakePrimary.ID + " 7\r\n");
+      primary.await("the failover is done", () -> !primary.replication().failsOver());
+      assertThat(fake.accept()).startsWith("PSYNC ").doesNotContain("FAILOVER");
     }
   }
 
@@ -803,45 +717,5 @@ final class ReplicationTest {
             }))
         .as("whether a snapshot was begun while the data were loaded")
         .isFalse();
-  }
-
-  /// What a primary says, as a script.
-  private record FakePrimary(Socket link) {
-    void answer(String... lines) throws IOException {
-      for (String line : lines) {
-        readCommand();
-        say(line + "\r\n");
-      }
-    }
-
-    String readCommand() throws IOException {
-      int count = Integer.parseInt(readLine().substring(1));
-      List<String> words = new ArrayList<>();
-      for (int i = 0; i < count; i++) {
-        readLine();
-        words.add(readLine());
-      }
-      return String.join(" ", words);
-    }
-
-    private String readLine() throws IOException {
-      StringBuilder line = new StringBuilder();
-      for (int next = link.getInputStream().read();
-          next != '\n';
-          next = link.getInputStream().read()) {
-        assertThat(next).as("the replica goes on").isNotNegative();
-        line.append((char) next);
-      }
-      return line.toString().strip();
-    }
-
-    void say(String text) throws IOException {
-      link.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
-      link.getOutputStream().flush();
-    }
-
-    void awaitEnd() throws IOException {
-      while (link.getInputStream().read() >= 0) {}
-    }
   }
 }

@@ -28,7 +28,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -263,10 +262,6 @@ public final class RunningServer
   /// Waits until running and deferred saves, AOF rewrites, fsyncs, Raft snapshots, lazy freeing and
   /// the disk thread's queued tasks have ended, successfully or not. The cron must not be paused.
   public void awaitIdle() {
-    // FLUSHALL starts its save at the end of the event loop's turn, which can span several tasks.
-    var hasTurnEnded = new AtomicBoolean();
-    runOnEngine(() -> node().loop.nextTurn(() -> hasTurnEnded.set(true)));
-    await("the event loop's turn ends", hasTurnEnded::get);
     BackgroundWork.awaitNone(() -> onEngine(this::pendingWork));
     Poll.eventually("the disk thread is idle", node().diskThread.submit(() -> {})::isDone);
   }

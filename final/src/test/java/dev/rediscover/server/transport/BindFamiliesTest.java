@@ -1,16 +1,12 @@
 package dev.rediscover.server.transport;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.server.testing.NetworkNamespace;
 import dev.rediscover.server.testing.ServerBuild;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,39 +18,18 @@ final class BindFamiliesTest {
 
   @TempDir private Path folder;
 
-  private static ProcessBuilder inNamespace(List<String> command) {
-    List<String> words = new ArrayList<>(List.of("unshare", "--net", "sh", "-ec"));
-    words.addAll(List.of("ip link set lo up; exec \"$@\"", "sh"));
-    words.addAll(command);
-    return new ProcessBuilder(words).redirectErrorStream(true);
-  }
-
-  private static boolean hasNamespacesWithIpv6() throws InterruptedException {
-    try {
-      return inNamespace(List.of("grep", "-q", "lo", "/proc/net/if_inet6")).start().waitFor() == 0;
-    } catch (IOException _) {
-      return false;
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({"EPOLL, false, refused", "NIO, true, closed"})
   void eachAddressServesItsOwnFamily(String transport, boolean noNative, String otherFamily)
       throws Exception {
-    assumeTrue(hasNamespacesWithIpv6(), "needs root on Linux, and IPv6");
-    Path log = folder.resolve("output");
+    assumeTrue(
+        NetworkNamespace.canRun("grep", "-q", "lo", "/proc/net/if_inet6"),
+        "needs root on Linux, and IPv6");
     List<String> java =
         ServerBuild.current()
             .with("-Dio.netty.transport.noNative=" + noNative)
             .command(BindProbe.class);
-    Process probe =
-        inNamespace(java).directory(folder.toFile()).redirectOutput(log.toFile()).start();
-    try {
-      assertThat(probe.waitFor(2, TimeUnit.MINUTES)).isTrue();
-    } finally {
-      probe.destroyForcibly();
-    }
-    assertThat(Files.readAllLines(log, UTF_8))
+    assertThat(NetworkNamespace.run(java, folder))
         .contains(
             "transport " + transport,
             "start 0.0.0.0 :: | client " + ALL + " | bus " + ALL + " | admin " + ALL,

@@ -41,6 +41,10 @@ class CommandNameComparisonTest {
           "ReplayLimits.java",
           "Secrets.java",
           "SpooledCommands.java",
+          // These recognize entries of a Raft log or replication stream, whose format has the name.
+          "BatchApplier.java",
+          "Completeness.java",
+          "Following.java",
           // Puts the name into an error message.
           "SortedSetAlgebraCommands.java");
 

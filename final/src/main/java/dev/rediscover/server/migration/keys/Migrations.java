@@ -6,7 +6,7 @@ import dev.rediscover.command.Session;
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.blocked.RerunWaiters;
 import dev.rediscover.connection.gate.Pause;
-import dev.rediscover.connection.handler.BusyDoor;
+import dev.rediscover.connection.handler.BusyScriptHandler;
 import dev.rediscover.rdb.CollectionFormats;
 import dev.rediscover.resp.RespValue;
 import dev.rediscover.resp.Words;
@@ -35,7 +35,7 @@ public final class Migrations {
   private final KeyLocks locks;
   private final RerunWaiters rerunWaiters;
   private final CollectionFormats formats;
-  private final BusyDoor busyDoor;
+  private final BusyScriptHandler busyScripts;
   private final Encryption encryption;
   private final List<Trip> trips = new ArrayList<>();
   private final Map<Session, TransferResult> results = new IdentityHashMap<>();
@@ -48,21 +48,21 @@ public final class Migrations {
       KeyLocks locks,
       RerunWaiters rerunWaiters,
       CollectionFormats formats,
-      BusyDoor busyDoor,
+      BusyScriptHandler busyScripts,
       Encryption encryption) {
     this.context = context;
     this.pause = pause;
     this.locks = locks;
     this.rerunWaiters = rerunWaiters;
     this.formats = formats;
-    this.busyDoor = busyDoor;
+    this.busyScripts = busyScripts;
     this.encryption = encryption;
   }
 
   /// The server runs.
   public void start(EventLoop eventLoop) {
     loop = eventLoop;
-    sockets = new TargetSockets(eventLoop, busyDoor, encryption);
+    sockets = new TargetSockets(eventLoop, busyScripts, encryption);
   }
 
   /// How many connections are kept for the next time.

@@ -1,7 +1,7 @@
 package dev.rediscover.server.migration.keys;
 
-import dev.rediscover.connection.handler.BusyDoor;
-import dev.rediscover.connection.handler.LinkHold;
+import dev.rediscover.connection.handler.BusyScriptHandler;
+import dev.rediscover.connection.handler.InputDeferral;
 import dev.rediscover.server.migration.keys.MigrateOptions.Target;
 import dev.rediscover.server.tls.Encryption;
 import dev.rediscover.server.transport.Transport;
@@ -25,14 +25,14 @@ final class TargetSockets {
   private record Kept(Target target, TargetSocket socket) {}
 
   private final EventLoop loop;
-  private final BusyDoor door;
+  private final BusyScriptHandler busyScripts;
   private final Encryption encryption;
 
   /// The one that was used last comes first.
   private final Deque<Kept> kept = new ArrayDeque<>();
 
-  TargetSockets(EventLoop loop, BusyDoor door, Encryption encryption) {
-    this.door = door;
+  TargetSockets(EventLoop loop, BusyScriptHandler busyScripts, Encryption encryption) {
+    this.busyScripts = busyScripts;
     this.encryption = encryption;
     this.loop = loop;
   }
@@ -102,7 +102,7 @@ final class TargetSockets {
     }
     // No timeout here: whoever waits for the connection has one.
     Transport.connections(loop, 0)
-        .handler(encryption.toNode(LinkHold.before(door, socket)))
+        .handler(InputDeferral.before(busyScripts, encryption.toNode(socket)))
         .connect(new InetSocketAddress(address, port))
         .addListener(connected -> {
           if (!connected.isSuccess()) {

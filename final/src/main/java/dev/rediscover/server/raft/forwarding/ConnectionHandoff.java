@@ -98,7 +98,8 @@ public final class ConnectionHandoff {
 
   private void addHello(List<Words> commands, boolean looksLocal) {
     List<String> hello = new ArrayList<>(List.of("HELLO", Integer.toString(client.protocol())));
-    if (looksLocal && !client.isLocal()) {
+    // This tells the leader that the connection is forwarded, in words that older leaders accept.
+    if (!renames.isDisabled("hello") || (looksLocal && !client.isLocal())) {
       hello.addAll(List.of("FORWARDED", "REMOTE"));
     }
     Transaction transaction = client.transaction();

@@ -35,13 +35,6 @@ final class HandshakeReplies extends ByteToMessageDecoder {
     this.repliesLeft = replies;
     this.accepted = accepted;
     this.rejected = rejected;
-    // The shared read buffer is overwritten by the next read, so it must never be kept.
-    setCumulator((allocator, kept, received) -> {
-      ByteBuf own = kept.capacity() == 0 ? allocator.heapBuffer() : kept;
-      own.writeBytes(received);
-      received.release();
-      return own;
-    });
   }
 
   @Override

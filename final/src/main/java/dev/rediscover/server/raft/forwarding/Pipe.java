@@ -25,7 +25,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     ByteBuf bytes = (ByteBuf) message;
     try {
       if (bytes.isReadable()) {
-        // The next read uses the same buffer.
+        // A copy, so that a slow peer does not keep the shared read buffer.
         to.writeAndFlush(context.alloc().buffer(bytes.readableBytes()).writeBytes(bytes));
         context.channel().config().setAutoRead(to.isWritable());
       }

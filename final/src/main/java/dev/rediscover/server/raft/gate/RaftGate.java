@@ -99,12 +99,24 @@ public final class RaftGate implements FeatureGate.Checks {
     RaftClientState state = RaftClientState.of(client);
     String forwardingError = state.takeForwardingError();
     refuseBypass(call);
+    if (client.options().isRemote() && administersServer(call)) {
+      throw new RespError(
+          "ERR This connection is forwarded to the Raft leader. Send '"
+              + call.command().name()
+              + "' on a direct connection to the member: a new one that has accessed no data");
+    }
     if (CommandTraits.has(call, Trait.SENDS_SNAPSHOT)
         && (leader == null || !ReplicationClientState.of(client).wantsSnapshotOnly())) {
       throw new RespError(
           "ERR SYNC is not allowed in Raft mode, except for redis-cli --rdb on a follower");
     }
     if (leader == null) {
+      if (isLoading.getAsBoolean()
+          && CommandTraits.has(call, Trait.EXECUTES_TRANSACTION)
+          && RaftAccess.of(call, client) != RaftAccess.LOCAL) {
+        // Its commands passed the storage gate when they were queued.
+        throw new RespError(StorageGate.LOADING);
+      }
       return true;
     }
     if (forwardingError != null && !state.isProbing()) {
@@ -133,6 +145,13 @@ public final class RaftGate implements FeatureGate.Checks {
       throw redirect(call, leader);
     }
     return isQueued(call, client) || read(call, client, access, leader);
+  }
+
+  /// Keyspace notifications are exempt, because the leader sends those of a forwarded connection.
+  private static boolean administersServer(Call call) {
+    return CommandTraits.has(call, Trait.ADMINISTERS_SERVER)
+        || (CommandTraits.has(call, Trait.CHANGES_SETTINGS)
+            && !(call.count() == 4 && call.word(2).equalsIgnoreCase("NOTIFY-KEYSPACE-EVENTS")));
   }
 
   private static boolean needsLeader(RaftAccess access, Client client) {

@@ -56,6 +56,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   }
 
   private final RaftSecret secret;
+  private final LoopbackRule loopback;
   private final RaftFolder folder;
   private final Cuts cuts;
   private final LeaderConfirmation confirmation;
@@ -72,8 +73,14 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   private volatile Runnable closeExecutors = () -> {};
 
   /// Creates the transport for one run of Ratis; it unlocks `folder` when that run ends.
-  public RaftTransport(LogSettings settings, RaftSecret secret, RaftFolder folder, Cuts cuts) {
+  public RaftTransport(
+      LogSettings settings,
+      RaftSecret secret,
+      LoopbackRule loopback,
+      RaftFolder folder,
+      Cuts cuts) {
     this.secret = secret;
+    this.loopback = loopback;
     this.folder = folder;
     this.cuts = cuts;
     int timeout = settings.patienceMillis();
@@ -206,7 +213,7 @@ public final class RaftTransport implements AgreedLogs.Customizer {
         (peer, channel) -> {
           PeerProxyMap<?> proxies = services.getProxies();
           addresses.watch(peer, proxies::resetProxy);
-          UnderscoreNames.allow(peer, channel);
+          PeerResolver.install(peer, channel, loopback);
           channel.intercept(new OutboundRaftCalls(policy, peer, executors));
         });
   }

@@ -3,10 +3,6 @@ package dev.rediscover.server.raft.shards;
 import dev.rediscover.config.Config;
 import dev.rediscover.config.Setting;
 import dev.rediscover.consensus.Member;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /// Settings of a process that has a share in several groups: it has a server for each, with a thread, data, a port and a
@@ -48,7 +44,7 @@ public final class ShardSettings {
     }
     config.network.adminPort.set("0");
     config.network.unixsocket.set("");
-    config.general.dir.set(folder(first.general.dir.get(), shard).toString());
+    config.general.dir.set(ShardFolders.of(first.general.dir.get(), shard).toString());
     return config;
   }
 
@@ -57,13 +53,5 @@ public final class ShardSettings {
     return ofFirst.stream()
         .map(member -> new Member(member.host(), member.port() + shard * PORT_DISTANCE))
         .toList();
-  }
-
-  private static Path folder(Path first, int shard) {
-    try {
-      return Files.createDirectories(first.resolve("shard-" + shard));
-    } catch (IOException cannot) {
-      throw new UncheckedIOException(cannot);
-    }
   }
 }

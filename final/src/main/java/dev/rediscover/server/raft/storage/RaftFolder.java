@@ -1,6 +1,7 @@
 package dev.rediscover.server.raft.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.rediscover.config.WholeFile;
@@ -52,9 +53,22 @@ public final class RaftFolder implements AutoCloseable {
     }
   }
 
+  /// Whether a server's `dir` holds the log or a snapshot of a group. This does not need Ratis.
+  public static boolean existsIn(Path dir) throws IOException {
+    Path folder = dir.resolve("raft");
+    for (Path group : Files.isDirectory(folder) ? groups(folder) : List.<Path>of()) {
+      try (Stream<Path> all = Files.walk(group, 2, FOLLOW_LINKS)) {
+        if (all.anyMatch(file -> file.getFileName().toString().matches("log_.*|snapshot\\..*"))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /// A server of an older version holds only Ratis' lock.
   private void refuseOlderVersion() throws IOException {
-    for (Path group : groups()) {
+    for (Path group : groups(folder)) {
       Path ratisLock = group.resolve("in_use.lock");
       if (Files.exists(ratisLock)) {
         try (FileChannel probe = FileChannel.open(ratisLock, WRITE)) {
@@ -72,7 +86,7 @@ public final class RaftFolder implements AutoCloseable {
   }
 
   /// Ratis names a group's directory by its UUID.
-  private List<Path> groups() throws IOException {
+  private static List<Path> groups(Path folder) throws IOException {
     try (Stream<Path> all = Files.list(folder)) {
       return all.filter(Files::isDirectory)
           .filter(path -> path.getFileName().toString().matches("[0-9a-f-]{36}"))
@@ -82,11 +96,12 @@ public final class RaftFolder implements AutoCloseable {
 
   /// Verifies the files and repairs what a crash can leave behind.
   ///
+  /// @param listedMembers the size of the group according to the settings; 0 if it is unknown
   /// @throws IOException for other damage, with instructions; no data has been changed then
-  public void recover() throws IOException {
+  public void recover(int listedMembers) throws IOException {
     boolean hasData = false;
-    for (Path group : groups()) {
-      var recovery = RaftRecovery.plan(group, isCatchingUp());
+    for (Path group : groups(folder)) {
+      var recovery = RaftRecovery.plan(group, isCatchingUp(), listedMembers);
       if (recovery.losesState()) {
         markCatchingUp();
         LOG.warn("This member restricts its vote until it has caught up with a leader");

@@ -79,14 +79,15 @@ final class RaftRecovery {
   /// Reads the files and changes none.
   ///
   /// @param isCatchingUp whether the member already knows that its data is incomplete
+  /// @param listedMembers the size of the group if the files do not name its members
   /// @throws IOException if they can't be repaired; the message says what to do
-  static RaftRecovery plan(Path group, boolean isCatchingUp) throws IOException {
+  static RaftRecovery plan(Path group, boolean isCatchingUp, int listedMembers) throws IOException {
     var recovery = new RaftRecovery(group);
     recovery.checkSnapshot();
     recovery.checkLog();
-    recovery.checkCommitMark();
     recovery.checkTermAndVote();
     recovery.checkMembers(isCatchingUp);
+    recovery.checkCommitMark(listedMembers);
     return recovery;
   }
 
@@ -194,19 +195,32 @@ final class RaftRecovery {
     lastIndex = Math.max(lastIndex, snapshotIndex);
   }
 
-  private void checkCommitMark() throws IOException {
+  private void checkCommitMark(int listedMembers) throws IOException {
     long committed = CommitMark.read(group);
-    if (lastIndex < committed) {
-      losesState = true;
-      repair(
-          String.format(
-              Locale.ROOT,
-              "The log in %s has lost committed entries: it ends at index %d, but had reached %d",
-              current,
-              lastIndex,
-              committed),
-          () -> Files.delete(CommitMark.file(group)));
+    if (lastIndex >= committed) {
+      return;
     }
+    String loss =
+        String.format(
+            Locale.ROOT,
+            "The log in %s has lost committed entries: it ends at index %d, but had reached %d",
+            current,
+            lastIndex,
+            committed);
+    int members =
+        configurations.stream()
+            .max(comparingLong(LogEntryProto::getIndex))
+            .map(entry -> entry.getConfigurationEntry().getPeersCount())
+            .orElse(listedMembers);
+    if (members == 1) {
+      throw new IOException(
+          loss
+              + ". A group of one has no other copy. Restore a backup, or delete "
+              + CommitMark.file(group)
+              + " to start without those writes");
+    }
+    losesState = true;
+    repair(loss, () -> Files.delete(CommitMark.file(group)));
   }
 
   private void truncate(Segment segment, RaftSegmentScan scan) {
@@ -272,7 +286,7 @@ final class RaftRecovery {
   private void checkMembers(boolean isCatchingUp) throws IOException {
     Path file = current.resolve("raft-meta.conf");
     boolean exists = Files.exists(file);
-    if (exists && namesMembers(Files.readAllBytes(file))) {
+    if (exists && addConfiguration(Files.readAllBytes(file))) {
       return;
     }
     if (configurations.isEmpty() && hasData() && !isCatchingUp) {
@@ -290,9 +304,11 @@ final class RaftRecovery {
     }
   }
 
-  private static boolean namesMembers(byte[] bytes) {
+  /// Returns false unless the bytes are an entry that names members.
+  private boolean addConfiguration(byte[] bytes) {
     try {
-      return LogEntryProto.parseFrom(bytes).getConfigurationEntry().getPeersCount() > 0;
+      LogEntryProto entry = LogEntryProto.parseFrom(bytes);
+      return entry.getConfigurationEntry().getPeersCount() > 0 && configurations.add(entry);
     } catch (IOException _) {
       return false;
     }

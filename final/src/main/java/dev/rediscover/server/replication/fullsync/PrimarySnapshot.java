@@ -10,40 +10,45 @@ import dev.rediscover.storage.AppendOnlyFile;
 import dev.rediscover.storage.Pace;
 import dev.rediscover.store.StoreException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The snapshot that a primary sends, until it is loaded: in the place of what the node has, or beside that,
-/// and then it takes the place at once (`repl-diskless-load swapdb`).
+/// The snapshot that a primary sends. It is stored in a file, loaded beside the node's data, and
+/// replaces them only when all of it has loaded. If memory cannot hold both, the old data is
+/// discarded first, and the node [#lacksData()] until a load succeeds.
 ///
-/// In the second case clients read what the node has meanwhile, if that is the same data, only older. Data of
-/// another stream have nothing to do with what they ask for: they wait, as they do in the first case.
+/// Clients get `LOADING` during the load. With `repl-diskless-load swapdb` they read the old data
+/// instead, if it has the same replication ID.
 ///
 /// Thread: engine.
-/// Invariant: the node's data change only when the snapshot is whole.
 public final class PrimarySnapshot {
+  /// What an operator can do while the node [#lacksData()].
+  public static final String REMEDY =
+      "This replica has discarded its data for a full resync, so it answers LOADING and saves"
+          + " nothing until one succeeds. Repair the primary, follow another one with REPLICAOF,"
+          + " or restart this server to load its own files.";
+
   private static final Logger LOG = LoggerFactory.getLogger(PrimarySnapshot.class);
   private static final long SLICE_NANOS = 1_000_000;
 
   private final NodeContext context;
   private final AppendOnlyFile log;
   private final CollectionFormats formats;
+  private final Runnable lacksDataChanged;
 
   /// Null if none is under way, or it can't be kept.
   private SnapshotInbox inbox;
 
+  private boolean isSwapDb;
   private boolean isBesides;
   private boolean isServed;
-
-  /// The first slice was all of it: whoever goes on hears of that.
-  private boolean isWhole;
-
+  private boolean lacksData;
   private Pace pace;
 
   /// What has become of a snapshot that is being loaded.
   public enum Progress {
-    /// None is.
-    NONE,
     MORE,
     /// There is more, but not before a millisecond has passed: see [Pace].
     WAITS,
@@ -52,10 +57,16 @@ public final class PrimarySnapshot {
     FAILED
   }
 
-  public PrimarySnapshot(NodeContext context, AppendOnlyFile log, CollectionFormats formats) {
+  /// @param lacksDataChanged runs when the result of [#lacksData()] has changed
+  public PrimarySnapshot(
+      NodeContext context,
+      AppendOnlyFile log,
+      CollectionFormats formats,
+      Runnable lacksDataChanged) {
     this.context = context;
     this.log = log;
     this.formats = formats;
+    this.lacksDataChanged = lacksDataChanged;
   }
 
   /// One begins to come.
@@ -64,8 +75,8 @@ public final class PrimarySnapshot {
   /// @param isOfSameStream whether what the node has is an older state of the same data
   public void begin(long length, boolean isOfSameStream) {
     giveUp();
-    isBesides = context.config().replication.replDisklessLoad.get().equals("swapdb");
-    isServed = isBesides && isOfSameStream;
+    isSwapDb = context.config().replication.replDisklessLoad.get().equals("swapdb");
+    isServed = isSwapDb && isOfSameStream;
     try {
       inbox = new SnapshotInbox(context.config().general.dir.get(), length);
     } catch (IOException noFile) {
@@ -86,28 +97,45 @@ public final class PrimarySnapshot {
     }
   }
 
-  /// All of it has come, and it's loaded from here on. The first slice is at once, so that nobody is told to
-  /// wait for a few keys.
-  ///
-  /// @return whether it could be kept and isn't damaged, as far as we know
-  public boolean load() {
+  /// The transfer is complete. [#goOn()] does the loading.
+  public void load() {
     if (inbox == null) {
-      return false;
+      return;
     }
     LOG.info("Loading the primary's snapshot, {} bytes", inbox.received());
-    if (isBesides && !context.engine().budget().fitsBeside(inbox.memoryBytes())) {
-      LOG.warn("Discarding the old data set before the load: memory cannot hold both");
-      isBesides = false;
-      isServed = false;
-    }
-    if (!isBesides) {
-      log.suspend();
-    }
+    discardOldDataUnlessRoomFor(inbox.memoryBytes());
+    isBesides = hasData() || isServed();
     pace = new Pace(context.config().snapshots.keyLoadDelay::get);
     inbox.begin(target(), formats);
-    Progress progress = slice();
-    isWhole = progress == Progress.WHOLE;
-    return progress != Progress.FAILED;
+  }
+
+  private boolean hasData() {
+    Databases databases = context.engine().databases();
+    return databases.size() > 0 || !databases.libraries().isEmpty();
+  }
+
+  private void discardOldDataUnlessRoomFor(long bytes) {
+    if (!hasData() || (context.engine().budget().fitsBeside(bytes) && !wouldEvictFor(bytes))) {
+      return;
+    }
+    LOG.warn("Discarding the old data set before the load: memory cannot hold both");
+    lacksData = true;
+    log.suspend();
+    lacksDataChanged.run();
+    clear(context.engine().databases());
+  }
+
+  /// Both data sets count for `maxmemory`, and eviction could take keys from the new one.
+  private boolean wouldEvictFor(long bytes) {
+    long limit = context.engine().housekeeping().memoryLimit().maxBytes();
+    return !context.config().replication.replicaIgnoreMaxmemory.get()
+        && limit > 0
+        && bytes > limit - context.engine().memory().limitedBytes();
+  }
+
+  private static void clear(Databases databases) {
+    SnapshotInbox.clear(databases);
+    databases.libraries(List.of());
   }
 
   private Databases target() {
@@ -118,37 +146,42 @@ public final class PrimarySnapshot {
     return inbox != null && inbox.loads();
   }
 
-  /// Whether it has taken the place of the node's data, which are gone: little by little, or all at once.
-  public boolean isInPlace() {
-    return isLoading() && (isWhole || !isBesides);
+  /// Whether the old data was discarded and no snapshot has replaced it yet. The node must then
+  /// neither serve nor save its databases, whatever its role and its link.
+  public boolean lacksData() {
+    return lacksData;
+  }
+
+  /// Whether the node's databases hold neither the old data nor the whole snapshot.
+  public boolean isIncomplete() {
+    return lacksData || (isLoading() && !isBesides);
   }
 
   /// Whether clients have to wait for it.
   public boolean holdsUp() {
-    return isInPlace() && !isWhole || inbox != null && isBesides && !isServed;
+    return lacksData || (!isServed() && (isLoading() || (inbox != null && isSwapDb)));
   }
 
   /// Whether one is on its way, or being loaded, beside the node's data, which are served meanwhile.
   public boolean isServed() {
-    return inbox != null && isServed;
+    return inbox != null && isServed && !lacksData;
   }
 
-  /// Goes on loading.
+  /// Loads one slice, after [#load()].
   public Progress goOn() {
-    if (!isLoading()) {
-      return Progress.NONE;
+    if (inbox == null) {
+      return Progress.FAILED;
     }
-    return isWhole ? Progress.WHOLE : slice();
-  }
-
-  private Progress slice() {
     try {
       if (!step()) {
         return Progress.WHOLE;
       }
       return mustWait() ? Progress.WAITS : Progress.MORE;
-    } catch (RdbException | StoreException damaged) {
-      LOG.warn("Cannot load the primary's snapshot: {}", damaged.getMessage());
+    } catch (RdbException | StoreException | UncheckedIOException damaged) {
+      LOG.warn(
+          "Cannot load the primary's snapshot: {} {}",
+          damaged.getMessage(),
+          lacksData ? REMEDY : "This replica keeps its data and retries.");
       giveUp();
       return Progress.FAILED;
     } catch (RuntimeException | Error fault) {
@@ -160,42 +193,46 @@ public final class PrimarySnapshot {
 
   /// @return whether there is more
   private boolean step() {
+    if (isBesides) {
+      // The size in the snapshot's header is only an estimate.
+      discardOldDataUnlessRoomFor(0);
+    }
     if (!context.engine().budget().makeRoomForLoad()) {
       return true;
     }
-    boolean more =
-        context.config().snapshots.keyLoadDelay.get() == 0
-            ? inbox.step(SLICE_NANOS)
-            : mustWait() || inbox.step(0, 1);
-    if (!more && isBesides) {
-      log.suspend();
-      context.engine().keyspaces().takeOver();
-    }
-    return more;
+    return context.config().snapshots.keyLoadDelay.get() == 0
+        ? inbox.step(SLICE_NANOS)
+        : mustWait() || inbox.step(0, 1);
   }
 
   private boolean mustWait() {
     return pace.mustWait(inbox.keys());
   }
 
-  /// All of it was loaded.
+  /// Makes the loaded snapshot the node's data set, and starts a new AOF from it.
   ///
   /// @return the database that the stream is in behind it
   public int end() {
     int database = inbox.streamDatabase();
     inbox.close();
     inbox = null;
-    isWhole = false;
+    log.suspend();
+    if (isBesides) {
+      context.engine().keyspaces().takeOver();
+    }
     log.resume();
+    if (lacksData) {
+      lacksData = false;
+      lacksDataChanged.run();
+    }
     return database;
   }
 
   /// It's not wanted any more. What is half loaded goes.
   public void giveUp() {
     if (isLoading()) {
-      SnapshotInbox.clear(target());
+      clear(target());
     }
-    isWhole = false;
     if (inbox != null) {
       inbox.close();
       inbox = null;

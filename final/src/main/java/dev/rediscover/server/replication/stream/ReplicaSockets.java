@@ -7,6 +7,8 @@ import dev.rediscover.ops.NetworkStats;
 import dev.rediscover.replication.Primary;
 import dev.rediscover.replication.PrimaryEffects;
 import dev.rediscover.replication.Replica;
+import dev.rediscover.server.transport.IoThreads;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -25,6 +27,10 @@ public final class ReplicaSockets implements PrimaryEffects {
 
   /// What may lie unread before more of the stream is given.
   private static final long UNREAD_BYTES_MAX = 256 << 10;
+
+  /// The same before a reply, for a socket on an I/O thread. The engine learns only later how much
+  /// that socket has taken, so it passes on as much as a send buffer can hold.
+  private static final long RELAYED_BYTES_MAX = 4 << 20;
 
   private final Outbox outbox;
   private final NetworkStats traffic;
@@ -133,29 +139,53 @@ public final class ReplicaSockets implements PrimaryEffects {
   public boolean feed(Primary primary, long offset) {
     boolean more = false;
     for (Replica replica : primary.replicas()) {
-      Client client = clients.get(replica.number());
-      if (client != null) {
-        client.usage().setSharedOutputBytes(0);
-        more |= feed(primary, replica.number(), client);
-        client.usage().setSharedOutputBytes(replica.reads() ? offset - replica.sent() : 0);
+      if (clients.containsKey(replica.number())) {
+        more |= feed(primary, replica, offset, UNREAD_BYTES_MAX) && replica.sent() < offset;
       }
     }
     return more;
   }
 
-  private boolean feed(Primary primary, int number, Client client) {
+  /// @return whether the replica was given anything
+  private boolean feed(Primary primary, Replica replica, long offset, long unreadBytesMax) {
+    Client client = clients.get(replica.number());
+    client.usage().setSharedOutputBytes(0);
     boolean hasSent = false;
-    while (client.unreadBytes() < UNREAD_BYTES_MAX) {
-      primary.next(number, piece);
+    while (client.unreadBytes() < unreadBytesMax) {
+      primary.next(replica.number(), piece);
       if (piece.isEmpty()) {
-        return false;
+        break;
       }
       traffic.countToReplica(piece.length());
       outbox.sendTo(client, piece);
-      primary.sent(number, piece.length());
+      primary.sent(replica.number(), piece.length());
       hasSent = true;
     }
+    client.usage().setSharedOutputBytes(replica.reads() ? offset - replica.sent() : 0);
     return hasSent;
+  }
+
+  /// Writes the stream to each online replica's socket now, until the socket is full.
+  ///
+  /// @param offset where the stream is
+  public void flush(Primary primary, long offset) {
+    for (Replica replica : primary.replicas()) {
+      Client client = clients.get(replica.number());
+      if (client == null || client.state().isEnding() || replica.state() != Replica.State.ONLINE) {
+        continue;
+      }
+      long unreadBytesMax = client.output().isThreaded() ? RELAYED_BYTES_MAX : UNREAD_BYTES_MAX;
+      try {
+        do {
+          client.output().flush();
+        } while (feed(primary, replica, offset, unreadBytesMax));
+        IoThreads.writeFirst(client.channel());
+      } catch (IOException | OutOfMemoryError lost) {
+        // Closing it here would change the list of replicas.
+        client.state().cutOff();
+        outbox.flushSoon(client);
+      }
+    }
   }
 
   /// The most that lies unread at a replica that is in this state.

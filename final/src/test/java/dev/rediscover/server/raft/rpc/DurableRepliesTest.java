@@ -2,6 +2,7 @@ package dev.rediscover.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.config.Config;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
@@ -134,7 +135,12 @@ class DurableRepliesTest {
   private void start() throws IOException {
     var cuts = new Cuts();
     var transport =
-        new RaftTransport(SETTINGS, new RaftSecret("", false), RaftFolder.lock(directory), cuts);
+        new RaftTransport(
+            SETTINGS,
+            new RaftSecret("", false),
+            new LoopbackRule(new Config()),
+            RaftFolder.lock(directory),
+            cuts);
     logs =
         AgreedLogs.open(
             follower,

@@ -2,6 +2,7 @@ package dev.rediscover.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.config.Config;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
@@ -201,8 +202,14 @@ class FirstElectionTest {
     for (int i : numbers) {
       var cuts = new Cuts();
       RaftFolder locked = RaftFolder.lock(folder(i));
-      locked.recover();
-      var transport = new RaftTransport(SETTINGS, new RaftSecret("s3cret", true), locked, cuts);
+      locked.recover(members.size());
+      var transport =
+          new RaftTransport(
+              SETTINGS,
+              new RaftSecret("s3cret", true),
+              new LoopbackRule(new Config()),
+              locked,
+              cuts);
       AgreedLogs logs =
           AgreedLogs.open(
               members.get(i),

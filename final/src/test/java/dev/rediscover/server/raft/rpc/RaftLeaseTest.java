@@ -7,6 +7,7 @@ import dev.rediscover.lessons.Wire;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class RaftLeaseTest {
   @TempDir private Path folder;
+
+  private static void overwriteWithout(RaftHosts group, int oldLeader) {
+    Poll.until(
+        "a new leader overwrites the key",
+        () ->
+            group.ask((oldLeader + 1) % 3, "SET", "k", "new").equals("+OK\r\n")
+                || group.ask((oldLeader + 2) % 3, "SET", "k", "new").equals("+OK\r\n"));
+  }
+
+  /// The monotonic clock stops while a machine is suspended. A leader that resumes is therefore in
+  /// the same state as this one, which was cut off right after a majority had answered it.
+  @Test
+  void byDefault_aLeaderTrustsNoEarlierHeartbeat() throws IOException {
+    try (RaftHosts group = RaftHosts.onLoopback(folder, 3)) {
+      group.startAll();
+      int leader = group.set("k", "old");
+      try (Wire stale = Wire.to(group.member(leader).address())) {
+        stale.ask("SET", "k", "old");
+        group.isolate(leader);
+        stale.sendCommand("GET", "k");
+        stale.sendCommand("QUIT");
+        overwriteWithout(group, leader);
+        group.heal();
+        assertThat(stale.readToEnd()).doesNotContain("old");
+      }
+    }
+  }
 
   @ParameterizedTest(name = "raft-read-lease {0}")
   @ValueSource(strings = {"yes", "no"})
@@ -47,11 +75,7 @@ class RaftLeaseTest {
         group.ask(0, "GET", "k");
       }
       group.isolate(0);
-      Poll.until(
-          "a new leader overwrites the key",
-          () ->
-              group.ask(1, "SET", "k", "new").equals("+OK\r\n")
-                  || group.ask(2, "SET", "k", "new").equals("+OK\r\n"));
+      overwriteWithout(group, 0);
 
       try (Wire stale = Wire.to(target)) {
         stale.sendCommand("GET", "k");

@@ -2,6 +2,7 @@ package dev.rediscover.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.config.Config;
 import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
@@ -25,7 +26,12 @@ class RaftPortInUseTest {
     try (var _ = new ServerSocket(self.raftPort(), 1, InetAddress.getLoopbackAddress());
         var folder = RaftFolder.lock(directory)) {
       var transport =
-          new RaftTransport(LogSettings.DEFAULT, new RaftSecret("", false), folder, cuts);
+          new RaftTransport(
+              LogSettings.DEFAULT,
+              new RaftSecret("", false),
+              new LoopbackRule(new Config()),
+              folder,
+              cuts);
 
       assertThatThrownBy(() ->
               AgreedLogs.open(

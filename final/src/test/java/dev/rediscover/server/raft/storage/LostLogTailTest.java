@@ -3,6 +3,7 @@ package dev.rediscover.server.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Poll;
+import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostLogTailTest {
   private static final int SEGMENT_HEADER_BYTES = 8;
 
-  /// A stopped group of one, with a closed and an open segment.
+  /// A stopped group of two, with a closed and an open segment.
   private static RaftHosts original;
 
   @TempDir private Path temporary;
@@ -31,14 +32,15 @@ class LostLogTailTest {
 
   @BeforeAll
   static void writeTwoSegments(@TempDir Path shared) throws IOException {
-    try (RaftHosts group = RaftHosts.onLoopback(shared, 1)) {
+    try (RaftHosts group = RaftHosts.onLoopback(shared, 2)) {
       original = group;
-      group.start(0);
+      group.startAll("raft-election-timeout", RaftGroup.STABLE_TIMEOUT);
       group.set("a", "1");
-      group.stop(0);
+      group.stopAll();
       // A new term starts a new segment.
-      group.start(0);
+      group.startAll("raft-election-timeout", RaftGroup.STABLE_TIMEOUT);
       group.set("b", "2");
+      group.awaitCaughtUp(0, 2);
       Path open = openSegment();
       Poll.until("the mark", () -> markedIndex(open.getParent().getParent()) > firstIndex(open));
     }
@@ -71,8 +73,9 @@ class LostLogTailTest {
   }
 
   private boolean restrictsItsVote() throws IOException {
+    // The members in the log count, and not an outdated raft-members.
     try (RaftFolder locked = RaftFolder.lock(folder)) {
-      locked.recover();
+      locked.recover(1);
       return locked.isCatchingUp();
     }
   }

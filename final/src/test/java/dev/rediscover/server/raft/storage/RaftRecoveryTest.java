@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.Poll;
 import dev.rediscover.server.raft.rpc.CatchUpGuard;
 import dev.rediscover.server.testing.CapturedLog;
+import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -125,6 +127,7 @@ class RaftRecoveryTest {
       for (Repairable damage : List.of(first, second, third)) {
         damage.applyTo(group.files(0, damage.file).getFirst());
       }
+      markCommitted(group, snapshotIndex(group));
       Path earlier = group.files(0, "current").getFirst().resolveSibling("torn-segment");
       Files.writeString(earlier, "an earlier repair");
       group.start(0);
@@ -135,6 +138,50 @@ class RaftRecoveryTest {
       assertThat(earlier.resolveSibling("torn-segment.1")).hasContent("an earlier repair");
       Path snapshot = group.files(0, SNAPSHOT).getFirst();
       assertThat(RaftSnapshotCheck.storedMd5(snapshot)).isEqualTo(RaftSnapshotCheck.md5(snapshot));
+    }
+  }
+
+  private static long snapshotIndex(RaftHosts group) throws IOException {
+    String name = group.files(0, SNAPSHOT).getFirst().getFileName().toString();
+    return Long.parseLong(name.substring(name.indexOf('_') + 1));
+  }
+
+  /// Sets the commit mark, which a running member writes only every 100 ms.
+  private static Path markCommitted(RaftHosts group, long index) throws IOException {
+    Path mark = CommitMark.file(group.files(0, "current").getFirst().getParent());
+    return Files.write(mark, ByteBuffer.allocate(16).putLong(index).putLong(~index).array());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"torn entry, 3", "no segment, 2", "no files, 0"})
+  void groupOfOne_thatLostCommittedEntries_startsOnlyWithoutItsMark(String damage, int keysLeft)
+      throws IOException {
+    try (RaftHosts group = copy()) {
+      Path segment = group.files(0, OPEN_SEGMENT).getFirst();
+      long first = Long.parseLong(segment.getFileName().toString().replaceAll("\\D", ""));
+      Path mark = markCommitted(group, RaftSegmentScan.of(segment, first).lastIndex());
+      switch (damage) {
+        case "torn entry" -> zeroTail(segment);
+        case "no segment" -> Files.delete(segment);
+        default -> {
+          FileTrees.delete(segment.getParent());
+          FileTrees.delete(mark.resolveSibling("sm"));
+        }
+      }
+      Map<Path, Integer> before = contents(group);
+      group.start(0);
+      Poll.until(
+          "it stops or serves",
+          () -> group.server(0).death() != null || group.ask(0, "DBSIZE").startsWith(":"));
+      assertThat(group.server(0).death())
+          .contains("lost committed entries", "delete " + mark.toRealPath());
+      group.stop(0);
+      assertThat(contents(group)).isEqualTo(before);
+
+      Files.delete(mark);
+      group.start(0);
+      group.set("new", "1");
+      assertThat(group.ask(0, "DBSIZE")).isEqualTo(":" + (keysLeft + 1) + "\r\n");
     }
   }
 

@@ -160,6 +160,9 @@ public final class RaftProcessGroup implements AutoCloseable {
     command.addAll(List.of("--raft-members", peers, "--raft-shards", "" + shards()));
     command.addAll(List.of("--raft-join", joins ? "yes" : "no", "--save", ""));
     command.addAll(List.of("--protected-mode", "no", "--enable-debug-command", "yes"));
+    if (links.canCut()) {
+      command.addAll(List.of("--raft-secret-required", "no"));
+    }
     command.addAll(flags);
     var output = ProcessBuilder.Redirect.appendTo(log(node).toFile());
     processes[node] =

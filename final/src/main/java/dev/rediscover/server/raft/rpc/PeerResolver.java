@@ -14,25 +14,30 @@ import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Resolves a member named like `redis_1`. Docker's DNS serves such names, but gRPC's resolver
-/// rejects them because [URI] does not accept them as hosts.
+/// Replaces gRPC's resolver for a peer in two cases:
+///
+/// - The [LoopbackRule] applies, so every address must be checked before it is dialed.
+/// - The peer has a name like `redis_1`. Docker's DNS serves such names, but gRPC rejects them
+///   because [URI] does not accept them as hosts.
 ///
 /// Thread: any.
 @NullMarked
-final class UnderscoreNames extends NameResolver.Factory {
+final class PeerResolver extends NameResolver.Factory {
   private final String host;
   private final int port;
+  private final LoopbackRule rule;
 
-  private UnderscoreNames(String address) {
+  private PeerResolver(String address, LoopbackRule rule) {
+    this.rule = rule;
     int colon = address.lastIndexOf(':');
     host = address.substring(0, colon);
     port = Integer.parseInt(address.substring(colon + 1));
   }
 
   @SuppressWarnings("deprecation") // The alternative is a registry for the whole JVM.
-  static void allow(RaftPeer peer, ManagedChannelBuilder<?> channel) {
-    var names = new UnderscoreNames(peer.getAddress());
-    if (names.host.contains("_") && HostNames.isName(names.host)) {
+  static void install(RaftPeer peer, ManagedChannelBuilder<?> channel, LoopbackRule rule) {
+    var names = new PeerResolver(peer.getAddress(), rule);
+    if (rule.applies() || (names.host.contains("_") && HostNames.isName(names.host))) {
       channel.nameResolverFactory(names);
     }
   }
@@ -80,6 +85,7 @@ final class UnderscoreNames extends NameResolver.Factory {
     private void resolve() {
       List<EquivalentAddressGroup> found =
           HostNames.resolve(host).stream()
+              .filter(address -> rule.allows(host, address))
               .map(address -> new EquivalentAddressGroup(new InetSocketAddress(address, port)))
               .toList();
       args.getSynchronizationContext().execute(() -> report(found));
