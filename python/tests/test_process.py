@@ -84,6 +84,36 @@ def test_python_keeps_its_signals_and_its_stack(run_program, tmp_path):
     assert saved(tmp_path / "data", "k", appendonly=True) == "v"
 
 
+@pytest.mark.parametrize(
+    ("ending", "status"),
+    [
+        ("os.kill(os.getpid(), signal.SIGTERM)", -15),
+        ("os.kill(os.getpid(), signal.SIGKILL)", -9),
+        ("os._exit(0)", 0),
+    ],
+)
+def test_writes_survive_an_exit_without_handlers(run_program, tmp_path, ending, status):
+    with rediscache.RedisCache(dir=tmp_path / "cache", appendonly=False) as cache:
+        cache.set("snapshot", "v")
+    run_program(
+        f"""
+        import os, signal, redis, rediscache
+
+        server = rediscache.Server(dir="server")
+        redis.from_url(server.url).set("k", "v")
+        cache = rediscache.RedisCache(dir="cache")
+        for i in range(1000):
+            cache.set(i, "v")
+        {ending}
+        """,
+        status=status,
+    )
+    with rediscache.RedisCache(dir=tmp_path / "cache") as cache:
+        assert cache.execute("DBSIZE") == 1001
+    assert [path.name for path in (tmp_path / "cache").iterdir()] == ["dump.rdb"]
+    assert saved(tmp_path / "server", "k") == "v"
+
+
 def test_a_forked_child_gets_an_error_and_leaves_the_parent_alone(run_program, tmp_path):
     output = run_program(
         """

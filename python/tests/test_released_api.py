@@ -4,6 +4,9 @@ from pathlib import Path
 
 import api_signatures
 
+# Each has a step in docs/upgrading.md.
+INTENDED_BREAKS = {"RedisCache.__init__ defaults to appendonly=False"}
+
 
 def breaks(released, current):
     """What was removed, and the new required parameters that an existing call would lack."""
@@ -17,7 +20,7 @@ def test_released_api_is_still_there():
     releases = list(Path(__file__).parent.glob("api-v*.txt"))
     assert releases
     for release in releases:
-        released = set(release.read_text(encoding="utf-8").splitlines())
+        released = set(release.read_text(encoding="utf-8").splitlines()) - INTENDED_BREAKS
         assert breaks(released, api_signatures.facts()) == [], release.name
 
 

@@ -36,7 +36,8 @@ class RedisCache:
         maxmemory_policy: What to evict at the limit. With `maxmemory`, it defaults to allkeys-lru.
         dir: The directory for the data files. Without it, nothing is saved.
         save: When to write an RDB snapshot, such as "60 1000". False or "" disables snapshots.
-        appendonly: Whether to log each write to the append-only file (AOF).
+        appendonly: Whether to log each write to the append-only file (AOF). By default, a cache
+            with `dir` and snapshots keeps an AOF until `close()` has saved the data.
         appendfsync: When to fsync the AOF. With "always", a write returns after the fsync.
         settings: Other settings of the server, with underscores for hyphens.
     """
@@ -48,7 +49,7 @@ class RedisCache:
         maxmemory_policy: str | None = None,
         dir: str | os.PathLike[str] | None = None,
         save: str | bool | None = None,
-        appendonly: bool = False,
+        appendonly: bool | None = None,
         appendfsync: Literal["always", "everysec", "no"] = "everysec",
         **settings: Setting,
     ) -> None:

@@ -113,7 +113,7 @@ final class PythonPackageTest {
     String output = python("-m", "pytest", "-q").in(directory).succeed();
 
     assertThat(output).containsPattern("(?m)^\\d+ passed in ");
-    assertThat(directory.resolve("cache-data/appendonlydir")).isDirectory();
+    assertThat(directory.resolve("cache-data/dump.rdb")).isRegularFile();
   }
 
   @Test
