@@ -45,14 +45,9 @@ record SourceTree(Path root, List<String> files) {
     return new SourceTree(root, List.copyOf(files));
   }
 
-  /// The qualified name of the top-level class of a file, given its path in a source or class tree.
-  static String topLevelName(Path file) {
-    return file.toString().replaceFirst("[$.].*", "").replaceAll("[/\\\\]", ".");
-  }
-
   /// The qualified name of the class in one of [#files].
   static String className(String file) {
-    return topLevelName(Path.of(file.replaceFirst(".*?/java/", "")));
+    return file.replaceFirst(".*?/java/", "").replaceFirst("\\.java$", "").replace('/', '.');
   }
 
   /// The first group of each match.
@@ -66,10 +61,5 @@ record SourceTree(Path root, List<String> files) {
 
   String read(String file) {
     return Texts.read(root.resolve(file));
-  }
-
-  /// The first group of each match in any Markdown page.
-  Stream<String> findInPages(Pattern pattern) {
-    return endingWith(".md").flatMap(page -> find(pattern, read(page)));
   }
 }
