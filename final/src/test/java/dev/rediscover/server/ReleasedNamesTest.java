@@ -3,52 +3,69 @@ package dev.rediscover.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The commands, subcommands, settings and HTTP routes of every release still exist.
+/// The server has exactly the commands, subcommands, settings and HTTP routes in
+/// `server-names.txt`, where each name follows its kind.
+///
+/// Add a line with each new name. Never remove a released name, because users' configuration files,
+/// ACL files and AOFs contain them, and the generated pages cannot notice a removal.
 @Timeout(120)
 class ReleasedNamesTest {
-  private static List<String> released(String kind) throws IOException {
-    List<String> names = ServerNames.released(kind);
-    assertThat(names).as("released names of kind " + kind).isNotEmpty();
-    return names;
+  private static final Path LIST = Path.of("src/test/resources/server-names.txt");
+
+  private static List<String> listed(String kind) throws IOException {
+    return Files.readAllLines(LIST).stream()
+        .filter(line -> line.startsWith(kind + " "))
+        .map(line -> line.substring(kind.length() + 1))
+        .toList();
   }
 
-  private static void assertNoneIsMissing(List<String> released, Collection<String> current) {
-    assertThat(released.stream().filter(name -> !current.contains(name))).as("missing").isEmpty();
+  private static List<String> without(Collection<String> names, Collection<String> others) {
+    return names.stream().filter(name -> !others.contains(name)).toList();
   }
 
-  @Test
-  void commands_stillExist() throws IOException {
-    assertNoneIsMissing(released("command"), ServerNames.commands());
+  private static void assertListed(String kind, Collection<String> current) throws IOException {
+    List<String> listed = listed(kind);
+    assertThat(without(listed, current)).as("'%s' lines that are not true", kind).isEmpty();
+    assertThat(without(current, listed)).as("'%s' lines to add to %s", kind, LIST).isEmpty();
   }
 
-  @Test
-  void commandsOfRaftMode_stillExist(@TempDir Path folder) throws IOException {
-    List<String> names = new ArrayList<>(released("command"));
-    names.removeAll(ServerNames.released("raft-omits"));
-    names.addAll(released("raft-command"));
-    assertNoneIsMissing(names, ServerNames.raftCommands(folder));
-  }
-
-  @Test
-  void settings_stillExist() throws IOException {
-    assertNoneIsMissing(released("setting"), ServerNames.settings());
+  private static List<String> paths(String method) throws IOException {
+    return Stream.concat(listed(method).stream(), ServerNames.documentedPaths().stream()).toList();
   }
 
   @Test
-  void routesOfTheAdminPort_stillExist() throws IOException {
-    assertNoneIsMissing(released("GET"), ServerNames.getRoutes(released("GET")));
+  void commands_matchTheList() throws IOException {
+    assertListed("command", ServerNames.commands());
   }
 
   @Test
-  void routesOfThePlayground_stillExist() throws IOException {
-    assertNoneIsMissing(released("POST"), ServerNames.postRoutes(released("POST")));
+  void commandsOfRaftMode_matchTheList(@TempDir Path folder) throws IOException {
+    List<String> current = ServerNames.raftCommands(folder);
+    assertListed("raft-command", without(current, listed("command")));
+    assertListed("raft-omits", without(listed("command"), current));
+  }
+
+  @Test
+  void settings_matchTheList() throws IOException {
+    assertListed("setting", ServerNames.settings());
+  }
+
+  @Test
+  void routesOfTheAdminPort_matchTheList() throws IOException {
+    assertListed("GET", ServerNames.getRoutes(paths("GET")));
+  }
+
+  @Test
+  void routesOfThePlayground_matchTheList() throws IOException {
+    assertListed("POST", ServerNames.postRoutes(paths("POST")));
   }
 }
