@@ -73,49 +73,4 @@
   <build>
     <testSourceDirectory>${shared.tests}/week07-raft/src/test/java</testSourceDirectory>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- See coursekit/retired/README.md. A handout has this module only in compiled form. -->
-      <id>retired</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/main/java</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>retired-solution</id>
-                <goals>
-                  <goal>add-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>${shared.tests}/coursekit/retired/week07-raft/src/given/java</source>
-                    <source>${shared.tests}/coursekit/retired/week07-raft/src/solution/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-              <execution>
-                <id>retired-test</id>
-                <goals>
-                  <goal>add-test-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>${shared.tests}/coursekit/retired/week07-raft/src/test/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

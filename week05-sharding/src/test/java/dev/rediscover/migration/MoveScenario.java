@@ -1,6 +1,5 @@
 package dev.rediscover.migration;
 
-import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.simulator.Boot;
 import dev.rediscover.simulator.Display;
 import dev.rediscover.simulator.FaultKind;
@@ -76,9 +75,7 @@ final class MoveScenario implements Scenario {
       requests.ask(
           LAST_READS + key, key % NODES, new Ask("k" + key, Ask.READ, false, LAST_READS + key, 0));
     }
-    if (AdviceExtension.appliesRulesOf("1.6.0")) {
-      requests.ask(LAST_MOVES, 0, new Ask.Move(0, 1, random.nextBoolean(), 0));
-    }
+    requests.ask(LAST_MOVES, 0, new Ask.Move(0, 1, random.nextBoolean(), 0));
   }
 
   @Override

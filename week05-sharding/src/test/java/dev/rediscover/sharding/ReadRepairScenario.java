@@ -1,6 +1,5 @@
 package dev.rediscover.sharding;
 
-import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.simulator.Boot;
 import dev.rediscover.simulator.Display;
 import dev.rediscover.simulator.FaultKind;
@@ -59,10 +58,8 @@ final class ReadRepairScenario implements Scenario {
               "a quorum read returns no older version than a read that ended before it began",
               ReadRepairScenario::nonMonotonic));
     }
-    if (AdviceExtension.appliesRulesOf("1.6.0")) {
-      invariants.add(
-          Invariant.afterHealing("once the faults stop, no request times out", this::timedOut));
-    }
+    invariants.add(
+        Invariant.afterHealing("once the faults stop, no request times out", this::timedOut));
     return invariants;
   }
 

@@ -1,6 +1,5 @@
 package dev.rediscover.raftnode;
 
-import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.raftnode.AbstractRaft.Role;
 import dev.rediscover.simulator.Effects;
 import dev.rediscover.simulator.Event;
@@ -160,9 +159,7 @@ final class MembershipScenario extends ConsensusScenario {
     for (String rule : List.of(LATEST, CANDIDATE, SINGLE, SERIAL, OWN_TERM)) {
       all.add(Invariant.always(rule, _ -> violations.get(rule)));
     }
-    if (AdviceExtension.appliesRulesOf("1.6.0")) {
-      all.add(Invariant.always(ACCEPTS, _ -> violations.get(ACCEPTS)));
-    }
+    all.add(Invariant.always(ACCEPTS, _ -> violations.get(ACCEPTS)));
     return all;
   }
 

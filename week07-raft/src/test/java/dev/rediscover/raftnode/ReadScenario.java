@@ -1,6 +1,5 @@
 package dev.rediscover.raftnode;
 
-import dev.rediscover.lessons.AdviceExtension;
 import dev.rediscover.raftnode.AbstractRaft.Role;
 import dev.rediscover.simulator.Effects;
 import dev.rediscover.simulator.Event;
@@ -110,10 +109,8 @@ final class ReadScenario extends PreVoteScenario {
     var all = new ArrayList<>(super.invariants());
     all.add(invariant(FRESH));
     all.add(invariant(ONE_ANSWER));
-    if (AdviceExtension.appliesRulesOf("1.6.0")) {
-      all.add(invariant(SERVES));
-      all.add(Invariant.afterHealing(ANSWERS, _ -> unanswered()));
-    }
+    all.add(invariant(SERVES));
+    all.add(Invariant.afterHealing(ANSWERS, _ -> unanswered()));
     return all;
   }
 

@@ -187,7 +187,7 @@ public final class Workload {
 
   private String value() {
     String value = random.bytes(random.oneOf(List.of(0, 5, 20, 70, 400))) + "\r\nx";
-    return BoundaryValues.areSent() ? " " + value + "\n" : value;
+    return " " + value + "\n";
   }
 
   private int ttl() {

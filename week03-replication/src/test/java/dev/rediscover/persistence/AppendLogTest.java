@@ -3,7 +3,6 @@ package dev.rediscover.persistence;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.persistence.LoggedNode.entry;
 
-import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.simulator.DiskCall;
@@ -12,9 +11,12 @@ import dev.rediscover.simulator.DiskFaults;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// What the engine's side of the log asks of the disk, and when it says that something is safe.
-@Exercise(value = "3.1", points = 4)
+///
+/// The given [AppendLog] needs a finished exercise 3.1, so only the reference runs this.
+@EnabledIfSystemProperty(named = "user.dir", matches = ".*solutions.week03-replication")
 @SmallTests
 class AppendLogTest {
   @Test

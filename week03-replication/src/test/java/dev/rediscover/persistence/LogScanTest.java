@@ -3,7 +3,6 @@ package dev.rediscover.persistence;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.persistence.LoggedNode.FILE;
 
-import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.simulator.SimulatedDisk;
@@ -13,9 +12,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// How much of a file counts.
-@Exercise(value = "3.2", points = 3)
+///
+/// The given [LogScan] needs a finished exercise 3.2, so only the reference runs this.
+@EnabledIfSystemProperty(named = "user.dir", matches = ".*solutions.week03-replication")
 @SmallTests
 class LogScanTest {
   private static final List<String> COMMANDS =

@@ -2,14 +2,16 @@ package dev.rediscover.persistence;
 
 import static dev.rediscover.lessons.Check.rule;
 
-import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SmallTests;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Replies leave in order, and not before what they promise is safe.
-@Exercise("3.1")
+///
+/// The given [CommitQueue] needs a finished exercise 3.1, so only the reference runs this.
+@EnabledIfSystemProperty(named = "user.dir", matches = ".*solutions.week03-replication")
 @SmallTests
 class CommitQueueTest {
   private final CommitQueue<String> queue = new CommitQueue<>();

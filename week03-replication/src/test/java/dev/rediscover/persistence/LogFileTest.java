@@ -3,7 +3,6 @@ package dev.rediscover.persistence;
 import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.persistence.LoggedNode.FILE;
 
-import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.simulator.DiskCall;
 import dev.rediscover.simulator.DiskFault;
@@ -13,9 +12,12 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A batch is in the file whole or not at all.
-@Exercise("3.1")
+///
+/// The given [LogFile] needs a finished exercise 3.1, so only the reference runs this.
+@EnabledIfSystemProperty(named = "user.dir", matches = ".*solutions.week03-replication")
 @SmallTests
 class LogFileTest {
   private final SimulatedDisk disk = new SimulatedDisk();
