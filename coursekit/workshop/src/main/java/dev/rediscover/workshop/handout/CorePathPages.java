@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// Makes the pages state a class's own core path, so that no student skips a graded exercise
-/// because the course has made it optional since.
+/// that the course calls optional.
 @NullMarked
 final class CorePathPages {
   private static final String NOTE =

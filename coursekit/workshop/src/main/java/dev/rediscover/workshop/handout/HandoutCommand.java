@@ -1,20 +1,13 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.CheckHistory;
-import dev.rediscover.lessons.ClassChoice;
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ClassReleases;
-import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Problem;
 import dev.rediscover.workshop.course.Refusal;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.course.Release;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,12 +20,6 @@ import org.jspecify.annotations.NullMarked;
 /// `./course handout DIR --week 2`.
 @NullMarked
 public final class HandoutCommand {
-  /// These files stop the compile checks of released updaters, which would report correct code.
-  private static final List<String> UPDATER_SHIMS =
-      List.of(
-          "exercises/project/src/main/update/SkipCompileCheck.java",
-          "coursekit/raft/src/main/java/skip-compile-check.txt");
-
   private final Course course;
   private final Consumer<String> out;
 
@@ -83,6 +70,9 @@ public final class HandoutCommand {
     }
     var repository = new HandoutRepository(target);
     Optional<HandoutSettings> previous = repository.settings();
+    Release release = Release.at(course.root());
+    previous.ifPresent(old -> requireSameMinor(target, old.release(), release));
+    previous.ifPresent(_ -> repository.requireCommitted());
     String ownCohort = ReactorPom.read(course.root()).cohort();
     if (!ownCohort.isEmpty() && !cohort.isEmpty() && !cohort.equals(ownCohort)) {
       throw new IllegalArgumentException(
@@ -94,6 +84,7 @@ public final class HandoutCommand {
     }
     var settings =
         new HandoutSettings(
+            release,
             week.isEmpty()
                 ? previous.map(HandoutSettings::week).orElse(course.lastWeek())
                 : week(week),
@@ -103,17 +94,12 @@ public final class HandoutCommand {
                 ? previous.map(HandoutSettings::hasAllReferences).orElse(true)
                 : isAll(references));
     previous.ifPresent(old -> requireSuccessor(old, settings));
-    RetiredHandout retired = repository.retired(course);
-    ClassChoice choice = ClassChoice.of(course.root());
-    ClassPoints points = classPoints(repository, choice, previous.isEmpty());
-    ClassReleases releases = classReleases(repository, choice, previous, settings);
+    var points = HandoutPoints.of(course.root(), repository);
     if (!settings.cohort().equals(ownCohort)) {
       createCohort(settings.cohort());
     }
-    retired.adopt(out);
 
-    Map<String, byte[]> files = HandoutFiles.of(course, settings, retired, points, releases);
-    UPDATER_SHIMS.stream().filter(path -> !repository.needsShim(path)).forEach(files::remove);
+    Map<String, byte[]> files = HandoutFiles.of(course, settings, points.text());
     List<String> leaks = new SolutionSearch(course).inFiles(files);
     if (!leaks.isEmpty()) {
       throw new IllegalArgumentException(
@@ -125,71 +111,11 @@ public final class HandoutCommand {
           "With --references needed, the handout lacks ./course serve and the wrap-up sessions"
               + " that use it.");
     }
-    adopt(points, releases);
+    points.adopt(out);
     out.accept(
         repository.release(files, "Release " + settings.weeks())
             ? "Released " + settings.weeks() + " in " + target + ". Push it to your students."
             : target + " already has the current version of " + settings.weeks() + ".");
-  }
-
-  /// The list that the class began with, unless the instructor has asked for the current one.
-  private ClassPoints classPoints(HandoutRepository repository, ClassChoice choice, boolean isNew) {
-    if (isNew || choice.asksForCurrent()) {
-      return choice.isRunningClass()
-          ? PointLists.forGrading(course.root())
-          : PointLists.current(course.root());
-    }
-    return repository
-        .releasedText(ClassPoints.FILE)
-        .map(ClassPoints::parse)
-        .orElseGet(this::earlyPoints);
-  }
-
-  private ClassPoints earlyPoints() {
-    return ClassChoice.pointsOf(course.root(), ClassChoice.LAST_WITHOUT_LIST);
-  }
-
-  /// The release with which the class first had each week, unless the instructor has asked for a
-  /// later one. A week that the class does not have yet gets this release.
-  private ClassReleases classReleases(
-      HandoutRepository repository,
-      ClassChoice choice,
-      Optional<HandoutSettings> previous,
-      HandoutSettings next) {
-    int lastWeek =
-        previous.isPresent() || choice.isRunningClass() ? previous.orElse(next).week() : -1;
-    ClassReleases had =
-        previous.isPresent() ? repository.releases(earlyPoints()) : choice.releases();
-    return ClassReleases.of(
-            week -> week <= lastWeek ? had.byWeek().get(week) : CheckHistory.COURSE.current())
-        .withRequestIn(choice.text());
-  }
-
-  /// Records the list in this copy, where the grader reads it.
-  private void adopt(ClassPoints points, ClassReleases releases) {
-    Path root = course.root();
-    if (!points.equals(PointLists.current(root))) {
-      out.accept(
-          "The class keeps the exercises and points that it began with."
-              + " To choose the current ones, read docs/handout.md#exercises-and-points.");
-    }
-    String oldest = Collections.min(releases.byWeek(), CheckHistory.OLDEST_FIRST);
-    String current = CheckHistory.COURSE.current();
-    if (!oldest.equals(current)) {
-      out.accept(
-          "Checks that are newer than the class (release "
-              + oldest
-              + ") only give advice. To require them, add the line `checks "
-              + current
-              + "` to "
-              + ClassPoints.FILE
-              + ".");
-    }
-    String text = PointLists.text(points, releases);
-    if (!ClassChoice.of(root).text().equals(text)) {
-      Texts.write(root.resolve(ClassPoints.FILE), text);
-      out.accept(ClassPoints.FILE + " has changed. Commit it, and grade with this copy.");
-    }
   }
 
   private int week(String option) {
@@ -205,6 +131,19 @@ public final class HandoutCommand {
       throw new IllegalArgumentException("references " + references + ": expected all or needed");
     }
     return references.equals("all");
+  }
+
+  private static void requireSameMinor(Path handout, Release needed, Release own) {
+    if (!needed.hasSameMinor(own)) {
+      throw Refusal.of(
+          """
+          %s needs release %s, but this clone is %s.
+          A class stays on its minor release, so nothing was changed.
+          Use the class's own clone, or run `git checkout %s` in a fresh one.
+          For a new class, choose a new folder.\
+          """,
+          handout, needed.version(), own.version(), needed.revision());
+    }
   }
 
   private static void requireSuccessor(HandoutSettings old, HandoutSettings next) {

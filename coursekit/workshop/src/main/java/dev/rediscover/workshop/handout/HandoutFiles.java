@@ -1,16 +1,13 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
 import dev.rediscover.workshop.starter.StarterTree;
@@ -78,26 +75,21 @@ final class HandoutFiles {
 
   private final Course course;
   private final HandoutSettings settings;
-  private final RetiredHandout retired;
   private final NavigableMap<String, byte[]> files = new TreeMap<>();
 
-  private HandoutFiles(Course course, HandoutSettings settings, RetiredHandout retired) {
+  private HandoutFiles(Course course, HandoutSettings settings) {
     this.course = course;
     this.settings = settings;
-    this.retired = retired;
   }
 
   /// The contents of all files by path. The course must have been compiled.
-  static Map<String, byte[]> of(
-      Course course,
-      HandoutSettings settings,
-      RetiredHandout retired,
-      ClassPoints points,
-      ClassReleases releases) {
-    var handout = new HandoutFiles(course, settings, retired);
+  ///
+  /// @param points the content of the class's [ClassPoints#FILE]
+  static Map<String, byte[]> of(Course course, HandoutSettings settings, String points) {
+    var handout = new HandoutFiles(course, settings);
     handout.collect();
-    handout.put(ClassPoints.FILE, PointLists.text(points, releases));
-    handout.editPages(points);
+    handout.put(ClassPoints.FILE, points);
+    handout.editPages(ClassPoints.parse(points));
     return handout.files;
   }
 
@@ -120,7 +112,6 @@ final class HandoutFiles {
         files.remove(pathOf(Hunts.of(module).file()));
       }
     }
-    retired.addTo(files, modules);
     addProject(CourseModule.project(course.root()));
     modules.add(ProjectTrack.MODULE);
     modules.addAll(TOOLS);
@@ -174,7 +165,6 @@ final class HandoutFiles {
           pathOf(project.starterMain()) + " contains work on the project: restore the starter");
     }
     copy(project.starterMain(), PROJECT_STARTER);
-    copy(project.starterMain().resolve("update/SkipCompileCheck.java"));
     copy(project.home().resolve("final-projects.md"));
     if (settings.week() >= OptionalStages.BASE_WEEK) {
       copy(project.home().resolve(OptionalStages.FOLDER), WEEK_PAGES);

@@ -1,26 +1,15 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.CheckHistory;
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.Unchecked;
 import dev.rediscover.lessons.build.Git;
-import dev.rediscover.lessons.retired.RetiredExercises;
-import dev.rediscover.lessons.retired.RetiredHandout;
 import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// The git repository of a handout. It never receives an object from the course's repository.
@@ -29,97 +18,36 @@ import org.jspecify.annotations.NullMarked;
 /// branch, so commits that the instructor has added are kept.
 @NullMarked
 record HandoutRepository(Path folder) {
-  /// The last line of the message of every release.
+  /// The start of the last line of every release's message.
   private static final String TRAILER = "Generated-by: rediscover-handout";
 
-  private static final Pattern VERSION = Pattern.compile("<version>(\\d[\\d.]*)</version>");
+  /// The rest of that line. The tools of 1.x do not check a handout's release, but they refuse a
+  /// folder whose line they do not know.
+  private static final String FORMAT = " 2";
 
   /// The settings of the last release, or empty if the folder is ready for a first one.
   ///
-  /// @throws IllegalArgumentException if the folder holds anything else, or uncommitted changes
+  /// @throws IllegalArgumentException if the folder holds anything else
   Optional<HandoutSettings> settings() {
-    Optional<String> release = lastRelease();
-    if (release.isEmpty()) {
-      if (!isUnused()) {
-        throw new IllegalArgumentException(
-            folder + " is neither empty nor a handout with its history: choose a new folder");
-      }
-      return Optional.empty();
+    Optional<String> text = releasedText(HandoutLayout.PROPERTIES);
+    if (text.isEmpty() && !isUnused()) {
+      throw new IllegalArgumentException(
+          folder + " is neither empty nor a handout with its history: choose a new folder");
     }
+    return text.map(HandoutSettings::parse);
+  }
+
+  /// Refuses a handout with uncommitted changes.
+  void requireCommitted() {
     if (!git(folder, "status", "--porcelain", "--untracked-files=no").isEmpty()) {
       throw new IllegalArgumentException(
           folder + " has uncommitted changes: commit or discard them first");
     }
-    return Optional.of(
-        HandoutSettings.parse(git(folder, "show", release.get() + ":" + HandoutLayout.PROPERTIES)));
   }
 
-  /// The text of a file in the last release, if it has that file.
+  /// The text of a file of the last release, or empty before the first one.
   Optional<String> releasedText(String path) {
-    return lastRelease().flatMap(release -> textIn(release, path));
-  }
-
-  private Optional<String> textIn(String release, String path) {
-    return git(folder, "ls-tree", release, path).isEmpty()
-        ? Optional.empty()
-        : Optional.of(git(folder, "show", release + ":" + path));
-  }
-
-  /// For each released week, the version of the course whose checks the class must pass. Versions
-  /// up to 1.4.0 do not record it, so it is then the version that first released the week.
-  ///
-  /// @param older the list that marks a class which was running before its first handout
-  /// @throws IllegalArgumentException if the answer is in commits that the handout's clone lacks
-  ClassReleases releases(ClassPoints older) {
-    Optional<String> list = releasedText(ClassPoints.FILE).filter(ClassReleases::isRecordedIn);
-    if (list.isPresent()) {
-      return ClassReleases.parse(list.get());
-    }
-    if (git(folder, "rev-parse", "--is-shallow-repository").equals("true")) {
-      throw new IllegalArgumentException(
-          folder
-              + " lacks the history that shows which checks the class began with:"
-              + " run git fetch --unshallow there");
-    }
-    var byLastWeek = new TreeMap<Integer, String>();
-    for (String release : releaseCommits().reversed()) {
-      int week =
-          HandoutSettings.parse(git(folder, "show", release + ":" + HandoutLayout.PROPERTIES))
-              .week();
-      boolean wasRunning =
-          byLastWeek.isEmpty()
-              && textIn(release, ClassPoints.FILE)
-                  .map(ClassPoints::parse)
-                  .equals(Optional.of(older));
-      byLastWeek.putIfAbsent(week, wasRunning ? CheckHistory.COURSE.first() : versionOf(release));
-    }
-    return ClassReleases.of(week ->
-        byLastWeek.tailMap(week).values().stream()
-            .findFirst()
-            .orElse(CheckHistory.COURSE.current()));
-  }
-
-  private String versionOf(String release) {
-    Matcher version = VERSION.matcher(git(folder, "show", release + ":pom.xml"));
-    if (!version.find()) {
-      throw new IllegalArgumentException(folder + ": pom.xml has no version in commit " + release);
-    }
-    return version.group(1);
-  }
-
-  /// The retired exercises of the next release.
-  RetiredHandout retired(Course course) {
-    List<String> modules = course.taught().stream().map(CourseModule::name).toList();
-    return RetiredExercises.inHandout(
-        course.root(), modules, lastRelease(), arguments -> git(folder, arguments));
-  }
-
-  /// Whether a student may have the updater of 1.3.0 or earlier. Only later releases have a policy.
-  boolean needsShim(String path) {
-    return lastRelease()
-        .map(release -> git(folder, "ls-tree", release, path, RetiredExercises.POLICY))
-        .filter(found -> found.contains(path) || !found.contains(RetiredExercises.POLICY))
-        .isPresent();
+    return lastRelease().map(release -> git(folder, "show", release + ":" + path));
   }
 
   /// Commits the files, and returns whether they differ from the last release.
@@ -150,7 +78,7 @@ record HandoutRepository(Path folder) {
     if (new Git(staging).run("diff", "--cached", "--quiet").isGood()) {
       return false;
     }
-    git(staging, identified("commit", "--quiet", "--message", subject + "\n\n" + TRAILER));
+    git(staging, identified("commit", "--quiet", "--message", subject + "\n\n" + TRAILER + FORMAT));
     return true;
   }
 
@@ -196,16 +124,9 @@ record HandoutRepository(Path folder) {
   }
 
   private Optional<String> lastRelease() {
-    return releaseCommits().stream().findFirst();
-  }
-
-  /// Newest first.
-  private List<String> releaseCommits() {
     return hasCommits()
-        ? git(folder, "rev-list", "--topo-order", "--grep=^" + TRAILER + "$", "HEAD")
-            .lines()
-            .toList()
-        : List.of();
+        ? git(folder, "rev-list", "--topo-order", "--grep=^" + TRAILER, "HEAD").lines().findFirst()
+        : Optional.empty();
   }
 
   /// Whether the folder is missing, empty, or a clone of an empty repository.

@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.workshop.course.Release;
 import java.io.StringReader;
 import java.util.Locale;
 import java.util.Properties;
@@ -8,17 +9,20 @@ import org.jspecify.annotations.NullMarked;
 
 /// What a handout records about itself.
 ///
+/// @param release the release of the course that last wrote it
 /// @param week the last released week
 /// @param cohort the name of the cohort, or empty
 /// @param url where students fetch later weeks from, or empty for the repository that they cloned
 /// @param hasAllReferences whether it has the server and the compiled references of all weeks, or
 ///     only those that its released weeks build on
 @NullMarked
-record HandoutSettings(int week, String cohort, String url, boolean hasAllReferences) {
+record HandoutSettings(
+    Release release, int week, String cohort, String url, boolean hasAllReferences) {
   static HandoutSettings parse(String text) {
     var values = new Properties();
     Unchecked.run(() -> values.load(new StringReader(text)));
     return new HandoutSettings(
+        new Release(values.getProperty("release", Release.UNRECORDED.version()).strip()),
         Integer.parseInt(values.getProperty("week", "0").strip()),
         values.getProperty("cohort", ""),
         values.getProperty("url", ""),
@@ -29,7 +33,8 @@ record HandoutSettings(int week, String cohort, String url, boolean hasAllRefere
   String text() {
     return String.format(
         Locale.ROOT,
-        "week=%d\ncohort=%s\nurl=%s\nreferences=%s\n",
+        "release=%s\nweek=%d\ncohort=%s\nurl=%s\nreferences=%s\n",
+        release.version(),
         week,
         cohort,
         url.replace("\\", "\\\\"),

@@ -4,14 +4,11 @@ import static dev.rediscover.workshop.handout.CourseCopy.ORIGINAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.CheckHistory;
-import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.CourseTests;
 import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.build.Git;
-import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.workshop.course.Course;
@@ -357,23 +354,10 @@ class HandoutTest {
   }
 
   @Test
-  void newCohortGetsNeitherTheRetiredExercisesNorTheirPoints() {
-    assertThat(new TestShell(handout).git("log", "--", "coursekit/retired", "*/retired.zip"))
-        .isEmpty();
-    assertThat(new TestShell(handout).git("log", "--", "*/SkipCompileCheck.java", "*-check.txt"))
-        .as("only released updaters need their shims")
-        .isEmpty();
-    assertThat(RetiredPolicy.read(handout).entries()).isEmpty();
-    assertThat(RetiredPolicy.read(course.root()).entries()).isEmpty();
-  }
-
-  @Test
   void newClass_hasTheCurrentPoints() {
     assertThat(ClassPoints.read(handout.resolve(ClassPoints.FILE)))
         .isEqualTo(PointLists.current(ORIGINAL))
-        .isEqualTo(PointLists.forGrading(course.root()));
-    assertThat(ClassChoice.of(handout).releases().byWeek())
-        .containsOnly(CheckHistory.COURSE.current());
+        .isEqualTo(ClassPoints.read(course.root().resolve(ClassPoints.FILE)));
   }
 
   @Test
