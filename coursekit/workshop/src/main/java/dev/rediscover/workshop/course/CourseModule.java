@@ -6,7 +6,6 @@ import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,16 +107,6 @@ public record CourseModule(
     return home().resolve("src/test/java");
   }
 
-  /// The released versions of the exercises that were replaced.
-  public RetiredExercises retired() {
-    return new RetiredExercises(home());
-  }
-
-  /// The released reference of the replaced exercises, by the path of the learner's file.
-  public Map<String, Path> retiredSolutions() {
-    return new RetiredExercises(root.resolve(folderName())).solutions();
-  }
-
   /// The overview page; of the drills the list of their pages.
   public Path lesson() {
     return home().resolve("README.md");
@@ -214,9 +203,9 @@ public record CourseModule(
     return new ModuleSources(List.of(solutionMain().resolve("java"))).files();
   }
 
-  /// The sources of the tests by their path under `src/test/java`, retired ones included.
+  /// The sources of the tests by their path under `src/test/java`.
   public Map<String, Path> testSources() {
-    return new ModuleSources(List.of(tests(), retired().tests())).files();
+    return new ModuleSources(List.of(tests())).files();
   }
 
   /// A path as people say it: from the root on.

@@ -1,8 +1,6 @@
 package dev.rediscover.workshop.course;
 
-import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
@@ -26,9 +24,8 @@ public final class PointLists {
 
   /// The list to grade by. In a copy that chooses none, it is the one that the board shows.
   public static ClassPoints forGrading(Path root) {
-    ClassChoice choice = ClassChoice.of(root);
-    ClassPoints chosen = choice.points();
-    return chosen.entries().isEmpty() ? list(root, choice.asksForCurrent()) : chosen;
+    ClassPoints chosen = ClassPoints.read(root.resolve(ClassPoints.FILE));
+    return chosen.entries().isEmpty() ? list(root, false) : chosen;
   }
 
   /// The list of a new handout. The points of a week's exercise follow its time estimate, and a
@@ -73,10 +70,9 @@ public final class PointLists {
   }
 
   /// The content of a [ClassPoints#FILE].
-  public static String text(ClassPoints list, ClassReleases releases) {
+  public static String text(ClassPoints list) {
     var text =
         new StringBuilder("# Before you edit, read \"Exercises and points\" in docs/handout.md.\n");
-    text.append(releases.text());
     list.entries()
         .forEach((id, entry) ->
             text.append(

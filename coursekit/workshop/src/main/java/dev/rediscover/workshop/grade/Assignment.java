@@ -110,11 +110,6 @@ record Assignment(
     return new Grade.Run(course, settings, cohort, report, this);
   }
 
-  /// Whether the module's retired exercises earn no points.
-  boolean withholds(CourseModule module) {
-    return rules.withheld().contains(module.name());
-  }
-
   /// Whether each student is graded on only one of two tracks.
   boolean isEitherTrack() {
     return week > 0 && modules.size() > 1;

@@ -153,7 +153,6 @@ public final class AutograderPackage {
       add(module.solutionMain());
       add(module.starterMain());
       add(module.starterGiven());
-      add(module.retired().home());
       module.pages().values().forEach(this::add);
     }
     add(course.root().resolve(SharedRaft.MODULE).resolve("src/main"));

@@ -52,7 +52,7 @@ public final class Grade {
       Path report = Options.path(course.root(), Options.needed("report"));
       Settings settings = settings(course, optionalFile(course, "grading"));
       ClassRules own = ClassRules.of(course);
-      ClassRules rules = own.orThoseOf(report, course, settings);
+      ClassRules rules = own.orThoseOf(report);
       Assignment assignment =
           Assignment.of(course, settings, rules, name -> Options.text(name, ""));
       List<CourseModule> modules = assignment.modules();
@@ -61,7 +61,7 @@ public final class Grade {
       }
       if (!rules.equals(own)) {
         System.out.println(
-            "This report folder keeps the points and checks with which it was first graded."
+            "This report folder keeps the points with which it was first graded."
                 + " To apply those of this clone, use a new folder.");
       }
       boolean isTerminal = System.console() != null && System.console().isTerminal();

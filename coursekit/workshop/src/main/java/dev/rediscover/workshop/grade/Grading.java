@@ -1,7 +1,5 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.AdvisoryChecks;
-import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
@@ -46,7 +44,6 @@ final class Grading {
   private final Settings settings;
   private final Map<String, String> draws;
   private final boolean isCohort;
-  private final AdvisoryGrading advisory;
   private final Path report;
   private final Records records;
   private final Progress progress;
@@ -69,15 +66,13 @@ final class Grading {
     this.module = module;
     this.bench = bench;
     this.settings = settings;
-    var checks = new AdvisoryChecks(CheckHistory.COURSE, assignment.rules().releases());
-    advisory = new AdvisoryGrading(checks, settings.partialPercent());
-    this.draws = advisory.properties(module, draws);
+    this.draws = draws;
     isCohort = !draws.isEmpty();
     this.report = report;
     this.records = new Records(report.resolve("records").resolve(assignment.recordsFolder(module)));
     this.progress = progress;
     tests = GradedTests.of(module, bench, assignment);
-    groups = TestGroups.of(tests, advisory);
+    groups = TestGroups.of(tests, settings.partialPercent());
     testsPrint = testsPrint();
   }
 
@@ -102,7 +97,7 @@ final class Grading {
     } catch (GraderFailure | UncheckedIOException e) {
       left(students).forEach(one -> one.failure = GraderFailure.describe(e));
     }
-    for (Listed test : tests.current()) {
+    for (Listed test : tests.all()) {
       if (faults.containsKey(test.test())) {
         progress.says(review.exclude(test, faults.get(test.test())));
       }
@@ -122,7 +117,7 @@ final class Grading {
   }
 
   private Scoring scoring(Map<String, String> faults) {
-    return new Scoring(module, settings, advisory, assignment, tests, faults.keySet());
+    return new Scoring(module, settings, assignment, tests, faults.keySet());
   }
 
   private Court open(List<Submission> submissions, ClassReview review) {
@@ -131,15 +126,9 @@ final class Grading {
     Path classes = bench.testClasses(module);
     Court court =
         module.isProject()
-            ? StageGrading.court(module, tests.current(), classes, settings.limits(), draws, hidden)
+            ? StageGrading.court(module, tests.all(), classes, settings.limits(), draws, hidden)
             : new Court(
-                module,
-                tests.withRetired(),
-                groups.byTest(),
-                classes,
-                settings.limits(),
-                draws,
-                hidden);
+                module, tests.all(), groups.byTest(), classes, settings.limits(), draws, hidden);
     review.setSandbox(court.sandbox().describe());
     records.tried(testsPrint).ifPresent(known -> court.remember(known.open(), known.faults()));
     return court;
@@ -243,9 +232,6 @@ final class Grading {
     module.solutionSources().forEach((path, file) -> texts.put("ours " + path, Texts.read(file)));
     if (module.isProject() || !tests.isWholeModule()) {
       texts.put("stages", tests.exercises().toString());
-    }
-    if (assignment.withholds(module)) {
-      texts.put("retired", "withheld");
     }
     return Records.print(texts, settings.limits(), draws);
   }

@@ -2,11 +2,8 @@ package dev.rediscover.workshop.grade;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
-import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.TextDecoder;
 import dev.rediscover.lessons.worker.TestResult;
-import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.judge.FaultSymptoms;
 import dev.rediscover.workshop.submission.BrokenFile;
@@ -58,27 +55,6 @@ final class Records {
   /// @param open those that need more of the JVM than others
   /// @param faults those that our own solution doesn't pass here, and why
   record Tried(String print, List<String> open, Map<String, String> faults) {}
-
-  /// The release whose checks a grader up to 1.5.0 required by default, if it has left records in
-  /// the folder. Each release wrote them in its own way.
-  static Optional<String> checksOfEarlierGrader(Path records) {
-    return CourseModule.files(records).entrySet().stream()
-        .filter(file -> file.getKey().endsWith(".json") && !file.getKey().endsWith("/.tests.json"))
-        .map(file -> checksOf(file.getKey(), TextDecoder.read(file.getValue())))
-        .min(CheckHistory.OLDEST_FIRST);
-  }
-
-  private static String checksOf(String path, String json) {
-    // Release 1.5.0 has a folder for each submission, and required only release 1's checks.
-    if (path.matches(".*/.*/.*") || !json.contains("\"broken\":")) {
-      return "1";
-    }
-    if (json.contains("machineChecked")) {
-      return json.contains("debuggingTolerated") ? "1.4.0" : "1.3.0";
-    }
-    // The record of a whole module is the same in both releases.
-    return path.matches("\\w+-week\\d/.*") ? "1.2.0" : "1.1.0";
-  }
 
   /// A print of all that a result depends on.
   static String print(Object... parts) {

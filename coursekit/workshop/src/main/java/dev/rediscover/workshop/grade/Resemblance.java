@@ -109,7 +109,7 @@ final class Resemblance {
     }
   }
 
-  /// The files that students were given, in the current version or a retired one.
+  /// The files that students were given.
   static Map<String, String> baseCode(CourseModule module) {
     var base = new TreeMap<>(StarterTree.of(module).starterTexts());
     if (module.isProject()) {
@@ -117,10 +117,6 @@ final class Resemblance {
       base.put(
           "copied/CommitGuard.java", Texts.read(module.root().resolve(SharedRaft.GUARD_SOURCE)));
     }
-    module
-        .retired()
-        .sources()
-        .forEach((path, file) -> base.put("earlier/" + path, Texts.read(file)));
     base.replaceAll((_, text) -> comparable(text));
     return base;
   }

@@ -25,7 +25,6 @@ import org.jspecify.annotations.NullMarked;
 record Scoring(
     CourseModule module,
     Settings settings,
-    AdvisoryGrading advisory,
     Assignment assignment,
     GradedTests tests,
     Set<String> excluded) {
@@ -55,8 +54,6 @@ record Scoring(
         judged.results().stream().collect(Collectors.toMap(TestResult::test, result -> result));
     boolean isThere = !sources.files().isEmpty() || !sources.problem().isEmpty();
     var exercises = new ArrayList<ExerciseGrade>();
-    var retired = new RetiredGrading(module, sources.files());
-    var counted = new ArrayList<String>();
     var notes = new ArrayList<>(sources.notes());
     String where = history.where(sources.files());
     for (String id : tests.exercises().stream().filter(ids::contains).toList()) {
@@ -66,20 +63,14 @@ record Scoring(
       } else {
         List<TestResult> own = counting.stream().map(results::get).toList();
         own = module.isProject() ? StageGrading.withUnreached(id, own) : own;
-        var grade = advisory.grade(id, points(id), own, history.solvesGivenStep(id, sources));
-        List<Listed> old = tests.retired().getOrDefault(id, List.of());
-        var better = retired.better(grade, old, results, advisory);
-        List<TestResult> judging = better.isEmpty() ? own : RetiredGrading.ran(old, results);
-        advisory.advice(better.orElse(grade), judging).ifPresent(notes::add);
-        better.ifPresent(_ -> counted.add(id));
-        exercises.add(CompileErrors.explain(better.orElse(grade), judged.broken(), where));
+        var grade = ExerciseGrade.of(id, points(id), own, settings.partialPercent());
+        exercises.add(CompileErrors.explain(grade, judged.broken(), where));
       }
     }
     Map<String, String> starter = history.starter(sources.files());
     judged.notes().stream()
         .filter(note -> !IgnoredChanges.isAboutRelease(note, sources.files(), starter))
         .forEach(notes::add);
-    notes.addAll(retired.notes(exercises, counted, sources.origin(), assignment.withholds(module)));
     judged.broken().forEach(file -> notes.add(file.note(where)));
     return week(exercises, judged.problem(), notes);
   }

@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.grade;
 
-import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.workshop.judge.Timeouts;
 import java.util.HashMap;
@@ -17,16 +16,12 @@ import org.jspecify.annotations.NullMarked;
 /// @param byTest the name of each test's group
 @NullMarked
 record TestGroups(Map<String, String> byTest) {
-  /// An exercise's advisory checks and its retired version have groups of their own. With partial
-  /// credit there are none, because each test earns points by itself.
-  static TestGroups of(GradedTests tests, AdvisoryGrading scoring) {
+  /// Each exercise is a group. With partial credit there are none, because each test earns points
+  /// by itself.
+  static TestGroups of(GradedTests tests, double partialPercent) {
     var groups = new HashMap<String, String>();
-    if (scoring.partialPercent() == 0) {
-      for (Listed test : tests.withRetired()) {
-        String version = tests.current().contains(test) ? "" : " retired";
-        String kind = scoring.checks().isAdvisory(test.exercise(), test.test()) ? " advisory" : "";
-        groups.put(test.test(), test.exercise() + version + kind);
-      }
+    if (partialPercent == 0) {
+      tests.all().forEach(test -> groups.put(test.test(), test.exercise()));
     }
     return new TestGroups(groups);
   }

@@ -14,7 +14,6 @@ import dev.rediscover.workshop.submission.ServerSources;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.Workpiece;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,12 +71,11 @@ final class VersionRunner implements AutoCloseable {
     if (!piece.error().isEmpty()) {
       return Judged.notRun(print, piece.error(), piece.notes());
     }
-    var omitted =
-        new ArrayList<>(new RetiredGrading(module, sources.files()).omitted(tests.retired()));
-    tests.withRetired().stream()
-        .filter(test -> !exercises.contains(test.exercise()))
-        .map(Listed::test)
-        .forEach(omitted::add);
+    List<String> omitted =
+        tests.all().stream()
+            .filter(test -> !exercises.contains(test.exercise()))
+            .map(Listed::test)
+            .toList();
     ServerSources server = ServerSources.in(sources.files());
     if (!server.files().isEmpty()) {
       return StageGrading.judge(court(), piece, server, exercises, omitted, print);
@@ -94,9 +92,7 @@ final class VersionRunner implements AutoCloseable {
       if (module.isProject()) {
         return new ProjectIntake(module, kit::isTaken).take(files, compiler);
       }
-      var retired = new RetiredGrading(module, files);
-      return new Intake(module, retired.addTo(tree), kit::isTaken, kit::isEarlier, isCohort)
-          .take(retired.submitted(), compiler);
+      return new Intake(module, tree, kit::isTaken, kit::isEarlier, isCohort).take(files, compiler);
     } finally {
       compilers.add(compiler);
     }

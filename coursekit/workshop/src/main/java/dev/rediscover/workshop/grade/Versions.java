@@ -2,7 +2,6 @@ package dev.rediscover.workshop.grade;
 
 import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.SharedRaft;
-import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.GitObjects;
 import dev.rediscover.workshop.course.GitObjects.Unreadable;
@@ -17,7 +16,6 @@ import dev.rediscover.workshop.submission.CloneHistory.Commit;
 import dev.rediscover.workshop.submission.Origin;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.SubmissionTime;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +41,6 @@ final class Versions {
   private final Map<String, String> tests;
   private final List<Version> all = new ArrayList<>();
   private final Map<String, Map<String, String>> unmerged = new TreeMap<>();
-  private final Map<String, Boolean> hasGivenStep = new HashMap<>();
   private final SourceFile.Parser parser = new SourceFile.Parser();
 
   /// Most commits leave a module as it was.
@@ -99,18 +96,6 @@ final class Versions {
             || (!own.isEmpty() && own.equals(code(other.files).comparable(id)));
   }
 
-  /// Whether a version has its own solution of a step of the exercise that is now given.
-  boolean solvesGivenStep(String id, Sources version) {
-    return hasGivenStep.computeIfAbsent(id, this::pageHasGivenStep)
-        && code(version.files()).replacesGiven(id);
-  }
-
-  private boolean pageHasGivenStep(String id) {
-    Path page = module.pages().get(id);
-    return page != null
-        && LessonPage.read(page).steps().stream().anyMatch(LessonPage.Step::isGiven);
-  }
-
   Map<String, String> reachable(String id, Version version) {
     return code(version.files).reachable(id, tests);
   }
@@ -152,7 +137,7 @@ final class Versions {
   /// Takes the same files that are compiled.
   private GradedCode parse(Map<String, String> files) {
     if (!module.isProject()) {
-      return new GradedCode(new RetiredGrading(module, files).submitted(), starter(files), parser);
+      return new GradedCode(files, starter(files), parser);
     }
     var own = new TreeMap<>(files);
     own.keySet().removeAll(SharedRaft.givenSources(module.root()).keySet());
@@ -163,6 +148,6 @@ final class Versions {
   Map<String, String> starter(Map<String, String> files) {
     return module.isProject()
         ? Texts.read(ModuleSources.of(module.home()).files())
-        : new RetiredGrading(module, files).addTo(tree).starterTexts();
+        : tree.starterTexts();
   }
 }

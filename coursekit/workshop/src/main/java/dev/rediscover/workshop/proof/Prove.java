@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Options;
@@ -9,7 +8,6 @@ import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.proof.Proof.Finding;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Proves the course, or says what is untrue: the program behind `mvn verify -Pcourse`.
 ///
@@ -37,9 +34,6 @@ public final class Prove {
           new Named("order", new GreenInOrder()),
           new Named("mutants", new KillMatrix()),
           new Named("lessons", new LessonsAreTrue()));
-
-  /// The proof that judges the whole course at once, and needs its Git history.
-  private static final String CHECKS = "checks";
 
   private static final String ROW = "%s %-8s %-10s %-82s %7s%n";
 
@@ -96,8 +90,7 @@ public final class Prove {
       int workers,
       double limitSeconds,
       PrintStream out) {
-    List<String> names =
-        Stream.concat(PROOFS.stream().map(Named::name), Stream.of(CHECKS)).toList();
+    List<String> names = PROOFS.stream().map(Named::name).toList();
     List<String> wanted = only.isEmpty() ? names : List.of(only.split(",", -1));
     for (String row : wanted) {
       String[] parts = row.split(":", 2);
@@ -113,9 +106,6 @@ public final class Prove {
     out.printf(Locale.ROOT, ROW, " ", "proof", "module", "what was proved", "seconds");
     try (var bench = new Workbench(course, workers, limitSeconds)) {
       PROOFS.forEach(named -> prove.run(named.name(), named.proof(), bench));
-    }
-    if (!skip.contains(CHECKS) && Files.exists(course.root().resolve(CheckHistory.FILE))) {
-      prove.row(CHECKS, "all tests", () -> ChecksAreMarked.judge(course.root()));
     }
     prove.end(course);
     return prove.failed == 0;

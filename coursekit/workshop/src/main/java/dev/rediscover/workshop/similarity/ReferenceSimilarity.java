@@ -8,7 +8,6 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.similarity.MemberTokens.Gram;
 import dev.rediscover.workshop.starter.StarterTree;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.NullMarked;
 public final class ReferenceSimilarity {
   /// By exercise. The project track has no exercise regions, so it is compared file by file.
   private final SortedMap<String, Set<Gram>> fingerprints;
-
-  /// The same for the retired reference, which still earns points.
-  private final Map<String, Set<Gram>> retired = new TreeMap<>();
 
   private final List<Comparison> comparisons;
   private final Map<String, String> starter;
@@ -53,23 +49,12 @@ public final class ReferenceSimilarity {
       var files = new ArrayList<>(module.solutionSources().values());
       files.addAll(SharedRaft.referenceSources(module.root()).values());
       files.forEach(file -> fingerprints.put("" + file.getFileName(), grams(Texts.read(file))));
-      module
-          .retiredSolutions()
-          .forEach((path, file) ->
-              retired.put("" + Path.of(path).getFileName(), grams(Texts.read(file))));
     } else {
       starter = tree.starterTexts();
       fingerprints = new TreeMap<>(ExerciseId.IN_ORDER);
-      tree.sources().values().forEach(marked -> addExercises(marked, fingerprints, given));
-      module
-          .retiredSolutions()
-          .forEach(
-              (path, file) -> addExercises(Marked.read(path, Texts.read(file)), retired, given));
+      tree.sources().values().forEach(marked -> addExercises(marked, given));
     }
     fingerprints.values().forEach(fingerprint -> fingerprint.removeAll(given));
-    retired.values().forEach(fingerprint -> fingerprint.removeAll(given));
-    // A short retired exercise reaches a threshold only together with those that were not replaced.
-    fingerprints.forEach(retired::putIfAbsent);
     // Only the weeks have a compiled reference in a handout.
     comparisons =
         module.isProject() || module.isDrills()
@@ -77,8 +62,7 @@ public final class ReferenceSimilarity {
             : List.of(Comparison.values());
   }
 
-  private static void addExercises(
-      Marked marked, Map<String, Set<Gram>> fingerprints, Set<Gram> given) {
+  private void addExercises(Marked marked, Set<Gram> given) {
     if (marked.exercises().isEmpty()) {
       return;
     }
@@ -116,8 +100,7 @@ public final class ReferenceSimilarity {
     return List.copyOf(flagged.values());
   }
 
-  /// Reports each comparison with each version of the reference. The versions stay apart, so that
-  /// code which they share does not count twice toward a threshold.
+  /// Reports the matches of each comparison.
   void measure(Map<String, String> sources, BiConsumer<Comparison, List<Match>> report) {
     Set<Gram> submitted = new HashSet<>();
     sources.forEach((path, text) -> {
@@ -126,14 +109,12 @@ public final class ReferenceSimilarity {
       }
     });
     for (Comparison comparison : comparisons) {
-      report.accept(comparison, matches(comparison, fingerprints, submitted));
-      report.accept(comparison, matches(comparison, retired, submitted));
+      report.accept(comparison, matches(comparison, submitted));
     }
   }
 
   /// The similarity of every exercise that is long enough to be judged.
-  private static List<Match> matches(
-      Comparison comparison, Map<String, Set<Gram>> fingerprints, Set<Gram> submitted) {
+  private List<Match> matches(Comparison comparison, Set<Gram> submitted) {
     var all = new ArrayList<Match>();
     fingerprints.forEach((exercise, fingerprint) -> {
       List<Gram> own = fingerprint.stream().filter(g -> g.comparison() == comparison).toList();

@@ -1,7 +1,6 @@
 package dev.rediscover.workshop.variant;
 
 import dev.rediscover.lessons.Cohort;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Problem;
@@ -59,7 +58,6 @@ public final class ClassCopy {
     }
     Map<Path, String> questions =
         Questions.of(course, (id, count) -> Cohort.pick(cohort, id, count + 1) - 1);
-    RetiredExercises.restrictToClass(course.root());
     questions.forEach(Texts::write);
     Texts.write(pom, settings.replace(NOBODY, "<cohort>" + cohort + "</cohort>"));
     List<Problem> problems = WriteStarters.write(course, false, _ -> {});

@@ -3,23 +3,17 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.score.Settings;
-import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AssignmentTest {
   private static final Course COURSE = Course.at(Repository.root());
@@ -51,25 +45,6 @@ class AssignmentTest {
           .isNotEmpty()
           .allMatch(id -> id.startsWith("p" + prefix));
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"1.2.0", "1.3.0"})
-  void classOfARelease_hasItsAssignments(String release, @TempDir Path folder) throws Exception {
-    ClassRules rules = ClassRules.of(ReleasedClass.withChoice("release " + release, folder));
-    ClassPoints list = rules.points();
-    Function<String, Assignment> week =
-        number ->
-            Assignment.of(COURSE, Settings.USUAL, rules, name -> name.equals("week") ? number : "");
-    assertThat(list.entries().keySet())
-        .filteredOn(id -> !ProjectTrack.isStage(id))
-        .map(id -> id + " " + list.points(id, 0))
-        .containsExactlyInAnyOrderElementsOf(
-            ReleasedWork.exercises(ReleasedWork.release(release)).stream()
-                .map(exercise -> exercise.id() + " " + exercise.points())
-                .toList());
-    assertThat(graded(week.apply("6"))).containsExactly("6.0", "6.1", "6.2", "6.4", "6.5", "6.6");
-    assertThat(graded(week.apply("7"))).hasSize(9).endsWith("7.6", "7.7", "7.8");
   }
 
   @Test

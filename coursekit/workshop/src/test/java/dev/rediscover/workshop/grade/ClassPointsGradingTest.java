@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Since its release, the toy course has made 1.1 optional, changed its points, and added 1.2.
+/// The toy course's pages make 1.1 optional, and the class's list may say otherwise.
 @Timeout(600)
 class ClassPointsGradingTest {
   private GradingFolder folder;
@@ -25,7 +25,6 @@ class ClassPointsGradingTest {
   void changeTheCourse(@TempDir Path root) {
     folder = new GradingFolder(root);
     toy = new ToyCourse(folder.course()).build();
-    toy.write("coursekit/released-points.txt", "1.1 7 core\n");
     toy.write("week01-toy/week1/1.1-add.md", "Time: about 60 minutes (optional)\n");
     toy.write("week01-toy/week1/1.2-full.md", "Time: about 100 minutes (core)\n");
     Texts.write(folder.policy(), "limits: {test-seconds: 120, runs: 1}");
@@ -40,11 +39,11 @@ class ClassPointsGradingTest {
 
   @Test
   void totalsChangeOnlyInANewReportFolder() throws IOException {
-    toy.write(ClassPoints.FILE, "release 1.3.0");
+    toy.write(ClassPoints.FILE, "1.1 7 core\n");
     assertThat(grades("1")).containsExactly("ann 1.1 DONE 7.0/7.0");
     assertThat(grades("week01")).containsExactly("ann 1.1 DONE 7.0/7.0");
 
-    toy.write(ClassPoints.FILE, "current\r\n");
+    toy.write(ClassPoints.FILE, "1.1 2 optional\r\n1.2 3 core\r\n");
     assertThat(grades("1")).containsExactly("ann 1.1 DONE 7.0/7.0");
     TemporaryFiles.delete(folder.report());
     assertThat(grades("1")).containsExactly("ann 1.2 DONE 3.0/3.0");

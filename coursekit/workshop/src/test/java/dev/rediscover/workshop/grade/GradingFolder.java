@@ -67,7 +67,7 @@ record GradingFolder(Path root) {
         Assignment.of(
             course,
             settings,
-            ClassRules.of(course).orThoseOf(report(), course, settings),
+            ClassRules.of(course).orThoseOf(report()),
             option -> option.equals("week") ? week : "");
     var run = assignment.run(course, settings, "autumn-27", report());
     var lines = new ArrayList<String>();

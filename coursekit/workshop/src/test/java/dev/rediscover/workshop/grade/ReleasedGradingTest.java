@@ -3,15 +3,11 @@ package dev.rediscover.workshop.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.grade.GradingFolder.Outcome;
-import dev.rediscover.workshop.score.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The grader resumes from the `records` folders that releases 1.1.0 to 1.7.0 wrote. The first
 /// graded a module, and the others a week. Since 1.6.0, the folder also has the class's rules.
 ///
-/// [ReleasedGradingMaker] made each `released/VERSION/grading.zip` with that release's grader. A
+/// That release's grader made each `released/VERSION/grading.zip`. A
 /// record is valid only for the same tests, limits and sources, so the zip also has the toy course,
 /// the grading file and the submissions. Its `expected.txt` lists that grader's results. Never
 /// regenerate them with a newer build.
@@ -68,39 +64,7 @@ class ReleasedGradingTest {
       }
     }
     folder = new GradingFolder(root);
-    // An update brings these lists. In the toy course, every release has the tests' points.
-    for (String list :
-        List.of(
-            "released-points", "points/1.4.0", "points/1.5.0", "points/1.6.0", "points/1.7.0")) {
-      Texts.write(folder.course().resolve("coursekit/" + list + ".txt"), "");
-    }
     records = folder.report().resolve("records");
-  }
-
-  @Test
-  void recordsGiveTheSameGradesAndOnlyANewSubmissionRuns() throws IOException {
-    List<Path> released = Texts.walk(records);
-    List<String> expected = Files.readAllLines(folder.expected());
-    folder.submit("late", "Counter", ">= MOST", "> MOST - 1");
-
-    Outcome outcome = folder.grade(assignment);
-
-    assertThat(outcome.lines())
-        .filteredOn(line -> !line.startsWith("late "))
-        .containsExactlyElementsOf(expected);
-    assertThat(outcome.lines()).contains("late 1.1 DONE 1.0/1.0", "late 1.2 DONE 1.0/1.0");
-    assertThat(outcome.output()).doesNotContain("reference solution");
-    for (Path file : released) {
-      assertThat(Files.getLastModifiedTime(file)).as("%s", file).isEqualTo(UNPACKED);
-    }
-  }
-
-  @Test
-  void folderKeepsTheChecksThatItsGraderRequired() {
-    Course course = Course.at(folder.course());
-    ClassRules rules = ClassRules.of(course).orThoseOf(folder.report(), course, Settings.USUAL);
-
-    assertThat(rules.releases().byWeek()).containsOnly(release.equals("1.5.0") ? "1" : release);
   }
 
   /// They affect how later submissions run, but no grade shows them.

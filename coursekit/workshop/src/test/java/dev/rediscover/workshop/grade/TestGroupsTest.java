@@ -2,9 +2,6 @@ package dev.rediscover.workshop.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.AdvisoryChecks;
-import dev.rediscover.lessons.CheckHistory;
-import dev.rediscover.lessons.ClassReleases;
 import dev.rediscover.lessons.worker.Listed;
 import java.util.List;
 import java.util.Map;
@@ -16,19 +13,12 @@ class TestGroupsTest {
   }
 
   @Test
-  void advisoryAndRetiredChecks_cannotEndTheRequiredOnes() {
-    var history = CheckHistory.parse(List.of("release 1", "release 2", "added 1.1 T#new"));
-    var checks = new AdvisoryChecks(history, ClassReleases.of(_ -> "1"));
+  void exerciseIsAGroup_unlessEachTestEarnsPoints() {
     var tests =
-        new GradedTests(
-            List.of(
-                test("T#a", "1.1"), test("T#b", "1.1"), test("T#new", "1.1"), test("T#c", "1.2")),
-            Map.of("1.1", List.of(test("Old#a", "1.1"))),
-            true);
+        new GradedTests(List.of(test("T#a", "1.1"), test("T#b", "1.1"), test("T#c", "1.2")), true);
 
-    Map<String, String> groups = TestGroups.of(tests, new AdvisoryGrading(checks, 0)).byTest();
-
-    assertThat(groups.get("T#a")).isEqualTo(groups.get("T#b"));
-    assertThat(List.of("T#a", "T#new", "T#c", "Old#a")).map(groups::get).doesNotHaveDuplicates();
+    assertThat(TestGroups.of(tests, 0).byTest())
+        .isEqualTo(Map.of("T#a", "1.1", "T#b", "1.1", "T#c", "1.2"));
+    assertThat(TestGroups.of(tests, 50).byTest()).isEmpty();
   }
 }

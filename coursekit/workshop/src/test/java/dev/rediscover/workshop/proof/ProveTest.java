@@ -45,7 +45,7 @@ class ProveTest {
     assertThat(toy.prove("sync")).contains("sync").doesNotContain("lessons");
     assertThatThrownBy(() -> toy.prove("snyc"))
         .hasMessage(
-            "no proof \"snyc\"; there are [sync, red, green, order, mutants, lessons, checks]");
+            "no proof \"snyc\"; there are [sync, red, green, order, mutants, lessons]");
     assertThat(toy.prove("sync,lessons:week01"))
         .contains("sync", "lessons", "2 passed")
         .doesNotContain("all pages");

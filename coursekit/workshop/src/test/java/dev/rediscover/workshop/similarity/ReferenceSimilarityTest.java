@@ -16,15 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// Measures both error rates on the real course. docs/grading-reference.md quotes the output.
 @Timeout(600)
@@ -93,30 +90,6 @@ class ReferenceSimilarityTest {
     String path = "dev/rediscover/store/Keyspace.java";
     var copy = Map.of(path, disguise(Texts.read(week.solutionSources().get(path))));
     assertThat(check(week).flagged(copy)).extracting(Match::exercise).containsExactly("1.4");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"week03, 3.2", "week07, 7.1 7.3 7.4", "project, Raft.java"})
-  void retiredReference_isFlagged_butItsStarterIsNot(String key, String exercises) {
-    CourseModule module = COURSE.find(key).orElse(CourseModule.project(COURSE.root()));
-    assertThat(flaggedInDisguise(module, module.retiredSolutions())).contains(exercises.split(" "));
-    assertThat(flaggedInDisguise(module, module.retired().starters())).isEmpty();
-  }
-
-  @Test
-  void shortRetiredExercise_isFlaggedTogetherWithCurrentOnes() {
-    CourseModule week = COURSE.find("week03").orElseThrow();
-    Map<String, Path> files = week.retiredSolutions();
-    for (String path : Objects.requireNonNull(StarterTree.of(week).exercises().get("3.4"))) {
-      files.put(path, week.solutionMain().resolve(path));
-    }
-    assertThat(flaggedInDisguise(week, files)).contains("3.1");
-  }
-
-  private static List<String> flaggedInDisguise(CourseModule module, Map<String, Path> files) {
-    Map<String, String> copy = new TreeMap<>();
-    files.forEach((path, file) -> copy.put(path, disguise(Texts.read(file))));
-    return check(module).flagged(copy).stream().map(Match::exercise).toList();
   }
 
   @Test
