@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /// Interprets the course's `-D` options for `.mvn/desk.bsh`, which calls `./course --maven`. It
 /// runs a command such as `-Dreset=1.2`, or checks a selection and finds the modules to test.
 @NullMarked
-public final class MavenRequest {
+final class MavenRequest {
   private static final List<String> COMMANDS =
       List.of("watch", "blame", "reset", "compare", "update", "mock");
   private static final String WORKSHOP_PROFILES =
@@ -38,11 +37,6 @@ public final class MavenRequest {
     hasGoal = !options.getOrDefault("course.goals", "").isEmpty();
   }
 
-  /// @param args the repository, and a properties file with the request
-  public static void main(String[] args) throws IOException {
-    System.exit(answer(Path.of(args[0]), Path.of(args[1])));
-  }
-
   /// Overwrites the request with the modules to test, one on each line, and returns 0 if the build
   /// may go on. After a command, only the root is left.
   static int answer(Path root, Path file) {
@@ -57,21 +51,6 @@ public final class MavenRequest {
     } catch (UsageError | IOException e) {
       System.out.println(e.getMessage());
       return 1;
-    }
-  }
-
-  /// Checks a selection in the modules that `-pl` names.
-  ///
-  /// @return the modules that have selected tests, or empty after printing why it is invalid
-  public static Optional<List<String>> select(Path root, String named, Map<String, String> given) {
-    var options = new HashMap<>(given);
-    options.put("course.modules", named);
-    options.put("course.goals", "test");
-    try {
-      return Optional.of(new MavenRequest(root, options).modules());
-    } catch (UsageError e) {
-      System.out.println(e.getMessage());
-      return Optional.empty();
     }
   }
 

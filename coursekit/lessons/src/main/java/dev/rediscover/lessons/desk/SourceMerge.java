@@ -77,7 +77,7 @@ public record SourceMerge(
   }
 
   /// `mine`, with the course's changes to the given lines of the members that the learner edited.
-  public static SourceMerge givenLines(String base, String mine, String theirs) {
+  private static SourceMerge givenLines(String base, String mine, String theirs) {
     List<Member> before = SourceMembers.of(base);
     List<Member> now = SourceMembers.of(theirs);
     var text = new StringBuilder(mine);
@@ -110,12 +110,6 @@ public record SourceMerge(
       merged.addFirst(member.title());
     }
     return new SourceMerge(text.toString(), List.of(), merged, conflicts);
-  }
-
-  /// The combined result of this merge and a later one that started from its text.
-  public SourceMerge followedBy(SourceMerge later) {
-    return new SourceMerge(
-        later.text, later.left, union(merged, later.merged), union(conflicts, later.conflicts));
   }
 
   private static List<String> union(List<String> a, List<String> b) {

@@ -1,3 +1,3 @@
-/// `./course reset` and `./course compare`. The other classes are released names that forward to
-/// their feature's package. Add nothing here.
+/// `./course reset` and `./course compare`, the merge of two versions of a source file, and the
+/// updater's entry point.
 package dev.rediscover.lessons.desk;

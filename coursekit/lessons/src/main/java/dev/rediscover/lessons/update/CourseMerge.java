@@ -2,7 +2,6 @@ package dev.rediscover.lessons.update;
 
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.desk.SourceMerge;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +10,6 @@ import java.util.List;
 /// code wins, method by method. In every other file the course wins, and their version is [Kept].
 final class CourseMerge {
   static final String SUBJECT = "Update the course";
-
-  /// Marks the merges whose report needs no correction, unlike that of 1.5.0 and earlier.
-  static final String TRAILER = "Update-Report: final";
 
   private static final String TESTS = LearnerWork.MODULES + "/src/test/.*";
 
@@ -33,12 +29,10 @@ final class CourseMerge {
   }
 
   void mergeAndVerify(String course) {
-    if (!clone.isKnown(course)) {
-      String learner = clone.must("rev-parse", "HEAD");
-      merge(course);
-      dropped.restore(clone.must("rev-parse", "HEAD"));
-      UpdateCheck.verify(clone, learner, course);
-    }
+    String learner = clone.must("rev-parse", "HEAD");
+    merge(course);
+    dropped.restore(clone.must("rev-parse", "HEAD"));
+    UpdateCheck.verify(clone, learner, course);
   }
 
   private void merge(String newest) {
@@ -61,15 +55,13 @@ final class CourseMerge {
         settle(path, newest);
       }
     }
-    moved.stream()
-        .filter(file -> !RetiredWork.isRetired(git, newest, file.path()))
-        .forEach(file -> dropped.carry(file, "HEAD", newest));
+    moved.forEach(file -> dropped.carry(file, "HEAD", newest));
     dropped
         .withChangedImports("--cached", "HEAD")
         .forEach(path -> dropped.restoreImports(path, "HEAD"));
     reportReplacements(newest);
     restoreTests(newest);
-    clone.commit(SUBJECT + "\n\n" + TRAILER);
+    clone.commit(SUBJECT);
   }
 
   /// Names the learner's files that hide a given file which this update has changed.
@@ -77,9 +69,7 @@ final class CourseMerge {
     String base = clone.must("merge-base", "HEAD", newest);
     for (String path : clone.modified(base, newest)) {
       String own = MovedSource.replacement(path);
-      if (clone.isReplaced(path)
-          && !RetiredWork.isSolution(
-              git, newest, own, clone.read(own), clone.show(base + ":" + path))) {
+      if (clone.isReplaced(path)) {
         report.add("  ! " + own + " replaces a given file that the course has changed.");
       }
     }
@@ -129,11 +119,7 @@ final class CourseMerge {
       SourceMerge merge = SourceMerge.of(base, mine, theirs);
       clone.write(path, merge.text());
       report.add("  " + path + " was updated and keeps your code.");
-      report.merged(
-          merge,
-          NewlyGiven.among(merge.left(), mine, clone.read(NewlyGiven.baseClass(path))),
-          path,
-          course);
+      report.merged(merge, path, course);
       report.keep(path, mine);
     } else {
       report.add("  " + path + " was restored to the course's version.");

@@ -30,18 +30,10 @@ final class DroppedWork {
 
   /// Commits the learner's changes that a merge has dropped, and returns whether there were any.
   boolean restore(String merge) {
-    var retired = new RetiredWork(root, merge);
-    var restored =
-        new ArrayList<>(
-            retired.restore(
-                path -> clone.isUntouchedSince(merge, path),
-                edit -> SourceMerge.of(edit.base(), edit.mine(), edit.retired()).text(),
-                report::keep));
+    var restored = new ArrayList<String>();
     for (MovedSource file : MovedSource.between(git, merge + "^1", merge + "^2")) {
       String given = MovedSource.given(file.path());
-      if (!retired.covers(file.path())
-          && clone.isUntouchedSince(merge, file.path())
-          && clone.isUntouchedSince(merge, given)) {
+      if (clone.isUntouchedSince(merge, file.path()) && clone.isUntouchedSince(merge, given)) {
         carry(file, merge + "^1", merge + "^2").ifPresent(restored::add);
       }
     }
@@ -58,7 +50,6 @@ final class DroppedWork {
     if (!restored.isEmpty()) {
       clone.commit(SUBJECT, restored.toArray(String[]::new));
       restored.forEach(report::restored);
-      retired.report().forEach(report::add);
     }
     return !restored.isEmpty();
   }
@@ -86,7 +77,7 @@ final class DroppedWork {
   }
 
   private boolean restoreHelpers(String path, String merge) {
-    String base = NewlyGiven.baseClass(path);
+    String base = MovedSource.given(path).replace(".java", "Base.java");
     if (!clone.has(base) || !clone.isUntouchedSince(merge, path)) {
       return false;
     }

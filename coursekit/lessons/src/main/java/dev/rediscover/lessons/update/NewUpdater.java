@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.update;
 
-import dev.rediscover.lessons.build.Git;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +16,6 @@ public final class NewUpdater {
   private static final String PROGRAM = TOOLS + "desk/Update.java";
 
   private NewUpdater() {}
-
-  /// Whether the updater in a commit has this step.
-  static boolean isStartedBy(Git git, String commit) {
-    return git.run("cat-file", "-e", commit + ":" + TOOLS + "update/NewUpdater.java").isGood();
-  }
 
   /// Runs it from source if it has changed since a commit, and returns its output.
   public static List<String> finish(Path root, String before) {

@@ -7,8 +7,6 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /// Takes the newest lessons, tests and solutions, and leaves the learner's code where it is: `mvn -Dupdate`.
 ///
@@ -16,14 +14,8 @@ import java.util.Set;
 ///
 /// Stands on the JDK alone: an old clone runs this file by itself, from the newer version's sources.
 public final class Update {
-  /// The subjects of the commits in which an update changes sources. They hold no new work.
-  public static final Set<String> SUBJECTS =
-      Set.of(
-          CourseMerge.SUBJECT,
-          LossyMerges.REPAIR_SUBJECT,
-          LossyMerges.LOSSY_SUBJECT,
-          DroppedWork.SUBJECT,
-          WrongBase.REPAIR_SUBJECT);
+  /// The subjects that every release has given to its merges.
+  private static final String MERGES = "^(" + CourseMerge.SUBJECT + "|Newer lessons and tests)$";
 
   private final Path root;
   private final Git git;
@@ -45,7 +37,7 @@ public final class Update {
       Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
       var update = new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
       if (arguments.length > 1 && arguments[1].equals(NewUpdater.FINISH)) {
-        update.finishAndExplain(true).forEach(System.out::println);
+        update.finish().forEach(System.out::println);
         return;
       }
       // Maven passes "true" for -Dupdate without a value.
@@ -59,38 +51,18 @@ public final class Update {
     }
   }
 
-  /// Restores the changes that the last update dropped, and says what was done. A clone updates
-  /// itself with its old tools, and those of 1.2 and earlier do not know `src/given`.
+  /// Completes the last update, and says what was done. A clone updates itself with its old tools,
+  /// which do not know what this version has moved or removed.
   public static List<String> finish(Path root) {
     try {
-      var update = new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
-      return update.finishAndExplain(!NewUpdater.isStartedBy(update.git, "HEAD^1"));
+      return new Update(root, new Kept(root, LocalDateTime.now(ZoneOffset.UTC))).finish();
     } catch (UpdateError | UncheckedIOException e) {
       return List.of("The last update could not be finished: " + e.getMessage());
     }
   }
 
-  /// An older updater prints its own report, which this one can only correct.
-  ///
-  /// @param isFirstChance false if the correction was part of that report
-  private List<String> finishAndExplain(boolean isFirstChance) {
-    boolean corrects =
-        isFirstChance && !git.run("log", "-1", "--format=%b").text().contains(CourseMerge.TRAILER);
-    var all = new ArrayList<String>(corrects ? NewlyGiven.note(git) : List.of());
-    List<String> restored = finish();
-    if (!restored.isEmpty()) {
-      all.addAll(restored);
-      if (corrects) {
-        all.add("Any compile error above is fixed, unless it is repeated below.");
-      }
-      all.addAll(UpdateReport.compileErrors(root));
-    }
-    return all;
-  }
-
   private List<String> finish() {
-    String subjects = "--grep=^(" + CourseMerge.SUBJECT + "|" + LossyMerges.LOSSY_SUBJECT + ")$";
-    Git.Answer last = git.run("rev-list", "-1", "--merges", "-E", subjects, "HEAD");
+    Git.Answer last = git.run("rev-list", "-1", "--merges", "-E", "--grep=" + MERGES, "HEAD");
     String merge = last.text().strip();
     if (!last.isGood()
         || merge.isEmpty()
@@ -99,15 +71,12 @@ public final class Update {
         || clone.isDetached()) {
       return List.of();
     }
-    String finished = "--grep=^(" + DroppedWork.SUBJECT + "|" + WrongBase.REPAIR_SUBJECT + ")$";
-    if (!clone.must("rev-list", "-E", finished, merge + "..HEAD").isEmpty()) {
-      return List.of();
-    }
     var all = new ArrayList<String>();
     var report = new UpdateReport(kept);
     if (new DroppedWork(root, report).restore(merge)) {
       all.add("Restored and committed the changes of yours that the last update had dropped:");
       all.addAll(report.lines());
+      all.addAll(UpdateReport.compileErrors(root));
     }
     return all;
   }
@@ -125,16 +94,10 @@ public final class Update {
     }
     String newest = upstream.fetch();
     String current = upstream.currentVersion(newest);
-    Optional<WrongBase> damage = WrongBase.find(clone, current);
-    var all = new ArrayList<String>(damage.isEmpty() ? finish() : List.of());
-    if (!clone.isKnown(newest)
-        || damage.isPresent()
-        || new LossyMerges(root, new UpdateReport(kept)).needRepair()) {
-      all.addAll(update(current, newest, damage));
+    var all = new ArrayList<>(finish());
+    if (!clone.isKnown(newest)) {
+      all.addAll(update(current, newest));
       return all;
-    }
-    if (!all.isEmpty()) {
-      all.addAll(UpdateReport.compileErrors(root));
     }
     if (upstream.isSet()) {
       all.add("You have the latest version.");
@@ -145,13 +108,11 @@ public final class Update {
     return all;
   }
 
-  private List<String> update(String current, String newest, Optional<WrongBase> damage) {
-    String origin = damage.map(WrongBase::origin).orElse(current);
-    var all = new ArrayList<>(LearnerWork.commit(clone, List.of(origin, current, newest)));
+  private List<String> update(String current, String newest) {
+    var all = new ArrayList<>(LearnerWork.commit(clone, List.of(current, newest)));
     String before = clone.must("rev-parse", "--short", "HEAD");
     try (var worktree = new Worktree(root)) {
-      var report =
-          new ArrayList<>(new Update(worktree.folder(), kept).prepare(current, newest, damage));
+      var report = new ArrayList<>(new Update(worktree.folder(), kept).prepare(current, newest));
       List<String> errors = UpdateReport.compileErrors(worktree.folder());
       worktree.apply();
       String merged = clone.must("rev-parse", "HEAD");
@@ -181,18 +142,12 @@ public final class Update {
   }
 
   /// Makes all commits of the update in a worktree, and says what was done.
-  private List<String> prepare(String current, String newest, Optional<WrongBase> damage) {
+  private List<String> prepare(String current, String newest) {
     var report = new UpdateReport(kept);
-    var merge = new CourseMerge(root, report);
-    if (damage.isPresent()) {
-      report.add("Repaired the files that an earlier update had left outdated.");
-      damage.get().repair(clone, newest, SUBJECTS, merge::mergeAndVerify);
-    }
-    new LossyMerges(root, report).repair(newest);
     if (!clone.isKnown(current)) {
       clone.connect(current);
     }
-    merge.mergeAndVerify(newest);
+    new CourseMerge(root, report).mergeAndVerify(newest);
     return report.lines();
   }
 }

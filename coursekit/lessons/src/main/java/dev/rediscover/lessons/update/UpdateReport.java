@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.update;
 
-import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.desk.SourceMerge;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,6 +10,11 @@ import java.util.TreeMap;
 /// What an update tells the learner about their files.
 final class UpdateReport {
   private static final String REMOVED = " is no longer part of the course.";
+
+  /// The Raft classes that week 7 and the project share. A copy in the project replaces one.
+  private static final String SHARED = "coursekit/raft/src/main/java/";
+
+  private static final String PROJECT = "exercises/project/src/main/java/";
 
   private final Kept kept;
   private final List<String> lines = new ArrayList<>();
@@ -47,20 +51,11 @@ final class UpdateReport {
     hasKept = true;
   }
 
-  /// @param nowGiven the learner's methods that have moved to the base class
-  void merged(SourceMerge merge, List<String> nowGiven, String path, String course) {
+  void merged(SourceMerge merge, String path, String course) {
     for (String member : merge.merged()) {
       lines.add("    " + member + " received new given lines.");
     }
-    var left = new ArrayList<>(merge.left());
-    for (String member : nowGiven) {
-      left.remove(member);
-    }
-    if (!nowGiven.isEmpty()) {
-      lines.add("    These methods are now given. Keep yours, unless they are unfinished:");
-      nowGiven.stream().distinct().forEach(member -> lines.add("      " + member));
-    }
-    for (String member : left) {
+    for (String member : merge.left()) {
       lines.add("    ! " + member + " has a new signature: move your code into the new method.");
     }
     for (String member : merge.conflicts()) {
@@ -83,7 +78,9 @@ final class UpdateReport {
         sources.put(path, clone.read(path));
       }
     }
-    RetiredWork.addClasses(new Git(root), clone::read, sources);
+    for (String path : clone.list("ls-files", "-z", "--", SHARED + "*.java")) {
+      sources.computeIfAbsent(path.replace(SHARED, PROJECT), _ -> clone.read(path));
+    }
     return BrokenMembers.in(sources).stream()
         .map(member -> "  ! " + member + " does not compile with this version.")
         .toList();

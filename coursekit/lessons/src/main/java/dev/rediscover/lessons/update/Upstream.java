@@ -119,14 +119,6 @@ public final class Upstream {
     }
   }
 
-  /// Records the version that a template copy was made from as an ancestor, unless it is one.
-  public void connectHistory(String newest) {
-    String current = currentVersion(newest);
-    if (!clone.isKnown(current)) {
-      clone.connect(current);
-    }
-  }
-
   /// The version of the course that the learner has. A repository that was created from a template
   /// shares no commit with the course, so it is found by its files.
   public String currentVersion(String newest) {

@@ -7,7 +7,6 @@ import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.lessons.workspace.ToyRepository;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -147,53 +146,6 @@ class TemplateUpdateTest {
 
     assertThatThrownBy(this::update).hasMessageContaining("nothing was changed");
     assertThat(git(student, "rev-list", "HEAD")).hasLineCount(1);
-  }
-
-  @Test
-  void wrongBaseOfAReleasedUpdaterIsDiagnosedAndRepaired(@TempDir Path empty) throws Exception {
-    ToyRepository.write(course.resolve(".mvn/course.bsh"), "");
-    ToyRepository.write(course.resolve("serve"), "");
-    commit(course);
-    copyTemplate();
-    commit(student);
-    ToyRepository.write(student.resolve("page1.md"), "Edited before");
-    commit(student);
-    ToyRepository.write(course.resolve("page2.md"), "Corrected");
-    Files.delete(course.resolve("page3.md"));
-    commit(course);
-    release(3);
-    git(student, "config", "user.name", "A");
-    git(student, "config", "user.email", "a@localhost");
-    git(student, "fetch", course.toString());
-    String connect = "Connect this repository to the course's history";
-    git(student, "merge", "-sours", "--allow-unrelated-histories", "-m", connect, "FETCH_HEAD^");
-    git(student, "merge", "-m", "Update the course", "FETCH_HEAD");
-    ToyRepository.write(student.resolve("week3.md"), "Edited afterwards");
-    commit(student);
-    ToyRepository.write(student.resolve(WORK), SOLVED);
-    String damaged = git(student, "rev-parse", "HEAD");
-    release(4);
-    assertThat(doctor(empty)).contains("XX  update", "Update.java");
-
-    update();
-
-    assertThat(git(student, "diff", "--name-only", "upstream/HEAD").lines())
-        .containsExactly("page1.md", WORK, "week3.md");
-    assertThat(student.resolve(WORK)).hasContent(SOLVED);
-    assertThat(git(student, "rev-list", "--first-parent", "HEAD")).contains(damaged);
-    assertThat(update()).containsExactly("You have the latest version.");
-    assertThat(doctor(empty)).contains("ok  git").doesNotContain("XX  update");
-  }
-
-  /// Maven does not start with an empty folder as its JDK, so the doctor downloads nothing.
-  private String doctor(Path empty) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var doctor =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "../Doctor.java", student.toString());
-    doctor.environment().put("JAVA_HOME", empty.toString());
-    try (var output = doctor.redirectErrorStream(true).start().getInputStream()) {
-      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   @Test

@@ -250,22 +250,6 @@ class UpdateTest {
     assertThat(new Git(mine).run("status", "--porcelain").text()).isEmpty();
   }
 
-  @Test
-  void update_afterAMergeThatDroppedGivenLines_restoresThemOnce() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
-    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
-    git(mine, "commit", "--quiet", "--all", "--message", "Solved");
-    addGivenLine(course);
-    git(mine, "fetch", "--quiet");
-    git(mine, "merge", "--strategy=ours", "--message", "Newer lessons and tests", "origin/HEAD");
-
-    assertThat(update(mine)).anyMatch(line -> line.endsWith("received new given lines."));
-    assertThat(Files.readString(mine.resolve(COUNTER)))
-        .containsSubsequence("word.length();", "counts.put(word, 1 + before(word));");
-    assertThat(update(mine)).first().asString().startsWith("You have the latest version");
-  }
-
   /// A course whose `Counter` is given code at `path`, and a clone that has added a member to it.
   private Path clonedWithGivenCounter(Path course, String path) throws IOException {
     Path mine = cloned(course);
@@ -343,30 +327,6 @@ class UpdateTest {
     assertThat(Update.finish(mine)).isEmpty();
   }
 
-  @Test
-  void solvedMethodsThatAreNowGiven_needACorrectionOnlyAfterAnOlderUpdater() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
-    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
-    ToyRepository.write(
-        course.resolve(COUNTER), "package toy;\n\nclass Counter extends CounterBase {\n}\n");
-    ToyRepository.write(
-        course.resolve(GIVEN.replace(".java", "Base.java")),
-        ToyRepository.SOLVED.replace("Counter", "CounterBase"));
-    goOn(course);
-
-    assertThat(String.join("\n", update(mine)))
-        .containsOnlyOnce("are now given")
-        .doesNotContain("new signature");
-    assertThat(Update.finish(mine)).isEmpty();
-
-    // The merge as version 1.5 makes it.
-    git(mine, "commit", "--quiet", "--amend", "--message", "Update the course");
-    assertThat(String.join("\n", Update.finish(mine))).contains("are now given", "  Counter.");
-    git(mine, "commit", "--allow-empty", "--message", "Later work");
-    assertThat(Update.finish(mine)).isEmpty();
-  }
-
   private static void addGivenLine(Path course) {
     String newer =
         ToyRepository.SOLUTION.replaceFirst(
@@ -440,21 +400,6 @@ class UpdateTest {
 
     update(mine);
     assertThat(mine.resolve(renamed)).hasContent(ToyRepository.SOLVED);
-  }
-
-  @Test
-  void update_thatRetiresAnExercise_leavesNothingToFinish() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
-    ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
-    Files.delete(course.resolve(COUNTER));
-    String retired = "coursekit/retired/" + COUNTER.replace("main", "starter");
-    ToyRepository.write(course.resolve(retired), starter(ToyRepository.SOLUTION));
-    goOn(course);
-
-    update(mine);
-    assertThat(mine.resolve(COUNTER)).hasContent(ToyRepository.SOLVED);
-    assertThat(Update.finish(mine)).isEmpty();
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.build.Git;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Path;
@@ -19,8 +18,7 @@ final class SolvedClone {
   private final String head;
   private final TestShell learner;
 
-  SolvedClone(Path folder, Release release) throws Exception {
-    String commit = release.commit();
+  SolvedClone(Path folder, String commit) throws Exception {
     TestShell.require("git");
     TestShell.require("mvn");
     assumeTrue(

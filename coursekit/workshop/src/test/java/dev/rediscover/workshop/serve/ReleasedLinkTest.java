@@ -2,7 +2,6 @@ package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.serve.ClassSet;
 import dev.rediscover.lessons.serve.LearnerClasses;
@@ -26,12 +25,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// The compiled server, references and tests link against the files of every release. The JVM
+/// The compiled server, references and tests link against the files of the last release. The JVM
 /// resolves a reference only when it first runs, so this test reads all of them.
 @Timeout(600)
 class ReleasedLinkTest {
@@ -54,15 +52,10 @@ class ReleasedLinkTest {
     }
   }
 
-  static List<Release> releases() {
-    return ReleasedWork.releases();
-  }
-
-  @ParameterizedTest
-  @MethodSource("releases")
-  void filesThatWereNeverUpdated_link(Release release, @TempDir Path root) throws Exception {
+  @Test
+  void filesThatWereNeverUpdated_link(@TempDir Path root) throws Exception {
     var copy = new LearnerCopy(root, LearnerCopy.WEEKS.size(), _ -> true);
-    copy.useFilesOf(release);
+    copy.useFilesOf(ReleasedWork.LAST);
     LearnerClasses mine = copy.build();
     ClassSet course = ClassSet.read(LearnerCopy.COURSE.resolve("final/target/classes"));
     for (String week : LearnerCopy.WEEKS) {

@@ -1,78 +1,38 @@
 package dev.rediscover.workshop.starter;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.rediscover.lessons.CheckHistory;
-import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /// The work of a student who solved a release with its reference solutions, from the history.
 public final class ReleasedWork {
-  /// An exercise or drill, with the points that its tests state.
-  public record Solved(String module, String id, int points) {}
+  /// The commit of the last release, 1.8.0.
+  public static final String LAST = "46a29646fb7a5211ff38eb0a0c95fae2f521fb39";
+
+  private static final Pattern EXERCISE = Pattern.compile("@Exercise\\((?:value = )?\"([\\w.-]+)\"");
 
   private static final TestShell HISTORY = new TestShell(Repository.root());
 
   private ReleasedWork() {}
 
-  /// The finished releases, oldest first.
-  public static List<Release> releases() {
-    return CheckHistory.COURSE.releases().stream().filter(one -> !one.commit().isEmpty()).toList();
-  }
-
-  public static Release release(String version) {
-    assertThat(releases()).map(Release::version).contains(version);
-    return CheckHistory.COURSE.find(version).orElseThrow();
-  }
-
-  /// The oldest release that a test supports, and the newest. `.ci/soak` selects each of the others
-  /// with `-Donly.release=VERSION`.
-  public static List<Release> toTest(String oldest) {
-    String only = System.getProperty("only.release");
-    return (only == null
-            ? Stream.of(release(oldest), releases().getLast())
-            : Stream.of(release(only)))
-        .filter(one -> isAtLeast(one, oldest))
-        .toList();
-  }
-
-  public static boolean isAtLeast(Release release, String version) {
-    return CheckHistory.OLDEST_FIRST.compare(release.version(), version) >= 0;
-  }
-
-  /// The release's exercises and drills, optional ones included.
-  public static List<Solved> exercises(Release release) {
-    var byId = new TreeMap<String, Solved>();
-    String marks =
-        HISTORY.git(
-            "grep", "@Exercise(", release.commit(), "--", "week*/src/test/*", "exercises/src/test");
-    // Each line starts with the commit, a colon and the path.
-    marks
-        .lines()
-        .collect(Collectors.groupingBy(line -> line.split("[:/]", 3)[1]))
-        .forEach((module, lines) ->
-            PointLists.pointsInTests(lines)
-                .forEach((id, points) -> byId.put(id, new Solved(module, id, points))));
-    return List.copyOf(byId.values());
+  /// The IDs of a module's exercises or drills in a release, optional ones included.
+  public static List<String> exercises(String release, String module) {
+    String marks = HISTORY.git("grep", "-h", "@Exercise(", release, "--", module + "/src/test");
+    return EXERCISE.matcher(marks).results().map(mark -> mark.group(1)).distinct().toList();
   }
 
   /// Writes the module's solved `src` folder into the folder of a student who never updated.
-  public static void write(Release release, String module, Path student) throws Exception {
+  public static void write(String release, String module, Path student) throws Exception {
     Path tar = Files.createDirectories(student).resolve("work.tar");
     String solution = "solutions/" + module + "/src/main";
-    HISTORY.git("archive", "--output", tar.toString(), release.commit(), module + "/src", solution);
+    HISTORY.git("archive", "--output", tar.toString(), release, module + "/src", solution);
     new TestShell(student).succeed("tar xf work.tar && rm work.tar");
     solve(student, module);
     TemporaryFiles.delete(student.resolve("solutions"));
