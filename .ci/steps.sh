@@ -19,7 +19,7 @@ mutants=coursekit/workshop/src/main/resources/mutants
 base=(
   '*pom.xml' .mvn .ci/run '.ci/*.sh' '!.ci/steps.sh' .gitattributes .gitignore LICENSE
   coursekit/{testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
-  'solutions/week*' coursekit/{class-points,released-points,retired-exercises}.txt coursekit/points
+  'solutions/week*' coursekit/class-points.txt
 )
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
 # The course proof is the part of the workshop that does not grade.
@@ -31,14 +31,14 @@ prover=(
 # Everything that a learner works on, and its solutions.
 course=(
   "${prover[@]}" coursekit/lessons/src/main
-  'week*' exercises solutions coursekit/{retired,Doctor.java}
+  'week*' exercises solutions coursekit/Doctor.java
   "$fingerprints" course course.cmd serve serve.cmd final/jvm-flags vibing-history
 )
 # What a clone builds and ships. It is a list of exclusions, so a new file is an input until it is
 # known not to be one. Each step adds its own tests and the pages that they read.
 shipped=(
   '*' '!'{README,START-HERE,CHANGELOG,GLOSSARY,AGENTS}.md '!'{docs,book,.github,acceptance/src}
-  '!.ci/'{steps.sh,soak,lint,linters} "!$mutants" '!coursekit/'{slow-tests.txt,not-stricter.txt,survivors.md}
+  '!.ci/'{steps.sh,soak,lint,linters} "!$mutants" '!coursekit/'{slow-tests.txt,survivors.md}
   '!coursekit/'{testkit,lessons,raft,simulator,workshop}/src/test '!'{final,embedded,plugin-api,benchmark}/src/test
 )
 no_packages=('!'{distribution,deploy,python,examples,Dockerfile})
@@ -49,13 +49,13 @@ tools_on_releases=(
 )
 accepted=("${shipped[@]}" acceptance/src)
 
-# These architecture and API tests compare the code with the manual.
+# These tests compare the code with the manual.
 step lint lint
   paths '*'
   in_checkout
   runs lint_scripts
   tests workshop/compatibility RoomsTest ReleasedNamesTest LintTest CiStepsTest
-  proofs sync checks
+  proofs sync
 
 step java lint
   paths '*' '!docs' '!*.md'
@@ -81,19 +81,19 @@ step authoring course
   paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java'
   tests "${authoring[@]/#/workshop/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
 
-# The design labs and the API tests do not compile without the server.
+# The design labs do not compile without the server.
 step grader course
   paths "${course[@]}" coursekit/{workshop,alike,quiz,grading.yaml}
   paths '!'{exercises,solutions}/system-design/src '!*/workshop/compatibility'
-  tests coursekit/workshop AdviceBoardTest
+  tests coursekit/workshop
 
 step last-release journeys
   paths "${tools_on_releases[@]}"
   in_checkout
-  tests LastRelease{Update,Grading}Test AssignmentTest
+  tests LastReleaseUpdateTest AssignmentTest
 
 step project project
-  paths "${base[@]}" coursekit/lessons/src/main {exercises,solutions,coursekit/retired}/project
+  paths "${base[@]}" coursekit/lessons/src/main {exercises,solutions}/project
   paths "$fingerprints/*/project.*"
   tests {exercises,solutions}/project
 
@@ -108,7 +108,7 @@ step pages proofs
 for module in week01-cache week02-ttl-lru week03-replication week05-sharding week07-raft; do
   week=${module%%-*}
   step "$week" proofs
-    paths "${prover[@]}" {,coursekit/retired/}"$module" "$fingerprints/*/"{"$week*",retired.zip}
+    paths "${prover[@]}" "$module" "$fingerprints/*/$week*"
     tests "$module"
     proofs red:"$week"
   step "mutants-$week" mutants
@@ -137,7 +137,7 @@ step server-limits long
 # The book also shows each file that a page links to. The step `pages` checks that those exist.
 book=(
   .ci/run '.ci/*.sh' '!.ci/steps.sh' '*pom.xml' '*.md' '*/images' book 'week*' exercises solutions
-  coursekit/{testkit/src/main,simulator/src/main,points,'*-points.txt'} "$mutants"
+  coursekit/{testkit/src/main,simulator/src/main,class-points.txt} "$mutants"
   final/src/{main/resources,test}/page
 )
 step book long
@@ -170,7 +170,7 @@ step instructor-tools grading
   paths "${shipped[@]}" "${no_packages[@]}" coursekit/workshop/src/test
   in_checkout
   tests {Autograder,Cheating,DebuggingHabits,EndlessLoop,MachineFailure,Court,GermanGrader,Orphans}Test
-  tests {Advisory,Class,ClassPoints,Project,Retired,Week}GradingTest
+  tests {Class,ClassPoints,Project,Week}GradingTest
   tests {DecompiledReference,ReferenceSimilarity,DesignLabs,Prove,RediscoverStages}Test
 
 # A handout has the book and about half of the manual.
@@ -223,7 +223,7 @@ step hosted-book publishing
   runs dry_run_book
 
 step packages publishing
-  paths "${accepted[@]}" CHANGELOG.md '*/workshop/compatibility' '*/ServerNames.java'
+  paths "${accepted[@]}" CHANGELOG.md
   in_checkout
   tests acceptance/publishing
 

@@ -60,7 +60,7 @@ assign_tests() {
       }
       if (!deepest) { print "No step of .ci/steps.sh runs " $0 >"/dev/stderr"; exit 1 }
       split($0, part, "/src/test/java/")
-      if (part[1] ~ /^(week|exercises|coursekit\/retired)/) sub(/^(.*\/)?/, "solutions/", part[1])
+      if (part[1] ~ /^(week|exercises)/) sub(/^(.*\/)?/, "solutions/", part[1])
       print step, part[1], part[2]
     }' <(for name in "${steps[@]}"; do echo "$name ${tests_of[$name]:-}"; done) -
 }

@@ -13,12 +13,10 @@ import java.nio.file.Paths;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -591,7 +589,6 @@ public final class Doctor {
     String need = "Git is optional, but you need it to undo changes and to run `./course update`.";
     if (answer.output.strip().equals("true")) {
       fine("git", "this folder is a clone");
-      updates();
     } else if (answer.status == Result.NOT_STARTED) {
       note("git", "is not installed, or does not run", excerpt(answer.errors), need);
     } else if (!answer.succeeded() && Files.exists(root.resolve(".git"))) {
@@ -599,69 +596,6 @@ public final class Doctor {
     } else {
       note("git", "this folder is not the root of a clone", need);
     }
-  }
-
-  /// The updaters of 1.1 to 1.3 could connect a template copy to a later version than the one that
-  /// was copied. The tools may not build then, so the repair runs their `WrongBase` from source.
-  private void updates() {
-    String connection = lastCommit("Connect this repository to the course's history");
-    if (connection.isEmpty()
-        || !lastCommit("Repair an earlier update of the course").isEmpty()
-        || !matchesEarlierVersion(connection + "^1", connection + "^2")) {
-      return;
-    }
-    String update = lastCommit("Update the course");
-    String course = askGit("rev-parse", "--short", (update.isEmpty() ? connection : update) + "^2");
-    String java = Paths.get(System.getProperty("java.home"), "bin", "java").toString();
-    boolean isUsable = Runtime.version().feature() >= 25 && !java.contains(" ");
-    problem(
-        "update",
-        "an earlier update left course files outdated or missing",
-        "These commands repair them, and keep your work and your commits. They need JDK 25:",
-        "git checkout " + course + " -- coursekit/lessons",
-        (isUsable ? java : "java")
-            + " coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java .");
-  }
-
-  /// Whether a copy has more files in common with an ancestor of a version than with that version.
-  private boolean matchesEarlierVersion(String copy, String version) {
-    Set<String> files = new HashSet<>();
-    askGit("ls-tree", "-r", copy).lines().forEach(line -> files.add(line.split(" ", 3)[2]));
-    String log =
-        askGit(
-            "-c",
-            "log.diffMerges=separate",
-            "log",
-            "--no-show-signature",
-            "--no-color",
-            "--first-parent",
-            "-m",
-            "--raw",
-            "--no-abbrev",
-            "--no-renames",
-            "--format=%H",
-            version);
-    int gained = 0;
-    for (String line : log.split("\n")) {
-      if (line.startsWith(":")) {
-        // :MODE MODE OLD NEW STATUS PATH
-        String[] change = line.split("[ \t]", 6);
-        gained += files.contains(change[2] + "\t" + change[5]) ? 1 : 0;
-        gained -= files.contains(change[3] + "\t" + change[5]) ? 1 : 0;
-      } else if (gained > 0) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private String lastCommit(String subject) {
-    return askGit("rev-list", "-1", "--basic-regexp", "--grep=^" + subject + "$", "HEAD");
-  }
-
-  private String askGit(String... arguments) {
-    Result answer = runGit(arguments);
-    return answer.succeeded() ? answer.output.strip() : "";
   }
 
   private Result runGit(String... arguments) {

@@ -9,12 +9,8 @@ export function testsOf(module) {
   return known.get(module) ?? known.set(module, annotations(module)).get(module);
 }
 
-/** The points that the text of a class's file selects, by the rules of the board's `ClassChoice`. */
-export function chosenPoints(choice) {
-  const hasOnlyOldChecks = /^(\s*checks\s+1(\.[1-5]\.0)?)+\s*$/.test(choice.replace(/#.*/g, ''));
-  const release = hasOnlyOldChecks ? '1.3.0' : choice.match(/^\s*release\s+([\d.]+)/m)?.[1];
-  const name = /^1(\.[123]\.0)?$/.test(release) ? 'released-points' : `points/${release}`;
-  const list = release ? readIfPresent(`coursekit/${name}.txt`) : choice;
+/** The points in the text of a class's list. */
+export function chosenPoints(list) {
   return new Map([...list.matchAll(/^([\w.-]+) (\d+) /gm)].map(([, id, points]) => [id, Number(points)]));
 }
 

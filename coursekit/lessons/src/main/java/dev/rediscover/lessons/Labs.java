@@ -1,6 +1,5 @@
 package dev.rediscover.lessons;
 
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +59,6 @@ public final class Labs {
               }
             });
       }
-      in(module, new RetiredExercises(module).labs()).forEach((lab, _) -> labs.put(name(lab), lab));
     }
     return labs;
   }

@@ -16,7 +16,6 @@ import dev.rediscover.lessons.limits.Debugger;
 import dev.rediscover.lessons.limits.ExitWatch;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.SignOfLife;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +58,6 @@ public final class BoardListener implements TestExecutionListener {
 
   private final Path folder;
   private final ClassPoints classPoints;
-  private final AdvisoryChecks advisory;
   private TestPlan plan;
   private ExitWatch exits;
   private SignOfLife signs;
@@ -79,16 +77,9 @@ public final class BoardListener implements TestExecutionListener {
   /// Listens to the tests of the module in `folder`.
   public BoardListener(Path folder) {
     this.folder = folder;
-    classPoints = ClassChoice.beside(folder).points();
-    advisory = AdvisoryChecks.beside(folder);
+    classPoints = ClassPoints.beside(folder);
     JQWIK.setLevel(Level.WARNING);
     SHRINKER.setLevel(Level.SEVERE);
-  }
-
-  /// Does before a run what its board needs of the module's other tests. They are loaded by the thread's
-  /// context class loader.
-  public static void prepare(Path module) {
-    WholeModule.prepare(module);
   }
 
   @Override
@@ -100,9 +91,6 @@ public final class BoardListener implements TestExecutionListener {
     skipped = 0;
     Patience.renew();
     Explanations.clear();
-    if (showsProgress()) {
-      AdviceExtension.use(advisory);
-    }
     started.getRoots().forEach(this::collect);
     graderNotes =
         showsProgress() ? GraderNotes.start(folder) : CompletableFuture.completedFuture(List.of());
@@ -117,9 +105,7 @@ public final class BoardListener implements TestExecutionListener {
 
   private void collect(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
-      boolean isRetired = new RetiredExercises(folder).hasTest(source.getClassName());
-      var check = new CheckResult(source, test.getDisplayName(), isRetired, classPoints, advisory);
-      checks.put(test.getUniqueId(), check);
+      checks.put(test.getUniqueId(), new CheckResult(source, test.getDisplayName(), classPoints));
       return;
     }
     plan.getChildren(test).stream()
@@ -211,7 +197,7 @@ public final class BoardListener implements TestExecutionListener {
     for (CheckResult check : affected) {
       boolean templateEnded = test.isContainer() && ok && check.outcome() != Outcome.NOT_RUN;
       if (!templateEnded) {
-        check.ended(AdviceExtension.original(how), test.isTest() ? test.getDisplayName() : "");
+        check.ended(how, test.isTest() ? test.getDisplayName() : "");
       }
     }
     count(test, how, affected);
@@ -266,9 +252,6 @@ public final class BoardListener implements TestExecutionListener {
   public synchronized void testPlanExecutionFinished(TestPlan finished) {
     exits.close();
     signs.close();
-    if (showsProgress()) {
-      AdviceExtension.use(AdvisoryChecks.NONE);
-    }
     CheckResult printed = screen.finish().orElse(null);
     if (checks.isEmpty() || isSilent()) {
       return;
@@ -289,9 +272,6 @@ public final class BoardListener implements TestExecutionListener {
   }
 
   private void recordAndPrint(RunResult run, CheckResult printed) {
-    if (!namesTests() && !isIde()) {
-      Progress.recordRetired(folder, exercises(check -> check.isRetired));
-    }
     Surroundings around =
         run.learners() ? Surroundings.of(run, graderNotes.join()) : Surroundings.NONE;
     write(folder.resolve("target"), Json.of(run, around.progress()));
@@ -315,27 +295,12 @@ public final class BoardListener implements TestExecutionListener {
   /// What the run came to, told as of the module in `folder`.
   public synchronized RunResult result(Path folder, boolean learners, boolean partial) {
     return new RunResult(
-        folder,
-        learners,
-        partial,
-        exercises(this::isShown),
-        tests,
-        failed,
-        skipped,
-        TestSelection.ALL);
+        folder, learners, partial, exercises(), tests, failed, skipped, TestSelection.ALL);
   }
 
-  /// If both versions of an exercise have run, the board shows the current one.
-  private boolean isShown(CheckResult check) {
-    var id = check.exercise.map(Exercise::value);
-    return !check.isRetired
-        || checks.values().stream()
-            .allMatch(other -> other.isRetired || !other.exercise.map(Exercise::value).equals(id));
-  }
-
-  private List<ExerciseResult> exercises(Predicate<CheckResult> isWanted) {
+  private List<ExerciseResult> exercises() {
     var byId = new TreeMap<String, List<CheckResult>>(ExerciseId.IN_ORDER);
-    for (CheckResult check : checks.values().stream().filter(isWanted).toList()) {
+    for (CheckResult check : checks.values()) {
       String id = check.exercise.map(Exercise::value).orElse("");
       byId.computeIfAbsent(id, none -> new ArrayList<>()).add(check);
     }

@@ -15,17 +15,16 @@ public record ClassPoints(Map<String, Entry> entries) {
   public static final String FILE = "coursekit/class-points.txt";
   public static final ClassPoints NONE = new ClassPoints(Map.of());
 
-  /// The content with which an instructor asks for the course's current list.
-  public static final String CURRENT = "current";
-
-  /// What follows `checks` or `release` in a line that names a release, as a regular expression.
-  static final String NAMED = "\\h+(" + CheckHistory.VERSION + ")";
-
   private static final Entry UNLISTED = new Entry(0, true);
 
   public record Entry(int points, boolean isOptional) {}
 
-  /// Reads a list. A missing file and [#CURRENT] give [#NONE].
+  /// The list of the repository that has a module as its subfolder.
+  public static ClassPoints beside(Path module) {
+    return read(module.resolveSibling(FILE));
+  }
+
+  /// Reads a list. A missing file gives [#NONE].
   public static ClassPoints read(Path file) {
     return Files.exists(file) ? parse(TextDecoder.read(file)) : NONE;
   }
@@ -35,16 +34,20 @@ public record ClassPoints(Map<String, Entry> entries) {
   /// @throws IllegalArgumentException if a line is malformed
   public static ClassPoints parse(String text) {
     var entries = new LinkedHashMap<String, Entry>();
-    for (String line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
+    for (String line : text.replaceAll("[\\h\uFEFF]+", " ").lines().map(String::strip).toList()) {
       if (line.matches("\\S+ \\d{1,4} (core|optional)")) {
         String[] words = line.split(" ", -1);
         entries.put(words[0], new Entry(Integer.parseInt(words[1]), words[2].equals("optional")));
-      } else if (!line.matches("#.*||" + CURRENT + "|(checks|release)" + NAMED)) {
+      } else if (line.matches("current|(checks|release) .*")) {
         throw new IllegalArgumentException(
             FILE
-                + ": expected `release VERSION`, `current`, `checks VERSION` or a line such as"
-                + " `1.1 2 core`, but found "
-                + line);
+                + ": the line `"
+                + line
+                + "` is from release 1.x. Finish a running class on 1.8.0 (commit 46a29646f),"
+                + " or delete the line.");
+      } else if (!line.matches("#.*|")) {
+        throw new IllegalArgumentException(
+            FILE + ": expected a line such as `1.1 2 core`, but found " + line);
       }
     }
     return new ClassPoints(entries);

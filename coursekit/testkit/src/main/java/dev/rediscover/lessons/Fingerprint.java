@@ -33,21 +33,6 @@ public final class Fingerprint {
     return text(digest);
   }
 
-  /// Of all files below a folder, with their names; nothing but the digest's start if there are none.
-  public static String ofAll(Path folder) {
-    return ofAll(folder, files(folder));
-  }
-
-  /// Of some files, with their names relative to a folder.
-  public static String ofAll(Path folder, List<Path> files) {
-    MessageDigest digest = sha256();
-    for (Path file : files) {
-      digest.update(folder.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
-      add(digest, file);
-    }
-    return text(digest);
-  }
-
   /// A number that changes whenever a file below a folder is written, added or deleted.
   public static long stamp(Path folder) {
     return stamp(files(folder));

@@ -12,22 +12,15 @@ import org.jspecify.annotations.NullMarked;
 /// @param roots in order of precedence; they need not exist
 @NullMarked
 public record ModuleSources(List<Path> roots) {
-  /// The main sources of a module: the learner's files, the given ones, then the retired ones.
+  /// The main sources of a module: the learner's files, then the given ones.
   public static ModuleSources of(Path module) {
-    var retired = new RetiredSources(module);
     return new ModuleSources(
-        List.of(
-            module.resolve(SourcePaths.MAIN),
-            module.resolve(SourcePaths.GIVEN),
-            retired.given(),
-            retired.starter()));
+        List.of(module.resolve(SourcePaths.MAIN), module.resolve(SourcePaths.GIVEN)));
   }
 
-  /// The tests of a module. They include the retired ones only if the learner has code for them.
+  /// The tests of a module.
   public static ModuleSources testsOf(Path module) {
-    Path tests = module.resolve("src/test/java");
-    var retired = new RetiredSources(module);
-    return new ModuleSources(retired.isInUse() ? List.of(tests, retired.tests()) : List.of(tests));
+    return new ModuleSources(List.of(module.resolve("src/test/java")));
   }
 
   /// The Java files to compile, sorted by their path, such as `dev/rediscover/store/Dict.java`.

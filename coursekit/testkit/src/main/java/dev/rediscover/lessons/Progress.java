@@ -5,9 +5,9 @@ import dev.rediscover.lessons.board.RunResult;
 import dev.rediscover.lessons.board.WholeModule;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
+import dev.rediscover.lessons.progress.RetiredPasses;
 import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.ProjectServer;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,28 +28,15 @@ import java.util.function.UnaryOperator;
 ///
 /// @param results the last result of each exercise by its id
 /// @param stale the IDs of the stale results
-/// @param retired the results of the [RetiredExercises]; a pass there also counts as done
-public record Progress(Map<String, Result> results, Set<String> stale, Map<String, Result> retired)
-    implements RetiredExercises.Results {
-  private static final String ADVICE = " advice";
-
-  /// @param done whether all its required checks passed
+/// @param retired the [RetiredPasses], which keep their points
+public record Progress(
+    Map<String, Result> results, Set<String> stale, Map<String, Result> retired) {
+  /// @param done whether all its checks passed
   /// @param points what that earned
   /// @param code the fingerprint of the code that was tested
-  /// @param hasAdvice whether it is done although one of the [AdvisoryChecks] did not pass
-  public record Result(boolean done, int points, String code, boolean hasAdvice) {
-    /// A result without advice.
-    public Result(boolean done, int points, String code) {
-      this(done, points, code, false);
-    }
-
-    private static Result of(ExerciseResult tested, String code) {
-      boolean isDone = tested.state() == ExerciseResult.State.DONE;
-      return new Result(isDone, tested.earned(), code, tested.hasAdvice());
-    }
-
+  public record Result(boolean done, int points, String code) {
     private String line(String id, String state) {
-      return id + " " + state + " " + points + " " + code + (hasAdvice ? ADVICE : "");
+      return id + " " + state + " " + points + " " + code;
     }
   }
 
@@ -76,42 +63,22 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
   /// The results of the server that the options select.
   public static Progress read(Path module, Map<String, String> options) {
     var results = new TreeMap<String, Result>(ExerciseId.IN_ORDER);
-    var retired = new HashMap<String, Result>();
-    var old = new RetiredExercises(module);
+    var retired = new TreeMap<String, Result>(ExerciseId.IN_ORDER);
     for (String line : StateFile.RESULTS.read(module, options)) {
       String[] words = line.split(" ");
-      // Once the class requires every check, a result with advice has to be tested again.
-      boolean hasAdvice =
-          line.endsWith(ADVICE)
-              && AdvisoryChecks.beside(module).hasAny(ExerciseId.exercise(words[0]));
-      if (words.length == (hasAdvice ? 5 : 4) && words[2].matches("\\d{1,6}")) {
+      if (words.length == 4 && words[2].matches("\\d{1,6}")) {
         boolean passed = words[1].equals("done") || words[1].equals("stale");
-        old.carryOver(words[0], passed, words[3])
-            .ifPresent(code ->
-                (RetiredExercises.isFingerprint(code) ? retired : results)
-                    .put(
-                        words[0], new Result(passed, Integer.parseInt(words[2]), code, hasAdvice)));
+        var result = new Result(passed, Integer.parseInt(words[2]), words[3]);
+        if (!RetiredPasses.isRetired(words[0], result.code)) {
+          results.put(words[0], result);
+        } else if (passed && !ExerciseId.isStep(words[0])) {
+          retired.put(words[0], result);
+        }
       }
     }
     return results.isEmpty() && retired.isEmpty()
         ? new Progress(results)
         : new Progress(results, Set.of(), retired).against(CurrentCode.of(module, options));
-  }
-
-  /// Stores the results of retired exercises whose tests were all selected.
-  static void recordRetired(Path module, List<ExerciseResult> tested) {
-    if (tested.isEmpty()) {
-      return;
-    }
-    Progress before = read(module);
-    String fingerprint = new RetiredExercises(module).fingerprint();
-    var retired = new HashMap<>(before.retired());
-    for (ExerciseResult exercise : tested) {
-      if (exercise.state() != ExerciseResult.State.NOT_RUN) {
-        retired.put(exercise.id(), Result.of(exercise, fingerprint));
-      }
-    }
-    new Progress(before.results(), before.stale(), retired).write(module);
   }
 
   /// Finds the stale results. The other passes of an older release adopt the current code.
@@ -124,7 +91,7 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
       if (result.done && code.isStale(id, result.code)) {
         changed.add(id);
       } else if (result.done && mayAdopt && code.isWritten(id)) {
-        all.put(id, new Result(true, result.points, code.fingerprint(id, ""), result.hasAdvice));
+        all.put(id, new Result(true, result.points, code.fingerprint(id, "")));
       } else if (!result.done && !ProjectTrack.isStage(id) && code.isUntouched(id)) {
         // It would hide a solution that arrives later from another computer.
         all.remove(id);
@@ -163,10 +130,6 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
   /// With the results of a run in the place of earlier ones.
   ///
   /// @param whole the ids of the exercises of which all checks were asked for
-  public Progress with(List<ExerciseResult> run, List<String> whole, String code) {
-    return with(run, whole, _ -> code);
-  }
-
   private Progress with(List<ExerciseResult> run, List<String> whole, UnaryOperator<String> code) {
     var all = new TreeMap<String, Result>(ExerciseId.IN_ORDER);
     all.putAll(results);
@@ -185,23 +148,16 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
       }
       boolean done = exercise.state() == ExerciseResult.State.DONE;
       if (whole.contains(exercise.id())) {
-        all.put(exercise.id(), Result.of(exercise, code.apply(exercise.id())));
+        all.put(exercise.id(), new Result(done, exercise.earned(), code.apply(exercise.id())));
       } else if (!done) {
         // A part of it is red: so is the whole, whatever it was before.
         all.put(exercise.id(), new Result(false, 0, code.apply(exercise.id())));
-      } else if (exercise.hasAdvice() && hasPassed(exercise.id())) {
-        all.computeIfPresent(
-            exercise.id(), (_, last) -> new Result(true, last.points, last.code, true));
       }
     }
     return replacedBy(all);
   }
 
   /// Counts an exercise of the run as done once all its steps are, even if they ran separately.
-  public Progress withFinishedSteps(RunResult run, WholeModule module, String code) {
-    return withFinishedSteps(run, module, _ -> code);
-  }
-
   private Progress withFinishedSteps(
       RunResult run, WholeModule module, UnaryOperator<String> code) {
     var all = new TreeMap<String, Result>(ExerciseId.IN_ORDER);
@@ -212,9 +168,8 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
           && !hasPassed(exercise.id())
           && exercise.state() == ExerciseResult.State.DONE
           && steps.stream().allMatch(this::isDone)) {
-        String tested = code.apply(exercise.id());
-        boolean hasAdvice = steps.stream().anyMatch(this::hasAdvice);
-        all.put(exercise.id(), new Result(true, module.pointsOf(exercise), tested, hasAdvice));
+        all.put(
+            exercise.id(), new Result(true, module.pointsOf(exercise), code.apply(exercise.id())));
       }
     }
     return replacedBy(all);
@@ -231,12 +186,8 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
       String state = isStale(id) ? "stale" : result.done ? "done" : "open";
       lines.add(result.line(id, state));
     });
-    // The book takes the last line of an ID, so a retired pass comes last and a failure first.
-    new TreeMap<>(retired)
-        .forEach((id, result) -> {
-          String line = result.line(id, result.done ? "done" : "open");
-          lines.add(result.done ? lines.size() : 0, line);
-        });
+    // The book takes the last line of an ID.
+    retired.forEach((id, pass) -> lines.add(pass.line(id, "done")));
     if (!lines.equals(StateFile.RESULTS.read(module, options))) {
       StateFile.RESULTS.write(module, options, lines);
     }
@@ -253,21 +204,14 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
   }
 
   /// Whether the retired version of an exercise has earned its points.
-  @Override
   public boolean hasRetiredPass(String id) {
-    return retired.containsKey(id) && retired.get(id).done;
+    return retired.containsKey(id);
   }
 
   /// Whether the current version passes. A step without a result of its own has its exercise's.
-  @Override
   public boolean hasPassed(String id) {
     Result result = results.getOrDefault(id, results.get(ExerciseId.exercise(id)));
     return result != null && result.done && !isStale(id);
-  }
-
-  /// Whether an exercise or step passes, but not all of its [AdvisoryChecks].
-  public boolean hasAdvice(String id) {
-    return hasPassed(id) && results.containsKey(id) && results.get(id).hasAdvice;
   }
 
   /// Whether an exercise or step passed with code that has changed since.
@@ -280,7 +224,7 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
     if (hasRetiredPass(id) && !hasPassed(id)) {
       return " (retired version)";
     }
-    return isStale(id) ? " (stale)" : hasAdvice(id) ? " (advice)" : "";
+    return isStale(id) ? " (stale)" : "";
   }
 
   public int points() {
@@ -301,9 +245,7 @@ public record Progress(Map<String, Result> results, Set<String> stale, Map<Strin
   private Map<String, Result> passes() {
     var passes = new HashMap<>(results);
     passes.keySet().removeIf(id -> !hasPassed(id));
-    retired.keySet().stream()
-        .filter(this::hasRetiredPass)
-        .forEach(id -> passes.putIfAbsent(id, retired.get(id)));
+    retired.forEach(passes::putIfAbsent);
     return passes;
   }
 

@@ -19,7 +19,7 @@ public final class Syllabus {
 
   /// Reads the `Time:` lines of the module's exercise pages, unless a class has its own core path.
   public Syllabus(Path module) {
-    this(module, ClassChoice.beside(module).points());
+    this(module, ClassPoints.beside(module));
   }
 
   public Syllabus(Path module, ClassPoints list) {

@@ -94,11 +94,6 @@ public final class WaitLimit {
   }
 
   /// The moment of `System.nanoTime()` when it's over, from now on. Not for graded tests.
-  public static long endNanos() {
-    return endNanos(1);
-  }
-
-  /// As [#endNanos()], for what takes several steps: processes that start, nodes that have to agree.
   ///
   /// @param times how many times as long
   public static long endNanos(int times) {

@@ -8,7 +8,6 @@ import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,9 +55,6 @@ final class BoardCommand implements Callable<Integer> {
       // The book reads the stale marks from the file.
       progress.write(module, options);
       notes.addAll(ProgressNotes.stale(progress));
-      if (module.equals(scope.module())) {
-        notes.addAll(ProgressNotes.retired(module, expanded::includes));
-      }
       catalog.ids(module).stream()
           .collect(Collectors.groupingBy(Catalog::weekIn, TreeMap::new, Collectors.toList()))
           .values()
@@ -75,8 +71,7 @@ final class BoardCommand implements Callable<Integer> {
       printParagraph(
           NextExercise.path(catalog, word, options)
               .lines(stop -> describe(NextExercise.firstOpenStep(catalog, stop), options)));
-    } else if (new RetiredExercises(next.module())
-        .isOpen(next.exercise(), Progress.read(next.module(), options))) {
+    } else if (!Progress.read(next.module(), options).hasPassed(next.exercise())) {
       printParagraph(describe(next, options));
     }
     return 0;

@@ -60,7 +60,8 @@ final class NextExercise {
 
   static Target firstOpenStep(Catalog catalog, Stop stop) {
     Path module = stop.module();
-    String id = catalog.lesson(module).firstOpenStep(stop.start(), Progress.read(module)::isDone);
+    String id =
+        catalog.lesson(module).firstOpenStep(stop.exercise(), Progress.read(module)::isDone);
     return new Target(module, 0, id);
   }
 
@@ -91,6 +92,6 @@ final class NextExercise {
 
   private static List<String> open(Catalog catalog, Path module, Map<String, String> options) {
     Progress progress = Progress.read(module, options);
-    return catalog.ids(module).stream().filter(Predicate.not(progress::isDone)).toList();
+    return catalog.ids(module).stream().filter(Predicate.not(progress::hasPassed)).toList();
   }
 }

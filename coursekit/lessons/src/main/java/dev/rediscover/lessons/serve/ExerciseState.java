@@ -15,7 +15,7 @@ enum ExerciseState {
   PASSED,
   /// The code has changed since its last test. It runs, so that an edit shows at the next start.
   UNTESTED,
-  /// The current code has failed a test, even an advisory one, so the reference runs.
+  /// The current code has failed a test, so the reference runs.
   FAILED,
   /// The code passes its tests but fails those of its [Mixture], so the reference runs.
   INCOMPATIBLE;
@@ -29,8 +29,7 @@ enum ExerciseState {
       if (!ExerciseId.isQuestion(id) && code.isWritten(id)) {
         Progress.Result last = progress.results().get(id);
         boolean isTested = last != null && code.isCurrent(id, last.code());
-        ExerciseState ifPassed = progress.hasAdvice(id) ? FAILED : PASSED;
-        states.put(id, progress.hasPassed(id) ? ifPassed : isTested ? FAILED : UNTESTED);
+        states.put(id, progress.hasPassed(id) ? PASSED : isTested ? FAILED : UNTESTED);
       }
     }
     return states;

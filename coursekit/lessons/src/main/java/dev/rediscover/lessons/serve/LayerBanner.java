@@ -14,14 +14,12 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param states the written exercises
 /// @param ownMethods the exercise of each method that keeps the learner's code
-/// @param retired the exercises that run in the learner's retired version
 @NullMarked
 record LayerBanner(
     ServedProgram program,
     List<ServerPart> parts,
     Map<String, ExerciseState> states,
-    Map<MemberId, String> ownMethods,
-    Set<String> retired) {
+    Map<MemberId, String> ownMethods) {
   List<String> lines() {
     var lines = new ArrayList<>(List.of("", row("Layer", "Your code", "Reference", "Runs")));
     String previous = "";
@@ -31,10 +29,9 @@ record LayerBanner(
       previous = part.layer();
     }
     lines.add("");
-    if (ownMethods.isEmpty() && retired.isEmpty()) {
+    if (ownMethods.isEmpty()) {
       lines.add("None of this server's code is yours yet. " + program.whereToStart());
     }
-    note(lines, "This server runs your retired version of", retired.stream());
     note(lines, "This server does not use your", Stream.concat(unusedExercises(), unusedMethods()));
     if (unusedExercises().anyMatch("7.1"::equals)) {
       lines.add("To run your Raft: " + CourseCommand.of("serve", OwnRaftOptions.FLAG));
@@ -60,9 +57,7 @@ record LayerBanner(
 
   private String cell(ServerPart part, boolean isOwn) {
     List<String> ids =
-        part.exercises().stream()
-            .filter(id -> (ownMethods.containsValue(id) || retired.contains(id)) == isOwn)
-            .toList();
+        part.exercises().stream().filter(id -> ownMethods.containsValue(id) == isOwn).toList();
     return ids.isEmpty() ? "-" : String.join(" ", ids);
   }
 

@@ -4,7 +4,6 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.compile.WeekStack;
 import dev.rediscover.lessons.project.ServerError;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.constantpool.StringEntry;
@@ -31,11 +30,6 @@ public final class LearnerClasses {
   private final ClassSet classes = new ClassSet();
   private final Map<String, ExerciseState> states = new TreeMap<>(ExerciseId.IN_ORDER);
   private final Map<MemberId, String> ownMethods = new LinkedHashMap<>();
-
-  /// The exercises that run in the learner's retired version, which hides the current one.
-  private final Map<String, ExerciseState> retired = new TreeMap<>(ExerciseId.IN_ORDER);
-
-  private final Set<String> failedRetired = new HashSet<>();
   private final List<Mixture> mixtures = new ArrayList<>();
 
   /// Compiles the weeks that have a finished exercise for the server, and ignores the others.
@@ -64,13 +58,9 @@ public final class LearnerClasses {
       written.replaceAll(
           (id, state) -> incompatible.contains(id) ? ExerciseState.INCOMPATIBLE : state);
       states.putAll(written);
-      var old = new RetiredExercises(week);
-      addRetired(week, old);
-      boolean runsRetired = old.served().stream().anyMatch(retired::containsKey);
-      if (!runsRetired
-          && parts.stream()
-              .flatMap(part -> part.exercises().stream())
-              .noneMatch(id -> written.containsKey(id) && isFinished(id))) {
+      if (parts.stream()
+          .flatMap(part -> part.exercises().stream())
+          .noneMatch(id -> written.containsKey(id) && isFinished(id))) {
         continue;
       }
       List<String> error = stack.compile(week);
@@ -80,7 +70,7 @@ public final class LearnerClasses {
       ClassSet reference = server.weeks(String.valueOf(week.getFileName()));
       references.addAll(reference);
       StarterMethods starter = StarterMethods.read(root, week, reference);
-      add(withoutRetired(ClassSet.read(stack.top()), old), reference, starter);
+      add(ClassSet.read(stack.top()), reference, starter);
       // A failure could be due to untested code, which must run as it is.
       if (ownMethods.values().stream().noneMatch(this::isServedUntested)) {
         var served = new LinkedHashMap<>(starter.exercises());
@@ -95,19 +85,6 @@ public final class LearnerClasses {
     FaultHandlers.addTo(classes, ownMethods);
     try (InputStream report = FaultReport.class.getResourceAsStream("FaultReport.class")) {
       classes.add(Objects.requireNonNull(report).readAllBytes());
-    }
-  }
-
-  /// Notes the written retired exercises whose files replace given classes.
-  private void addRetired(Path week, RetiredExercises old) {
-    Map<String, Progress.Result> results = Progress.read(week, Map.of()).retired();
-    for (String id : old.served()) {
-      Progress.Result last = results.get(id);
-      if (last != null && (!last.done() || last.hasAdvice())) {
-        failedRetired.add(id);
-      } else {
-        retired.put(id, last == null ? ExerciseState.UNTESTED : ExerciseState.PASSED);
-      }
     }
   }
 
@@ -139,18 +116,6 @@ public final class LearnerClasses {
     }
     starter.classesWithOnly(id -> !isFinished(id)).forEach(graft::restoreGiven);
     classes.addAll(mine);
-  }
-
-  /// Drops the retired classes that no server uses, and those of unfinished or failed exercises.
-  /// Their placeholders have the IDs of current exercises.
-  private ClassSet withoutRetired(ClassSet mine, RetiredExercises old) {
-    Set<String> unused = old.unserved(retired.keySet());
-    mine.all().stream()
-        .map(type -> type.thisClass().asInternalName())
-        .filter(name -> unused.contains(name.replaceFirst("\\$.*", "") + ".java"))
-        .toList()
-        .forEach(mine::remove);
-    return mine;
   }
 
   private boolean isFinished(String id) {
@@ -199,10 +164,6 @@ public final class LearnerClasses {
 
   /// Shows whose code runs in each layer.
   public List<String> banner() {
-    var shown = new TreeMap<String, ExerciseState>(ExerciseId.IN_ORDER);
-    failedRetired.forEach(id -> shown.put(id, ExerciseState.FAILED));
-    shown.putAll(states);
-    shown.putAll(retired);
-    return new LayerBanner(program, activeParts(), shown, ownMethods, retired.keySet()).lines();
+    return new LayerBanner(program, activeParts(), states, ownMethods).lines();
   }
 }

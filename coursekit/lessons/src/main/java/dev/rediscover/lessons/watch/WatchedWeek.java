@@ -124,7 +124,7 @@ final class WatchedWeek {
     return new CoursePath(module, position, open)
         .next()
         .filter(stop -> stop.module().equals(module))
-        .map(CoursePath.Stop::start)
+        .map(CoursePath.Stop::exercise)
         .orElse(position);
   }
 
@@ -278,7 +278,7 @@ final class WatchedWeek {
   }
 
   private Optional<String> nextHere(CoursePath path) {
-    return path.next().filter(stop -> stop.module().equals(module)).map(CoursePath.Stop::start);
+    return path.next().filter(stop -> stop.module().equals(module)).map(CoursePath.Stop::exercise);
   }
 
   private String endOfModule(CoursePath path) {

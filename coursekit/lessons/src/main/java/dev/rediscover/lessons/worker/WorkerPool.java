@@ -53,11 +53,6 @@ public final class WorkerPool implements AutoCloseable {
     this.scratch = Unchecked.get(() -> Files.createTempDirectory("rediscover-workers"));
   }
 
-  /// How many processes were started until now.
-  public int started() {
-    return started.get();
-  }
-
   /// Does all jobs, and gives their results in the same order.
   ///
   /// @throws WorkerFailed if one can't be done

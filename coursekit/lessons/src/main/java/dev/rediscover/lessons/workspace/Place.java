@@ -101,13 +101,6 @@ public record Place(Path root, Path module, String id, Lesson.Section section) {
     return show(module) + "/" + section.place();
   }
 
-  /// Whether a method of the exercise still throws as it did at the start.
-  public boolean isOpen() {
-    return sources().stream()
-        .map(Source::mine)
-        .anyMatch(file -> Files.exists(file) && read(file).contains("\"exercise " + id + ": "));
-  }
-
   /// A path as people say it: from the repository on.
   public String show(Path file) {
     return root.relativize(file).toString().replace('\\', '/');

@@ -47,13 +47,6 @@ class NextExerciseTest {
   @Test
   void partwayThroughTheRetiredWeek7_theNewWeekStartsAtItsBeginning() throws IOException {
     Path week7 = catalog.root().resolve("week07-raft");
-    String starters = "coursekit/retired/week07-raft/src/starter/java";
-    CoursePages.copyFolder(starters, catalog.root().resolve(starters));
-    Path sources = week7.resolve("src/main/java");
-    CoursePages.copyFolder(starters, sources);
-    for (Path file : Fingerprint.files(sources)) {
-      Files.writeString(file, Files.readString(file).replaceAll("exercise 7\\.[0-3]\\b", "solved"));
-    }
     CoursePages.record(week7, 100, "7.3", "7.0", "7.1", "7.2", "7.3");
 
     assertThat(next("")).isEqualTo("7.0");

@@ -65,8 +65,7 @@ class ReleasedProgressTest {
       for (String folder :
           List.of(
               "solutions/week02-ttl-lru/src/main",
-              "solutions/exercises/src/main/java/dev/rediscover/drills/lru",
-              "coursekit/retired/week07-raft/src/starter")) {
+              "solutions/exercises/src/main/java/dev/rediscover/drills/lru")) {
         CoursePages.copyFolder(folder, root.resolve(folder));
       }
     }

@@ -66,9 +66,7 @@ public final class Board {
     List<String> brief = new BriefBoard(run, lesson, around).lines(next);
     List<String> warnings = isProject() ? List.of() : around.warnings();
     if (run.checks().noneMatch(check -> check.outcome().isFailure())) {
-      return run.isWatched()
-          ? concat(warnings, notRun(), notes(concat(retired(), brief)))
-          : board(warnings, next);
+      return run.isWatched() ? concat(warnings, notRun(), notes(brief)) : board(warnings, next);
     }
     if (run.isFocused()) {
       List<String> causes = concat(around.possibleCauses(), codeWarnings());
@@ -89,23 +87,17 @@ public final class Board {
       // The checks after a stage's first failure never run, so they are not mentioned.
       return concat(project().rows(), notes(concat(gap, next)));
     }
-    List<String> end = concat(gap, ProgressNotes.stale(around.progress()), retired(), next);
+    List<String> end = concat(gap, ProgressNotes.stale(around.progress()), next);
     return concat(warnings, warnings.isEmpty() ? List.of() : gap, learners(), notes(end));
   }
 
-  /// The notes on the run, and then `end`, which shares the screen with a report of advice.
+  /// The notes on the run, and then `end`.
   private List<String> notes(List<String> end) {
-    ScreenSize rest = screen.minus(screen.height(end));
-    return concat(codeWarnings(), skipped(), AdviceNotes.of(run, story, rest), end);
+    return concat(codeWarnings(), skipped(), end);
   }
 
   private List<String> codeWarnings() {
     return concat(editedTests(), around.graderNotes());
-  }
-
-  private List<String> retired() {
-    List<String> ids = run.numbered().stream().map(ExerciseResult::id).toList();
-    return isProject() ? List.of() : ProgressNotes.retired(run.folder(), ids::contains);
   }
 
   private boolean isProject() {
@@ -160,7 +152,7 @@ public final class Board {
   private List<String> skipped() {
     var byReason =
         run.checks()
-            .filter(check -> check.outcome() == Outcome.SKIPPED && check.advice().isEmpty())
+            .filter(check -> check.outcome() == Outcome.SKIPPED)
             .collect(
                 Collectors.groupingBy(
                     CheckResult::reason, LinkedHashMap::new, Collectors.toList()));
@@ -205,11 +197,9 @@ public final class Board {
         lines.add("  " + group + " (optional)");
       }
       lines.add(row(exercise));
-      if (!exercise.isRetired()) {
-        lesson.stepsOf(id).forEach(step -> lines.add(stepRow(exercise, step)));
-        if (exercise.earned() == 0 && around.progress().hasRetiredPass(id)) {
-          lines.add("    your solution of the retired version keeps the points");
-        }
+      lesson.stepsOf(id).forEach(step -> lines.add(stepRow(exercise, step)));
+      if (exercise.earned() == 0 && around.progress().hasRetiredPass(id)) {
+        lines.add("    your solution of the retired version keeps the points");
       }
     }
     if (run.numbered().stream().anyMatch(this::isMarked)) {
@@ -261,7 +251,7 @@ public final class Board {
   }
 
   private String title(ExerciseResult exercise) {
-    String title = exercise.isRetired() ? "(retired version)" : lesson.of(exercise.id()).title();
+    String title = lesson.of(exercise.id()).title();
     int room = TITLE_AND_ID - idWidth();
     return title.length() <= room ? title : title.substring(0, room - 1) + "…";
   }

@@ -13,9 +13,6 @@ final class BoardRow {
     if (state == ExerciseResult.State.DONE && !around.module().isWhole(result)) {
       return "passes";
     }
-    if (result.hasAdvice()) {
-      return "done, advice";
-    }
     return state == ExerciseResult.State.WAITS ? state.word + " " + result.waitsFor() : state.word;
   }
 

@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.AdvisoryChecks;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.ClassPoints;
@@ -26,10 +25,6 @@ public final class CheckResult {
   final int hint;
   final int points;
   public final TestKind kind;
-  public final boolean isRetired;
-
-  /// For an advisory check, its result if it were required; otherwise null.
-  private final CheckResult asRequired;
 
   private boolean ran;
   private Outcome outcome = Outcome.NOT_RUN;
@@ -40,27 +35,11 @@ public final class CheckResult {
   private List<CheckFailed.Row> story = List.of();
 
   public CheckResult(MethodSource source, String displayName) {
-    this(source, displayName, false);
-  }
-
-  /// @param isRetired whether it tests the retired version of its exercise
-  public CheckResult(MethodSource source, String displayName, boolean isRetired) {
-    this(source, displayName, isRetired, ClassPoints.NONE);
+    this(source, displayName, ClassPoints.NONE);
   }
 
   /// @param list overrides the points that the test states
-  public CheckResult(MethodSource source, String displayName, boolean isRetired, ClassPoints list) {
-    this(source, displayName, isRetired, list, AdvisoryChecks.NONE);
-  }
-
-  /// @param advisory the checks whose failure counts as skipped, and is kept as [#advice]
-  public CheckResult(
-      MethodSource source,
-      String displayName,
-      boolean isRetired,
-      ClassPoints list,
-      AdvisoryChecks advisory) {
-    this.isRetired = isRetired;
+  public CheckResult(MethodSource source, String displayName, ClassPoints list) {
     className = source.getClassName();
     methodName = source.getMethodName();
     title = title(displayName);
@@ -69,9 +48,6 @@ public final class CheckResult {
     step = TestMarks.step(source);
     hint = TestMarks.hint(source);
     kind = TestKind.of(source.getJavaMethod());
-    boolean isAdvisory =
-        exercise.filter(id -> advisory.isAdvisory(id.value(), testName())).isPresent();
-    asRequired = isAdvisory ? new CheckResult(source, displayName, isRetired, list) : null;
   }
 
   private String title(String displayName) {
@@ -96,14 +72,6 @@ public final class CheckResult {
 
   /// Notes the end of the method or of one of its invocations; the first failure stays.
   public void ended(Throwable how, String displayName) {
-    if (asRequired != null) {
-      asRequired.ended(how, displayName);
-      if (advice().isPresent()) {
-        outcome = Outcome.SKIPPED;
-        ran = true;
-        return;
-      }
-    }
     Outcome now = Outcome.of(how);
     if (!ran || outcome == Outcome.PASSED || outcome == Outcome.SKIPPED) {
       outcome = now;
@@ -128,15 +96,6 @@ public final class CheckResult {
   /// Notes jqwik's smallest counterexample.
   public void sample(String text) {
     sample = text;
-    if (asRequired != null) {
-      asRequired.sample(text);
-    }
-  }
-
-  /// The result of an advisory check that has failed or reached a placeholder.
-  public Optional<CheckResult> advice() {
-    return Optional.ofNullable(asRequired)
-        .filter(check -> check.outcome.isFailure() || check.outcome == Outcome.NOT_DONE);
   }
 
   boolean isPending() {

@@ -10,7 +10,6 @@ import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,12 +35,7 @@ public final class CoursePath {
   private static final List<String> SESSIONS = List.of("On your server", "See it run");
 
   /// An unfinished exercise on the path.
-  public record Stop(Path module, String exercise) {
-    /// The exercise to work on, which is an earlier one if this one needs its new version.
-    public String start() {
-      return new RetiredExercises(module).startFor(exercise, Progress.read(module));
-    }
-  }
+  public record Stop(Path module, String exercise) {}
 
   private final Path module;
   private final Syllabus syllabus;
@@ -90,7 +84,7 @@ public final class CoursePath {
     var plan = new Syllabus(other);
     Progress progress = Progress.read(other);
     return ids.stream()
-        .filter(id -> !plan.isOptional(id) && !progress.isDone(id))
+        .filter(id -> !plan.isOptional(id) && !progress.hasPassed(id))
         .map(id -> new Stop(other, id));
   }
 

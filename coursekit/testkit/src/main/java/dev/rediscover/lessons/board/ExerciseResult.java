@@ -41,20 +41,6 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
     }
   }
 
-  boolean isRetired() {
-    return checks.stream().anyMatch(check -> check.isRetired);
-  }
-
-  /// The results of the advisory checks that did not pass.
-  List<CheckResult> advice() {
-    return checks.stream().flatMap(check -> check.advice().stream()).toList();
-  }
-
-  /// Whether it is done, although an advisory check did not pass.
-  public boolean hasAdvice() {
-    return state() == State.DONE && !advice().isEmpty();
-  }
-
   int passed() {
     return (int) checks.stream().filter(check -> check.outcome() == Outcome.PASSED).count();
   }
@@ -117,9 +103,7 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
       };
     }
     if (counted() == 0) {
-      // A step may have only advisory checks.
-      boolean isUnstarted = advice().stream().anyMatch(ExerciseResult::saysNotDone);
-      return advice().isEmpty() ? State.SKIPPED : isUnstarted ? State.NOT_STARTED : State.DONE;
+      return State.SKIPPED;
     }
     if (passed() == counted()) {
       return State.DONE;

@@ -72,7 +72,7 @@ record FailureScreens(
   private Report tightened(Failure failure, List<String> warnings, List<String> brief) {
     int room = screen.room() - rows(brief) - 1;
     room -= rows(warnings) < room / 2 ? rows(warnings) : 0;
-    return story.report(failure.exercise(), failure.check(), room, true);
+    return story.report(failure.exercise(), failure.check(), room);
   }
 
   private static List<String> withoutRepeats(List<String> lines, List<String> report) {

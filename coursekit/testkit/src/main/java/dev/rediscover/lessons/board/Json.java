@@ -81,8 +81,8 @@ public final class Json {
         Locale.ROOT,
         "{\"test\": %s, \"outcome\": %s, \"reason\": %s}",
         text(check.testName()),
-        text(check.advice().isPresent() ? "advice" : check.outcome().word()),
-        text(reason(check.advice().orElse(check))));
+        text(check.outcome().word()),
+        text(reason(check)));
   }
 
   private static String reason(CheckResult check) {

@@ -11,7 +11,6 @@ import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.Syllabus;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,7 +92,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
   private Set<String> open() {
     var open = new TreeSet<String>(ExerciseId.IN_ORDER);
     open.addAll(around.module().exercises().keySet());
-    open.removeIf(around.progress()::isDone);
+    open.removeIf(around.progress()::hasPassed);
     for (ExerciseResult exercise : run.numbered()) {
       if (!exercise.isGreen()) {
         open.add(exercise.id());
@@ -148,7 +147,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
       return suggestOrPrerequisite(stop.exercise());
     }
     Lesson other = Lesson.read(module);
-    String step = other.firstOpenStep(stop.start(), Progress.read(module)::isDone);
+    String step = other.firstOpenStep(stop.exercise(), Progress.read(module)::isDone);
     return suggest(step, "", String.valueOf(module.getFileName()), other, step);
   }
 
@@ -177,10 +176,6 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
 
   /// Suggests the failing step of an exercise, or else its first unfinished one.
   private List<String> suggest(String exercise, String note) {
-    String start = new RetiredExercises(run.folder()).startFor(exercise, around.progress());
-    if (!start.equals(exercise)) {
-      return suggest(start, ", whose new version " + exercise + " needs");
-    }
     Optional<Signpost> failure =
         failureOf(exercise).map(check -> new Signpost(run, lesson, exercise, check));
     String id =

@@ -9,7 +9,6 @@ import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,18 +38,15 @@ public final class ProgressNotes {
     // An update can change the given helpers of a solved exercise. Git writes this file in a merge.
     long updated = module.resolveSibling(".git/ORIG_HEAD").toFile().lastModified();
     boolean retests = updated > Progress.file(module, options).toFile().lastModified();
-    Stream<String> retired =
-        new RetiredExercises(module)
-            .written().stream().filter(id -> !progress.retired().containsKey(id));
-    Stream<String> current =
-        lesson.sections().keySet().stream()
-            .filter(id -> !lesson.of(id).test().isEmpty() && !OptionalStages.contains(id))
-            .filter(id -> !progress.hasPassed(id) && (retests || !progress.isStale(id)))
-            .flatMap(
-                id -> lesson.stepsOf(id).isEmpty() ? Stream.of(id) : lesson.stepsOf(id).stream())
-            .filter(id -> !known.contains(id) || (retests && progress.isStale(id)))
-            .filter(code::isWritten);
-    return Stream.concat(retired, current).distinct().sorted(ExerciseId.IN_ORDER).toList();
+    return lesson.sections().keySet().stream()
+        .filter(id -> !lesson.of(id).test().isEmpty() && !OptionalStages.contains(id))
+        .filter(id -> !progress.hasPassed(id) && (retests || !progress.isStale(id)))
+        .flatMap(id -> lesson.stepsOf(id).isEmpty() ? Stream.of(id) : lesson.stepsOf(id).stream())
+        .filter(id -> !known.contains(id) || (retests && progress.isStale(id)))
+        .filter(code::isWritten)
+        .distinct()
+        .sorted(ExerciseId.IN_ORDER)
+        .toList();
   }
 
   /// Names the stale results and the command that retests them. Empty if there are none.
@@ -66,19 +62,6 @@ public final class ProgressNotes {
     return List.of(
         "stale: " + list(ids) + " passed, but the code has changed since",
         Layout.row("retest", CourseCommand.of("test") + " " + String.join(" ", ids)));
-  }
-
-  /// Explains the exercises among `ids` that the learner has begun only in their retired version.
-  public static List<String> retired(Path module, Predicate<String> ids) {
-    List<String> begun = new RetiredExercises(module).onlyRetired().stream().filter(ids).toList();
-    if (begun.isEmpty()) {
-      return List.of();
-    }
-    return List.of(
-        "retired: you have older code for " + list(begun),
-        Layout.row("points", "count if the old version passes its tests"),
-        Layout.row("new", "tests take over once you edit the new exercise"),
-        Layout.row("read", RetiredExercises.GUIDE + ", which says how to continue"));
   }
 
   /// The first few IDs, and the number of the others.

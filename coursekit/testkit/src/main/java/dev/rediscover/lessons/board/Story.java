@@ -10,7 +10,6 @@ import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Message;
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.Told;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,13 +51,11 @@ public final class Story {
     String edit = methods.stream().map(EditTarget::name).collect(Collectors.joining(", "));
     // The row `next` follows as well, except in watch mode.
     int below = ROWS_BELOW + screen.height(Layout.row("edit", edit)) + (run.isWatched() ? 0 : 1);
-    return report(exercise, check, screen.room() - below, true);
+    return report(exercise, check, screen.room() - below);
   }
 
   /// The report whose verdict takes at most `rowsMax` rows.
-  ///
-  /// @param isRequired false for an advisory check, in which `blame` would find no failure
-  Report report(ExerciseResult exercise, CheckResult check, int rowsMax, boolean isRequired) {
+  Report report(ExerciseResult exercise, CheckResult check, int rowsMax) {
     var lines = new ArrayList<String>();
     int number = exercise.checks().indexOf(check) + 1;
     var signpost = new Signpost(run, lesson, exercise.id(), check);
@@ -92,9 +89,7 @@ public final class Story {
       // The crash came before the rule was judged, and may have nothing to do with it.
       details.replaceAll(row -> isRule(row) ? new CheckFailed.Row("testing", row.text()) : row);
     }
-    if (check.isRetired) {
-      lines.add(Layout.row("read", RetiredExercises.GUIDE));
-    } else if (run.learners() && !exercise.id().isEmpty()) {
+    if (run.learners() && !exercise.id().isEmpty()) {
       lines.addAll(Prerequisites.of(run, lesson, layers, signpost.own()).row(layers));
       lines.addAll(signpost.ownerRow());
       lines.add(Layout.row("read", run.module() + "/" + lesson.of(signpost.target()).place()));
@@ -104,9 +99,7 @@ public final class Story {
         // With advice, the test's hint might concern another method.
         lines.addAll(signpost.hintRow());
       }
-      if (isRequired) {
-        lines.addAll(signpost.blameRow(layers));
-      }
+      lines.addAll(signpost.blameRow(layers));
     }
     if (!layers.mine().isEmpty()) {
       lines.add(

@@ -81,9 +81,7 @@ public record Surroundings(
     List<String> whole =
         run.withSteps().stream().filter(module::isWhole).map(ExerciseResult::id).toList();
     Progress before = Progress.read(folder);
-    List<ExerciseResult> current =
-        run.withSteps().stream().filter(each -> !each.isRetired()).toList();
-    Progress progress = before.after(run, current, whole, module, code);
+    Progress progress = before.after(run, run.withSteps(), whole, module, code);
     progress.write(folder);
     var warnings = new ArrayList<String>();
     // Maven compiles a file that is not UTF-8 without a message, and replaces its other characters.

@@ -1,10 +1,8 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ClassChoice;
 import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.TestMarks;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -40,11 +38,6 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
     return some;
   }
 
-  /// Looks at the compiled tests before a run, so that its board need not wait for that.
-  public static void prepare(Path module) {
-    compiledIn(module);
-  }
-
   /// What a run saw, if it saw everything; otherwise what there is among the compiled tests.
   static WholeModule of(RunResult run) {
     if (!run.partial()) {
@@ -66,13 +59,13 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
     boolean isEclipse =
         System.getProperty("java.class.path").matches("(?s).*target.ide.test-classes.*");
     Path classes = module.resolve(isEclipse ? "target/ide/test-classes" : "target/test-classes");
-    var all = ExtentCache.get(classes, () -> discover(classes, new RetiredExercises(module)));
-    ClassPoints list = ClassChoice.beside(module).points();
+    var all = ExtentCache.get(classes, () -> discover(classes));
+    ClassPoints list = ClassPoints.beside(module);
     all.replaceAll((id, extent) -> new Extent(extent.checks(), list.points(id, extent.points())));
     return new WholeModule(all);
   }
 
-  private static Map<String, Extent> discover(Path classes, RetiredExercises retired) {
+  private static Map<String, Extent> discover(Path classes) {
     var found = new TreeMap<String, Extent>(ExerciseId.IN_ORDER);
     if (Files.isDirectory(classes)) {
       LauncherDiscoveryRequest request =
@@ -87,16 +80,14 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
                       .enablePostDiscoveryFilterAutoRegistration(false)
                       .build())
               .discover(request);
-      plan.getRoots().forEach(root -> collect(plan, root, retired, found));
+      plan.getRoots().forEach(root -> collect(plan, root, found));
     }
     return found;
   }
 
-  private static void collect(
-      TestPlan plan, TestIdentifier test, RetiredExercises retired, Map<String, Extent> found) {
+  private static void collect(TestPlan plan, TestIdentifier test, Map<String, Extent> found) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
       TestMarks.exercise(source)
-          .filter(_ -> !retired.hasTest(source.getClassName()))
           .ifPresent(exercise -> {
             String step = ExerciseId.ofStep(exercise.value(), TestMarks.step(source));
             for (String id : new HashSet<>(List.of(exercise.value(), step))) {
@@ -105,7 +96,7 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
           });
       return;
     }
-    plan.getChildren(test).forEach(child -> collect(plan, child, retired, found));
+    plan.getChildren(test).forEach(child -> collect(plan, child, found));
   }
 
   public List<String> stepsOf(String exercise) {
@@ -126,6 +117,6 @@ public record WholeModule(Map<String, Extent> exercises, Map<String, Extent> ste
 
   boolean isWhole(ExerciseResult exercise) {
     Extent extent = exercises.getOrDefault(exercise.id(), steps.get(exercise.id()));
-    return extent == null || exercise.isRetired() || extent.checks() <= exercise.checks().size();
+    return extent == null || extent.checks() <= exercise.checks().size();
   }
 }

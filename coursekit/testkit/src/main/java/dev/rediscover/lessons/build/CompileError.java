@@ -24,12 +24,7 @@ public record CompileError(Path file, int line, int column, String message, List
   private static final Pattern LOCATION =
       Pattern.compile("(?:class|interface|enum|record|.* of type) (?:.*\\.)?(\\w+)(?:<.*>)?");
 
-  /// An error of a compiler in this JVM, whose sources are named by their paths in `folder`.
-  public static CompileError of(Diagnostic<? extends JavaFileObject> error, Path folder) {
-    return of(error, new ModuleSources(List.of(folder)));
-  }
-
-  /// The same for sources in several roots.
+  /// An error of a compiler in this JVM, whose sources are named by their paths in these roots.
   public static CompileError of(Diagnostic<? extends JavaFileObject> error, ModuleSources sources) {
     List<String> lines = error.getMessage(Locale.ROOT).lines().map(String::strip).toList();
     return new CompileError(

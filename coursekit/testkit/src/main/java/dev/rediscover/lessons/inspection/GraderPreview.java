@@ -5,7 +5,6 @@ import dev.rediscover.lessons.ModuleSources;
 import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.SharedRaft;
 import dev.rediscover.lessons.SourcePaths;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -43,7 +42,6 @@ public final class GraderPreview {
     boolean isCohort = !isProject && !System.getProperty(Cohort.PROPERTY, "").isBlank();
     var inspector = new Inspector(reference, isGiven.or(own::containsKey), isCohort);
     Set<String> given = sources(module.resolve(SourcePaths.GIVEN));
-    given.removeAll(new RetiredExercises(module).starters().keySet());
     Set<String> edited = sources(module.resolve(SourcePaths.MAIN));
     var reachable =
         new ReachableCode(

@@ -91,14 +91,6 @@ public final class MemberTokens {
     return members;
   }
 
-  /// Whether the code names a type that it does not declare itself.
-  public static boolean usesType(String text, String type) {
-    List<String> tokens = tokens(text);
-    return tokens.contains(type)
-        && TYPES.stream()
-            .allMatch(kind -> Collections.indexOfSubList(tokens, List.of(kind, type)) < 0);
-  }
-
   private static List<String> tokens(String text) {
     return TOKEN
         .matcher(text)

@@ -53,11 +53,6 @@ public final class Hunt {
     judge(HuntPack.with(exercise), new SecureRandom());
   }
 
-  /// Judges the test of a retired hunt, on the classes that were released with it.
-  public void judgeRetired() {
-    judge(HuntPack.retired(), new SecureRandom());
-  }
-
   void judge(HuntPack pack, RandomGenerator dice) {
     Map<String, byte[]> wrong = new HashMap<>(pack.right());
     List<Map<String, byte[]>> variants = pack.wrong().get(exercise);

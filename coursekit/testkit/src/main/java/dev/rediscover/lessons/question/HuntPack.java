@@ -31,9 +31,6 @@ import java.util.zip.ZipInputStream;
 ///     cohort has one
 public record HuntPack(
     String madeFrom, Map<String, byte[]> right, Map<String, List<Map<String, byte[]>>> wrong) {
-  /// The file name of the archive for week 7's retired hunts. It is never regenerated.
-  public static final String RETIRED = "retired.zip";
-
   private static final String MADE_FROM = "made-from";
   private static final String RIGHT = "right";
 
@@ -55,10 +52,6 @@ public record HuntPack(
       }
     }
     throw new IllegalStateException("nothing is packed for the hunt of exercise " + exercise);
-  }
-
-  static HuntPack retired() {
-    return packed("hunts/" + RETIRED).orElseThrow();
   }
 
   private static Optional<HuntPack> packed(String resource) {

@@ -34,6 +34,30 @@ class ProgressTest {
   }
 
   @Test
+  void retiredPasses_keepTheirPoints_butNeverPassTheCurrentExercise() throws IOException {
+    Files.createDirectories(module.resolve("target"));
+    Files.writeString(
+        module.resolve("target/progress.txt"),
+        """
+        7.0 open 0 v1:new
+        7.0 done 1 retired:5f0c
+        7.1 done 4 5f0c
+        7.1.1 done 0 5f0c
+        7.2 open 0 retired:5f0c
+        8.0 done 2 5f0c
+        """);
+    Progress.read(module).write(module);
+
+    Progress read = Progress.read(module);
+    assertThat(read.retired().keySet()).containsExactly("7.0", "7.1");
+    assertThat(read.results().keySet()).containsExactly("7.0", "8.0");
+    assertThat(read.points()).isEqualTo(7);
+    assertThat(read.hasPassed("7.1")).isFalse();
+    assertThat(read.isDone("7.1.1")).isFalse();
+    assertThat(read.note("7.1")).isEqualTo(" (retired version)");
+  }
+
+  @Test
   void read_whatIsNoProgress_isPassedOver() throws IOException {
     Files.createDirectories(module.resolve("target"));
     Files.writeString(module.resolve("target/progress.txt"), "1.1 done three abc\n\n1.2\n");

@@ -82,22 +82,6 @@ public final class GradedCode {
         && submitted.stream().noneMatch(one -> one.placeholders().contains(id));
   }
 
-  /// Whether the exercise's files have finished code of their own in place of given methods, as
-  /// after solving a step that has since become given.
-  public boolean replacesGiven(String id) {
-    List<Fragment> own =
-        changed().stream()
-            .filter(one -> exercisesIn(one.file()).contains(id))
-            .filter(this::isGiven)
-            .toList();
-    return !own.isEmpty() && own.stream().noneMatch(one -> one.placeholders().contains(id));
-  }
-
-  private boolean isGiven(Fragment fragment) {
-    Fragment original = starter.get(fragment.member());
-    return original != null && original.placeholders().isEmpty();
-  }
-
   /// The code of every file that an exercise's tests can reach, which decides its result.
   ///
   /// @param tests the texts of the module's tests by path

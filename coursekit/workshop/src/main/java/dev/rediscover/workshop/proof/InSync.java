@@ -123,9 +123,7 @@ final class InSync implements Proof {
     var classpath = new ArrayList<File>();
     module.below().forEach(earlier -> classpath.add(earlier.classes().toFile()));
     classpath.addAll(MemoryCompiler.ownClasspath());
-    Map<String, String> all = Texts.read(module.retired().removedClasses());
-    all.putAll(texts);
-    MemoryCompiler.Compiled starter = new MemoryCompiler().compile(all, classpath);
+    MemoryCompiler.Compiled starter = new MemoryCompiler().compile(texts, classpath);
     if (!starter.error().isEmpty()) {
       problems.add(
           Problem.at(module.name(), "the starter does not compile:\n" + starter.error().indent(4)));

@@ -76,17 +76,8 @@ public final class Workbench implements AutoCloseable {
     return hasTests(module) || !tree(module).exercises().isEmpty();
   }
 
-  /// All tests of a module, except the retired ones.
+  /// All tests of a module.
   public List<Listed> tests(CourseModule module) {
-    return listed(module).stream().filter(test -> !module.retired().hasTest(test.test())).toList();
-  }
-
-  /// The tests of the module's retired exercises.
-  public List<Listed> retiredTests(CourseModule module) {
-    return listed(module).stream().filter(test -> module.retired().hasTest(test.test())).toList();
-  }
-
-  private List<Listed> listed(CourseModule module) {
     return tests.computeIfAbsent(module, _ -> hasTests(module) ? list(module) : List.of());
   }
 

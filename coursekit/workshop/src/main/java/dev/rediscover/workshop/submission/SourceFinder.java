@@ -2,7 +2,6 @@ package dev.rediscover.workshop.submission;
 
 import dev.rediscover.lessons.SourcePaths;
 import dev.rediscover.lessons.TextDecoder;
-import dev.rediscover.lessons.retired.RetiredExercises;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.submission.Contents.Item;
@@ -42,10 +41,10 @@ final class SourceFinder {
   private static final Pattern IN_A_MODULE =
       Pattern.compile("(?:.*/)?src/(?:main|given|test|update)/.*");
 
-  /// Compiled classes, and the solutions and retired files that come with the course.
+  /// Compiled classes, and the solutions that come with the course. A clone of release 1.8.0 also
+  /// has the folder `retired`.
   private static final Pattern NOT_THEIRS =
-      Pattern.compile(
-          "(?:.*/)?(?:target|solutions|" + RetiredExercises.FOLDER + "/week[^/]*/src)/.*");
+      Pattern.compile("(?:.*/)?(?:target|solutions|retired/week[^/]*/src)/.*");
 
   private final CourseModule module;
   private final Contents contents;
@@ -60,7 +59,6 @@ final class SourceFinder {
   /// The paths by which a module is known: nearly every one has a `package-info.java`.
   private static Set<String> namesOf(CourseModule module) {
     var names = new HashSet<String>(module.solutionSources().keySet());
-    names.addAll(module.retired().starters().keySet());
     names.removeIf(path -> path.endsWith("/package-info.java"));
     return names;
   }
@@ -126,9 +124,6 @@ final class SourceFinder {
   Map<String, Item> find() throws IOException {
     Optional<String> root = root();
     var java = root.isPresent() ? in(roots(root.get())) : loose();
-    if (root.isPresent()) {
-      new UnfinishedUpdate(module, contents, root.get(), java).restore();
-    }
     Optional<String> server =
         module.isProject() ? ServerSources.folder(contents, !java.isEmpty()) : Optional.empty();
     if (server.isEmpty()) {

@@ -45,14 +45,6 @@ class CiSoakTest {
         .startsWith(result.output().lines().findFirst().orElseThrow());
   }
 
-  @Test
-  void releasesBetweenTheOldestAndTheNewest_haveARunEach() throws Exception {
-    String output = checkout.succeed(HOUR_PER_RUN + ".ci/soak 20h 0");
-    assertThat(output.lines().filter(line -> line.contains("ReleasedCloneTest")))
-        .map(line -> line.replaceFirst(".*-Donly.release=(\\d).*", "$1"))
-        .containsExactly("2", "3");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"", "30", "1.5h", "1h x", "1h -1", "1h 1 2"})
   void invalidArgumentsAreRefused(String arguments) throws Exception {

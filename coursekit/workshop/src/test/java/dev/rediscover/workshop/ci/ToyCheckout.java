@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.ci;
 
-import dev.rediscover.lessons.CheckHistory;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.handout.TestShell;
@@ -24,7 +23,7 @@ final class ToyCheckout {
           Map.entry("a/Week2Test.java", "week02-ttl-lru"),
           Map.entry("a/Week3Test.java", "week03-replication"),
           Map.entry("a/Week5Test.java", "week05-sharding"),
-          Map.entry("a/Week7Test.java", "coursekit/retired/week07-raft"),
+          Map.entry("a/Week7Test.java", "week07-raft"),
           Map.entry("a/DrillTest.java", "exercises"),
           Map.entry("a/DesignTest.java", "exercises/system-design"),
           Map.entry("a/StageTest.java", "exercises/project"),
@@ -74,7 +73,6 @@ final class ToyCheckout {
     try (var setup = ToyCheckout.class.getResourceAsStream("/ci/setup.sh")) {
       write(".ci/setup.sh", new String(setup.readAllBytes(), StandardCharsets.UTF_8));
     }
-    write(CheckHistory.FILE, "release 1 a\nrelease 2 b\nrelease 3 c\nrelease 4 d\nrelease 5\n");
     write(".gitignore", "target/\n");
     write(".ci/lint", "#!/bin/sh\n");
     write(

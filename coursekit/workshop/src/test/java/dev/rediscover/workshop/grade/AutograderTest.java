@@ -7,7 +7,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.retired.RetiredPolicy;
 import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
@@ -60,11 +59,7 @@ class AutograderTest {
       toy.write(script, Texts.read(Repository.root().resolve(script)));
     }
     toy.write("grading.yaml", "late: {percent-per-day: 25}\nlimits: {test-seconds: 120}\n");
-    toy.write(RetiredPolicy.FILE, "");
-    toy.write("coursekit/retired/week01-toy/README.md", "");
-    // The class began before the course added 1.0, and with other points.
-    toy.write("coursekit/released-points.txt", "1.1 6 core\n1.2 1 core\n1.3 1 core\n1.4 1 core");
-    toy.write(ClassPoints.FILE, "release 1.3.0");
+    toy.write(ClassPoints.FILE, "1.1 6 core\n1.2 1 core\n1.3 1 core\n1.4 1 core");
     var options = new Properties();
     options.setProperty("week", "week01");
     Path zip = folder.resolve("autograder.zip");
@@ -137,12 +132,6 @@ class AutograderTest {
                     "assignment": {"due_date": "2027-02-03T23:00:00.000000-07:00"}}],
          "previous_submissions": []}
         """);
-  }
-
-  @Test
-  void packageHasThePolicyForRetiredExercises() {
-    assertThat(ClassRules.keptIn(home.resolve("source/report")).withheld())
-        .containsExactly("week01-toy");
   }
 
   @Test

@@ -47,10 +47,9 @@ class ProjectGradingTest {
   private void submitReleasedRaft(String learner) {
     SharedRaft.givenSources(COURSE.root())
         .forEach((path, file) -> submit(learner, path.replace(PACKAGE, ""), Texts.read(file)));
-    Path retired = COURSE.root().resolve("coursekit/retired/project/src/solution/java/" + PACKAGE);
-    Path log = PROJECT.solutionHome().resolve("proof/raft/1.2.0/PersistentLog.java.txt");
-    submit(learner, "raft/Raft.java", Texts.read(retired.resolve("raft/Raft.java.txt")));
-    submit(learner, "raft/PersistentLog.java", Texts.read(log));
+    Path twin = PROJECT.solutionHome().resolve("proof/raft/twin");
+    submit(learner, "raft/Raft.java", Texts.read(twin.resolve("Raft.java.txt")));
+    submit(learner, "raft/PersistentLog.java", Texts.read(twin.resolve("PersistentLog.java.txt")));
   }
 
   private Settings settings(String yaml) {

@@ -27,10 +27,6 @@ class HuntsTest {
     for (CourseModule module : Course.at(Repository.root()).taught()) {
       Hunts hunts = Hunts.of(module);
       for (var file : module.testSources().values()) {
-        // A retired hunt has its own archive, which these mutants do not describe.
-        if (!file.startsWith(module.tests())) {
-          continue;
-        }
         Matcher asked = ASKED.matcher(Texts.read(file));
         while (asked.find()) {
           String exercise = asked.group(1);

@@ -44,8 +44,7 @@ class ProveTest {
   void prove_oneProof_leavesTheOthersOut() {
     assertThat(toy.prove("sync")).contains("sync").doesNotContain("lessons");
     assertThatThrownBy(() -> toy.prove("snyc"))
-        .hasMessage(
-            "no proof \"snyc\"; there are [sync, red, green, order, mutants, lessons]");
+        .hasMessage("no proof \"snyc\"; there are [sync, red, green, order, mutants, lessons]");
     assertThat(toy.prove("sync,lessons:week01"))
         .contains("sync", "lessons", "2 passed")
         .doesNotContain("all pages");

@@ -27,7 +27,7 @@ class GradedWaitsTest {
 
   @Test
   void testsOfTheWeeksAndDrills_haveNoRawWaits() {
-    assertThat(filesWithRawWaits("week", "exercises/src/", "coursekit/retired/"))
+    assertThat(filesWithRawWaits("week", "exercises/src/"))
         .containsExactlyInAnyOrder(
             // Samples a thread's state and CPU time, without a deadline.
             "BlockingGuard",

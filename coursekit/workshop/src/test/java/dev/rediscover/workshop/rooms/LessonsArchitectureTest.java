@@ -31,7 +31,6 @@ class LessonsArchitectureTest {
           "update",
           "project",
           "progress",
-          "retired",
           "limits",
           "inspection",
           "board",
@@ -46,7 +45,7 @@ class LessonsArchitectureTest {
           "desk",
           "cli");
 
-  /// The layers of the classes that cannot move to their package, because their names are released.
+  /// The layers of the classes that belong to another layer than their package.
   private static final Map<String, String> PINNED =
       Map.ofEntries(
           Map.entry("limits.Debugger", ROOT),
@@ -54,7 +53,6 @@ class LessonsArchitectureTest {
           Map.entry("limits.MachineLoad", ROOT),
           Map.entry("source.TemporaryFiles", ROOT),
           Map.entry("desk.SourceMerge", "update"),
-          Map.entry("progress.RetiredCode", "retired"),
           Map.entry("ExerciseOrder", "limits"),
           Map.entry("SourceOrder", "limits"),
           Map.entry("BoardListener", "board"),
@@ -62,8 +60,7 @@ class LessonsArchitectureTest {
           Map.entry("LearnerPosition", "board"),
           Map.entry("Progress", "board"),
           Map.entry("PropertyPatience", "board"),
-          Map.entry("Labs", "cli"),
-          Map.entry("build.SelectionCheck", "cli"));
+          Map.entry("Labs", "cli"));
 
   private static JavaClasses classes;
 
@@ -89,9 +86,9 @@ class LessonsArchitectureTest {
     assertThat(classes.stream().flatMap(type -> order.violations(type).stream())).isEmpty();
   }
 
-  /// Released methods of `Layout` and `Told` use the record `Row`, which `CheckFailed` encloses.
+  /// `Layout` and `Told` use the record `Row`, which `CheckFailed` encloses.
   @Test
-  void filesOfALayer_formNoCycle_exceptAroundTheReleasedRow() {
+  void filesOfALayer_formNoCycle_exceptAroundTheRow() {
     assertThat(Knots.in(classes, LessonsArchitectureTest::layerOf))
         .containsExactly("lessons: CheckFailed, Layout, Told");
   }

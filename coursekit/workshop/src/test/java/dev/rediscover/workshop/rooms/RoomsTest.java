@@ -58,7 +58,6 @@ class RoomsTest {
           Map.entry("tracking", 6),
           Map.entry("persistence", 5),
           Map.entry("sharding", 5),
-          Map.entry("raft", 5),
           Map.entry("raftnode", 5),
           Map.entry("replication", 6),
           Map.entry("cluster", 6),
@@ -142,7 +141,6 @@ class RoomsTest {
           "sharding",
           "cluster",
           "migration",
-          "raft",
           "raftnode");
 
   /// The wrappers around the plain store, whose subject is the lock: `LockedStore`, `StripedStore`.

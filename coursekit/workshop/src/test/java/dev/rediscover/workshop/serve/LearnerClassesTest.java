@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.progress.ExerciseSources;
-import dev.rediscover.lessons.progress.RetiredCode;
 import dev.rediscover.lessons.project.ServerError;
 import dev.rediscover.lessons.serve.LearnerClasses;
 import dev.rediscover.lessons.serve.MemberId;
@@ -108,27 +107,6 @@ class LearnerClassesTest {
         .contains(
             "store                -                1.1 1.2 1.3 1.4  always",
             "Yours failed its tests, so the reference runs: 1.1.");
-  }
-
-  @Test
-  void retiredSolution_runsUntilItFailsItsTests() throws Exception {
-    var copy = new LearnerCopy(root, 3, _ -> false);
-    copy.solveRetired();
-    String code = RetiredCode.of(copy.lastWeek()).fingerprint();
-    var failure = Map.of("3.2", new Progress.Result(false, 0, code));
-    new Progress(Map.of(), Set.of(), failure).write(copy.lastWeek());
-
-    LearnerClasses mine = copy.build();
-
-    assertThat(mine.banner())
-        .contains(
-            "persistence          3.1              3.2 3.3          with --appendonly yes",
-            "This server runs your retired version of 3.1.",
-            "Yours, but not tested since the last edit: 3.1.",
-            "Yours failed its tests, so the reference runs: 3.2.")
-        .noneMatch(line -> line.startsWith("None of"));
-    assertThat(mine.classes().type("dev/rediscover/persistence/AppendLog")).isPresent();
-    assertThat(mine.classes().type("dev/rediscover/persistence/LogScan")).isEmpty();
   }
 
   @Test

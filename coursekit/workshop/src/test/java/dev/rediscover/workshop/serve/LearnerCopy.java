@@ -2,7 +2,6 @@ package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.CheckHistory.Release;
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Fingerprint;
 import dev.rediscover.lessons.ModuleSources;
@@ -88,18 +87,8 @@ final class LearnerCopy {
     }
   }
 
-  /// Adds the released solutions of the last week's retired exercises.
-  void solveRetired() throws IOException {
-    CourseModule week = Course.at(COURSE).taught().get(weeks.size() - 1);
-    copy(week.starterGiven());
-    copy(week.retired().home().resolve("src/starter/java"));
-    Path own = lastWeek().resolve(SourcePaths.MAIN);
-    week.retiredSolutions()
-        .forEach((path, file) -> Texts.write(own.resolve(path), Texts.read(file)));
-  }
-
   /// Replaces each file that has an exercise by a release's solution, or else by its starter.
-  void useFilesOf(Release release) throws Exception {
+  void useFilesOf(String release) throws Exception {
     for (Path week : weeks) {
       String name = week.getFileName().toString();
       Path student = root.resolve("released");

@@ -16,7 +16,8 @@ public final class ReleasedWork {
   /// The commit of the last release, 1.8.0.
   public static final String LAST = "46a29646fb7a5211ff38eb0a0c95fae2f521fb39";
 
-  private static final Pattern EXERCISE = Pattern.compile("@Exercise\\((?:value = )?\"([\\w.-]+)\"");
+  private static final Pattern EXERCISE =
+      Pattern.compile("@Exercise\\((?:value = )?\"([\\w.-]+)\"");
 
   private static final TestShell HISTORY = new TestShell(Repository.root());
 

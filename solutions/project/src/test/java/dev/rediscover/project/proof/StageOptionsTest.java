@@ -2,8 +2,8 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.desk.SelectedTests;
-import dev.rediscover.lessons.desk.Workspace;
+import dev.rediscover.lessons.runner.SelectedTests;
+import dev.rediscover.lessons.workspace.Workspace;
 import dev.rediscover.project.harness.ServerCommand;
 import java.util.List;
 import java.util.Map;

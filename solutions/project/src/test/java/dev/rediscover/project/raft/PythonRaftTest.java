@@ -32,7 +32,7 @@ class PythonRaftTest {
   /// `-Dseeds=200` runs as many as a learner's solution gets.
   private static final int SEEDS = Integer.getInteger("seeds", 20);
 
-  /// The Python form of a mistake in `proof/raft/1.2.0/edits.txt`.
+  /// The Python form of a mistake in `proof/raft/twin/edits.txt`.
   private record Mistake(String name, String find, String put) {}
 
   private static final List<Mistake> MISTAKES =
@@ -65,7 +65,7 @@ class PythonRaftTest {
   @Timeout(120)
   static void compileEdits() throws Exception {
     reference = PythonPrograms.inFolder(PythonPrograms.REFERENCE);
-    edits = RaftEdit.compileReleased(_ -> true);
+    edits = RaftEdit.compileTwin(_ -> true);
   }
 
   @AfterAll

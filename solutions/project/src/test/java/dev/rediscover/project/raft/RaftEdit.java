@@ -31,13 +31,11 @@ record RaftEdit(List<String> lines, Function<RaftEnvironment, ConsensusModule> f
     return values(lines, field).stream().findFirst().orElse("");
   }
 
-  /// Compiles the wanted entries for the reference of release 1.2.0.
-  static List<RaftEdit> compileReleased(Predicate<String> isWanted)
+  /// Compiles the wanted entries for the Java twin of the Python Raft.
+  static List<RaftEdit> compileTwin(Predicate<String> isWanted)
       throws IOException, ReflectiveOperationException {
-    Path folder = Path.of("proof/raft/1.2.0");
-    Path retired =
-        Path.of("../../coursekit/retired/project/src/solution/java", PACKAGE.split("\\."));
-    var files = List.of(retired.resolve("Raft.java.txt"), folder.resolve("PersistentLog.java.txt"));
+    Path folder = Path.of("proof/raft/twin");
+    var files = List.of(folder.resolve("Raft.java.txt"), folder.resolve("PersistentLog.java.txt"));
     return compile(folder, files, isWanted);
   }
 

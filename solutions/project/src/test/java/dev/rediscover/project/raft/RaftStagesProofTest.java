@@ -39,7 +39,7 @@ class RaftStagesProofTest {
   @Timeout(120)
   static void compileEdits() throws Exception {
     edits = new ArrayList<>(RaftEdit.compile(_ -> true));
-    edits.addAll(RaftEdit.compileReleased(String::isEmpty));
+    edits.addAll(RaftEdit.compileTwin(String::isEmpty));
   }
 
   @TestFactory

@@ -1,7 +1,0 @@
-package dev.rediscover.net;
-
-import dev.rediscover.lessons.Step;
-
-/// These tests also judge the retired version of their exercise, which has no steps.
-@Step(0)
-class RetiredRepeatedLogTest extends RepeatedLogTest {}
