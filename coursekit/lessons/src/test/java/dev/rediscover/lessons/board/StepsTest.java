@@ -12,6 +12,7 @@ import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.Told;
 import dev.rediscover.lessons.ToyLauncher;
+import dev.rediscover.lessons.progress.ExerciseSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,7 +184,8 @@ class StepsTest {
 
   @Test
   void progressWithoutSteps_countsForEveryStep() throws IOException {
-    Files.writeString(module.resolve("target/progress.txt"), "7.2 done 3 old\n");
+    String code = ExerciseSources.of(module).fingerprint("7.2", "");
+    Files.writeString(module.resolve("target/progress.txt"), "7.2 done 3 " + code + "\n");
     assertThat(board("7.2.1")).contains("✓ 7.2.2 Commit done", "3 of 4 points");
   }
 

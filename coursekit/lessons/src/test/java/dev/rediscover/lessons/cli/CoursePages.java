@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.progress.CurrentCode;
+import dev.rediscover.lessons.progress.LearnerCode;
+import dev.rediscover.lessons.progress.RetiredPasses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// A copy of the course's pages, without the progress that a working copy may have.
 final class CoursePages {
@@ -62,7 +66,14 @@ final class CoursePages {
   static void record(Path module, int second, String position, String... done) throws IOException {
     Path target = Files.createDirectories(module.resolve("target"));
     Path progress = target.resolve("progress.txt");
-    Files.write(progress, List.of(done).stream().map(id -> id + " done 1 code").toList());
+    LearnerCode code = CurrentCode.of(module, Map.of());
+    var lines = new ArrayList<String>();
+    for (String id : done) {
+      // A legacy fingerprint fits any code, but would make some passes retired ones.
+      boolean isReplaced = RetiredPasses.isRetired(id, "code");
+      lines.add(id + " done 1 " + (isReplaced ? code.fingerprint(id, "") : "code"));
+    }
+    Files.write(progress, lines);
     Files.setLastModifiedTime(progress, FileTime.fromMillis(second * 1000L));
     Files.writeString(target.resolve("position.txt"), position);
   }

@@ -45,12 +45,15 @@ class NextExerciseTest {
   }
 
   @Test
-  void partwayThroughTheRetiredWeek7_theNewWeekStartsAtItsBeginning() throws IOException {
+  void retiredPass_isShown_butDoesNotSkipTheCurrentExercise() throws IOException {
     Path week7 = catalog.root().resolve("week07-raft");
-    CoursePages.record(week7, 100, "7.3", "7.0", "7.1", "7.2", "7.3");
+    CoursePages.record(week7, 100, "7.0");
+    Files.writeString(week7.resolve("target/progress.txt"), "7.0 done 1 retired:5f0c\n");
 
     assertThat(next("")).isEqualTo("7.0");
-    assertThat(CoursePages.run(catalog.root(), 0, "board week7")).contains("next: 7.0 ");
+    assertThat(CoursePages.run(catalog.root(), 0, "board week7"))
+        .containsPattern("\\[x] 7.0 .*\\(retired version\\)")
+        .contains("next: 7.0 ");
     assertThat(next("week8")).isEqualTo("8.0");
   }
 
