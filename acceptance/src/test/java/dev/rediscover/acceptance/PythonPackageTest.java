@@ -24,8 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/// Builds the wheel as docs/python.md says, installs it into a virtual environment in place of the
-/// distribution that release 1.1.0 had, and runs the page's examples and the package's tests there.
+/// Builds the wheel as docs/python.md says, installs it into a virtual environment, and runs the
+/// page's examples and the package's tests there.
 @ResourceLock(ReleaseBuild.PYTHON_TARGET)
 final class PythonPackageTest {
   private static final String PAGE = "docs/python.md";
@@ -52,11 +52,9 @@ final class PythonPackageTest {
     // The dependencies come from the system, because the test must not need PyPI.
     ExternalCommand.of(python, "-m", "venv", "--system-site-packages", "--without-pip", environment)
         .succeed();
-    python("-m", "pip", "install", "--no-index", wheelWithTheOldName()).succeed();
     String commands =
         Checkout.codeBlock(PAGE, "pip wheel").strip()
             + " --no-build-isolation\n"
-            + Checkout.codeBlock("docs/upgrading.md", "pip uninstall")
             + Checkout.codeBlock(PAGE, "pip install");
     ReleaseBuild build = ReleaseBuild.get();
     // Adds only python/target to the shared build.
@@ -69,33 +67,8 @@ final class PythonPackageTest {
         .succeed();
   }
 
-  /// Like the wheel of 1.1.0, it owns files of the import package `rediscache`.
-  private static Path wheelWithTheOldName() throws IOException {
-    String info = "rediscache-1.1.0.dist-info/";
-    Map<String, String> files =
-        Map.of(
-            "rediscache/__init__.py",
-            "",
-            "rediscache/jars/final-1.1.0.jar",
-            "",
-            info + "METADATA",
-            "Metadata-Version: 2.1\nName: rediscache\nVersion: 1.1.0\n",
-            info + "WHEEL",
-            "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
-            info + "RECORD",
-            "rediscache/__init__.py,,\nrediscache/jars/final-1.1.0.jar,,\n");
-    Path wheel = Scratch.directory("wheel").resolve("rediscache-1.1.0-py3-none-any.whl");
-    try (var zip = new ZipOutputStream(Files.newOutputStream(wheel), UTF_8)) {
-      for (var file : files.entrySet()) {
-        zip.putNextEntry(new ZipEntry(file.getKey()));
-        zip.write(file.getValue().getBytes(UTF_8));
-      }
-    }
-    return wheel;
-  }
-
   @Test
-  void onlyTheNewDistributionOwnsTheImportPackage() {
+  void theDistributionOwnsTheImportPackage() {
     String program = METADATA + "print(packages_distributions()['rediscache'])";
     assertThat(python("-c", program).succeed().strip()).isEqualTo("['rediscover-cache']");
   }

@@ -34,7 +34,7 @@ record ReportFiles(Path folder) {
     Map<Path, String> contents = new LinkedHashMap<>();
     Path page = folder.resolve(PAGE);
     contents.put(folder.resolve(CHART), chart);
-    contents.put(page, update(read(page), regions));
+    contents.put(page, read(page).with(regions).text());
     Path readme = folder.toAbsolutePath().normalize().resolveSibling("README.md");
     if (Files.exists(readme)) {
       MarkedPage marked = read(readme);
@@ -43,15 +43,6 @@ record ReportFiles(Path folder) {
       }
     }
     return contents;
-  }
-
-  /// The table of the learner tools is optional, because a page from 1.2.0 has no region for it.
-  private static String update(MarkedPage page, Map<String, String> regions) {
-    Map<String, String> present = new LinkedHashMap<>(regions);
-    if (!page.has(Topic.LEARNER_TOOLS.region())) {
-      present.remove(Topic.LEARNER_TOOLS.region());
-    }
-    return page.with(present).text();
   }
 
   private static MarkedPage read(Path file) {

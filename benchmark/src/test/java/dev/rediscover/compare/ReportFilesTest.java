@@ -82,18 +82,6 @@ class ReportFilesTest {
   }
 
   @Test
-  void write_learnerToolsRegion_isOptional() throws IOException {
-    String without = original.replaceAll("(?s)<!-- begin learner-tools.*end learner-tools -->", "");
-    Files.writeString(page, without);
-    files.write(SampleReport.complete(false));
-    assertThat(page).content().doesNotContain("| A save in watch mode");
-
-    Files.writeString(page, without + "<!-- begin learner-tools --><!-- end learner-tools -->");
-    files.write(SampleReport.complete(false));
-    assertThat(page).content().contains("| A save in watch mode");
-  }
-
-  @Test
   void write_lastFileFails_changesNothing() throws IOException {
     Files.createDirectories(root.resolve(".README.md.new/occupied"));
 

@@ -17,7 +17,7 @@ record Sheets(List<Generator> generators, long seed, List<List<Question>> drawn)
   static final String CHECK =
       """
       The key fits a sheet only if their codes match, which needs the same seed,
-      weeks and course version. It fits no sheet of 1.7.0, which printed no code.\
+      weeks and course version.\
       """;
 
   /// Two questions and the name line fill a page of either A4 or Letter.

@@ -16,14 +16,8 @@ public interface World {
   /// A node that runs, or null: to look into it.
   <T extends Machine> T machine(int node, Class<T> type);
 
-  /// A node's disk.
-  SimulatedDisk disk(int node);
-
   /// What clients asked for up to now, and what came of it, in the order of asking.
   List<Operation> operations();
-
-  /// Whether the faults are over.
-  boolean isHealed();
 
   /// What was drawn for this run.
   Parameters parameters();

@@ -393,18 +393,8 @@ public final class Run implements World {
   }
 
   @Override
-  public SimulatedDisk disk(int node) {
-    return nodes[node].disk;
-  }
-
-  @Override
   public List<Operation> operations() {
     return seenOperations;
-  }
-
-  @Override
-  public boolean isHealed() {
-    return isHealed;
   }
 
   @Override

@@ -279,7 +279,7 @@ class RoomsTest {
     return type.getPackageName().replace(ROOT, "");
   }
 
-  /// Within a room, too, files import downwards. The two exceptions are released classes, whose
+  /// Within a room, too, files import downwards. The two exceptions are starters, whose
   /// constructors must create the handlers of 4.8 and 4.9, and whose state those handlers change.
   @Test
   void filesOfARoom_importInNoCircle() {
