@@ -269,7 +269,7 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- This builds the embedded server, whose classes PublicApiTest reads. -->
+        <!-- This builds the embedded server, which those labs use. -->
         <dependency>
           <groupId>dev.rediscover</groupId>
           <artifactId>rediscover-embedded</artifactId>

@@ -100,7 +100,8 @@ final class LabCommand implements Callable<Integer> {
   private int run(ProjectServer server, Path module, Map<String, String> options) {
     ServerConfig config =
         server.isCommand()
-            ? new ServerConfig(server.directory(), "", options.getOrDefault("server", ""), false)
+            ? new ServerConfig(
+                server.directory(), List.of(), options.getOrDefault("server", ""), false)
             : ServerConfig.read(server.directory());
     ServerBuild.run(config);
     var argv = new ArrayList<>(config.argv());

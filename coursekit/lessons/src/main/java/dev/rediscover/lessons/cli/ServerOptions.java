@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.cli;
 
+import dev.rediscover.lessons.project.Executables;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
@@ -27,6 +28,10 @@ final class ServerOptions {
   Map<String, String> over(Map<String, String> options) {
     Context.putIfGiven(options, "server", command);
     Context.putIfGiven(options, "server.dir", directory);
+    if (!command.isBlank()) {
+      // Refuse an invalid command once, instead of in every stage.
+      Executables.split(command);
+    }
     if (!directory.isEmpty() && !options.containsKey("server")) {
       throw RunOptions.noEffect("--server-dir", "--server is missing");
     }

@@ -105,6 +105,11 @@ class CourseTest {
   }
 
   @Test
+  void serverCommandThatNeedsAShell_isRefusedBeforeAnyStage() {
+    assertThat(run(1, "test project --server make&&server")).contains("make&&server", "script");
+  }
+
+  @Test
   void board_showsTheProgressOfTheSelectedServer() throws IOException {
     addStarter();
     CoursePages.record(root.resolve("exercises/project"), 100, "p1.1", "p1.1");

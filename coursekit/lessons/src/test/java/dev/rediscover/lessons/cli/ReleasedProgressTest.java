@@ -172,7 +172,7 @@ class ReleasedProgressTest {
   void courseConfGivesTheSameCommands(String language, String build, String run) {
     assertThat(ServerConfig.read(root.resolve("exercises/project/servers/" + language)))
         .extracting(ServerConfig::build, ServerConfig::run, ServerConfig::isRaftInJava)
-        .containsExactly(build, run, false);
+        .containsExactly(List.of(build), run, false);
   }
 
   @Test

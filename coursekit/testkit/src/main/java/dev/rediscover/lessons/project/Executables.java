@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record Executables(List<String> path, boolean isWindows) {
   /// The file in which a learner writes the commands.
   static final String CONFIG_FILE = "course.conf";
-
-  private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
 
   private static final Map<String, String> TOOLCHAINS =
       Map.of(
@@ -44,15 +41,15 @@ public record Executables(List<String> path, boolean isWindows) {
         List.of((path == null ? "" : path).split(File.pathSeparator)), File.separatorChar == '\\');
   }
 
-  /// Splits at spaces, except inside quotes.
+  /// The program and its arguments, as a shell would split them.
+  ///
+  /// @throws ServerError if the line is incomplete, or only a shell could run it
   public static List<String> split(String line) {
-    return WORD.matcher(line)
-        .results()
-        .map(word ->
-            word.group(3) != null
-                ? word.group(3)
-                : word.group().substring(1, word.group().length() - 1))
-        .toList();
+    List<String> words = ShellCommand.parse(line).words();
+    if (words.isEmpty() || words.getFirst().isEmpty()) {
+      throw new ServerError(line + "\nThis command names no program.");
+    }
+    return words;
   }
 
   /// The words of a command, with the path of its program first.

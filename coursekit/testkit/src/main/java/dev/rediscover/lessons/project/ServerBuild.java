@@ -37,17 +37,18 @@ public final class ServerBuild {
     }
   }
 
-  /// Runs the build command, and throws a [ServerError] unless the server can then be started.
+  /// Runs the build commands until one fails, and throws a [ServerError] unless all succeed and the
+  /// server can then be started.
   public static void run(ServerConfig config) {
-    if (!config.build().isEmpty()) {
-      compile(config);
+    for (String command : config.build()) {
+      compile(command, config.directory());
     }
     config.argv();
   }
 
-  private static void compile(ServerConfig config) {
-    List<String> argv = Executables.ofThisMachine().resolve(config.build(), config.directory());
-    var builder = new ProcessBuilder(argv).directory(config.directory().toAbsolutePath().toFile());
+  private static void compile(String command, Path directory) {
+    List<String> argv = Executables.ofThisMachine().resolve(command, directory);
+    var builder = new ProcessBuilder(argv).directory(directory.toAbsolutePath().toFile());
     try {
       Process process = builder.redirectErrorStream(true).start();
       process.getOutputStream().close();
@@ -59,10 +60,10 @@ public final class ServerBuild {
       int status = process.onExit().join().exitValue();
       if (status != 0) {
         throw new ServerError(
-            config.build() + " failed with status " + status + ":\n" + beginning(output));
+            command + " failed with status " + status + ":\n" + beginning(output));
       }
     } catch (IOException e) {
-      throw new ServerError("Cannot run " + config.build() + ": " + e.getMessage());
+      throw new ServerError("Cannot run " + command + ": " + e.getMessage());
     }
   }
 

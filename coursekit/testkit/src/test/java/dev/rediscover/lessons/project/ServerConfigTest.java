@@ -32,23 +32,39 @@ class ServerConfigTest {
   void fileFromAWindowsEditor_keepsItsBackslashes() throws IOException {
     write("course.conf", "\uFEFF# comment\r\n\r\nrun=bin\\server --x=1\r\nraft = java\r\n");
     assertThat(ServerConfig.read(folder))
-        .isEqualTo(new ServerConfig(folder, "", "bin\\server --x=1", true));
+        .isEqualTo(new ServerConfig(folder, List.of(), "bin\\server --x=1", true));
   }
 
   @Test
   void trailingCommentsAndNoBreakSpaces_areNotPartOfACommand() {
     var config = ServerConfig.parse(folder, "build =\u00a0make  # slow\nrun = server \"a #1\"");
-    assertThat(config.build()).isEqualTo("make");
+    assertThat(config.build()).containsExactly("make");
     assertThat(config.run()).isEqualTo("server \"a #1\"");
+  }
+
+  @Test
+  void commentWithAQuote_andAnEmptyBuildLine_addNothing() {
+    String text = "build = # none\nrun = python3 main.py # don't buffer\nraft = 'java' # it's so";
+    assertThat(ServerConfig.parse(folder, text))
+        .isEqualTo(new ServerConfig(folder, List.of(), "python3 main.py", true));
+  }
+
+  @Test
+  void repeatedRunOrRaft_isRefused() {
+    assertThatThrownBy(() -> ServerConfig.parse(folder, "run = a\n\nrun = b"))
+        .hasMessageContainingAll("line 3", "run = b", "only one run line");
+    assertThatThrownBy(() -> ServerConfig.parse(folder, "run = a\nraft = java\nraft = server"))
+        .hasMessageContainingAll("line 3", "only one raft line");
   }
 
   @Test
   void invalidFile_isExplained() {
     assertThatThrownBy(() -> ServerConfig.read(folder)).hasMessageContaining("is missing");
-    assertThatThrownBy(() -> ServerConfig.parse(folder, "rnu = x")).hasMessageEndingWith("rnu = x");
+    assertThatThrownBy(() -> ServerConfig.parse(folder, "run = x\nbiuld = y"))
+        .hasMessageContainingAll("line 2", "biuld = y", "must start with");
     assertThatThrownBy(() -> ServerConfig.parse(folder, "run =")).hasMessageContaining("needs");
     assertThatThrownBy(() -> ServerConfig.parse(folder, "run = x\nraft = go"))
-        .hasMessageEndingWith("not go");
+        .hasMessageContainingAll("raft = go", "server or java");
   }
 
   @Test
