@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,9 +38,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Autograder {
   private static final String SUBMISSION = "submission";
+  private static final String NOT_GRADED =
+      "This upload was not graded, because the autograder failed or was stopped. "
+          + "Ask your instructor to rerun it, so that it counts with its original time.";
 
+  /// An upload that is ready to be graded.
+  ///
   /// @param share what the late penalty leaves of an upload at some time
-  private record Graded(Grades grades, ToDoubleFunction<Instant> share) {}
+  private record Job(
+      Grade.Run run, Submission submission, ClassReview review, ToDoubleFunction<Instant> share) {}
 
   private Autograder() {}
 
@@ -52,44 +59,72 @@ public final class Autograder {
       return;
     }
     var metadata = GradescopeMetadata.read(home.resolve("submission_metadata.json"));
-    Graded graded = grade(home, home.resolve(SUBMISSION), metadata);
-    Optional<String> failure = graded.grades.failure();
+    Job job = job(home, home.resolve(SUBMISSION), metadata);
+    carryEarlierPoints(home, job, metadata);
+    Grades grades = grade(job);
+    Optional<String> failure = grades.failure();
     if (failure.isPresent()) {
       System.out.println("not graded: " + failure.get());
       System.exit(1);
     }
     Path report = home.resolve("source/report/learners/" + SUBMISSION + "/gradescope/results.json");
     JsonObject results = JsonParser.parseString(Texts.read(report)).getAsJsonObject();
-    keepBetter(results, graded, metadata);
-    Texts.write(home.resolve("results/results.json"), results.toString());
+    keepBetter(results, grades, job, metadata);
+    write(home, results);
+  }
+
+  /// Writes the results that remain if grading fails or is killed. With nothing to carry there are
+  /// none, so that Gradescope reports an autograder error instead of a score of 0.
+  private static void carryEarlierPoints(Path home, Job job, GradescopeMetadata metadata)
+      throws IOException {
+    UploadHistory.Score score = UploadHistory.withoutGrading(metadata.attempts(), job.share);
+    if (score.total() > 0 || !score.versions().isEmpty()) {
+      var results = new JsonObject();
+      results.addProperty("output", NOT_GRADED);
+      results.addProperty("output_format", "text");
+      results.addProperty("visibility", "visible");
+      results.addProperty("stdout_visibility", "hidden");
+      setScore(results, score);
+      write(home, results);
+    }
   }
 
   /// Gradescope counts the latest upload, so its total must include each exercise's best version.
-  private static void keepBetter(JsonObject results, Graded graded, GradescopeMetadata metadata) {
+  private static void keepBetter(
+      JsonObject results, Grades grades, Job job, GradescopeMetadata metadata) {
     String time = metadata.createdAt();
     if (time == null) {
       return;
     }
     var maxima = new LinkedHashMap<String, Double>();
     var current = new ArrayList<Version>();
-    for (WeekGrade week : graded.grades.weeks()) {
+    for (WeekGrade week : grades.weeks()) {
       for (ExerciseGrade exercise : week.exercises()) {
         maxima.put(exercise.exercise(), week.weight() * exercise.pointsMax());
         current.add(new Version(exercise.exercise(), time, week.weight() * exercise.points()));
       }
     }
     var history =
-        new UploadHistory(metadata.attempts(), current, Instant.parse(time), maxima, graded.share);
-    UploadHistory.Score score = history.score();
+        new UploadHistory(metadata.attempts(), current, Instant.parse(time), maxima, job.share);
+    setScore(results, history.score());
+  }
+
+  private static void setScore(JsonObject results, UploadHistory.Score score) {
     results.addProperty("score", Double.valueOf(Grades.number(score.total())));
     results.addProperty("output", score.notes() + results.get("output").getAsString());
-    results.add(
-        "extra_data", GradescopeMetadata.GSON.toJsonTree(new ExtraData(history.versions())));
+    results.add("extra_data", GradescopeMetadata.GSON.toJsonTree(new ExtraData(score.versions())));
+  }
+
+  /// Replaces the results atomically, so that a kill leaves a complete file.
+  private static void write(Path home, JsonObject results) throws IOException {
+    Path draft = home.resolve("results/results.json.new");
+    Texts.write(draft, results.toString());
+    Files.move(draft, draft.resolveSibling("results.json"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static void prepare(Path home) throws IOException {
     Path empty = Files.createTempDirectory(home.resolve("source"), "empty");
-    Grades grades = grade(home, empty, GradescopeMetadata.NONE).grades;
+    Grades grades = grade(job(home, empty, GradescopeMetadata.NONE));
     TemporaryFiles.delete(empty);
     for (ExerciseGrade exercise : grades.exercises()) {
       if (exercise.state() == State.OUR_FAULT) {
@@ -102,8 +137,7 @@ public final class Autograder {
     }
   }
 
-  private static Graded grade(Path home, Path folder, GradescopeMetadata metadata)
-      throws IOException {
+  private static Job job(Path home, Path folder, GradescopeMetadata metadata) throws IOException {
     Path source = home.resolve("source");
     var options = new Properties();
     options.load(new StringReader(Texts.read(source.resolve(AutograderPackage.OPTIONS))));
@@ -123,8 +157,22 @@ public final class Autograder {
         new ClassReview(modules, settings, Roster.of(submissions), Extensions.NONE, List.of());
     String cohort = options.getProperty("cohort", "");
     var run = assignment.run(course, settings, cohort, report);
-    List<Grades> grades = run.grade(submissions, review, 1, System.out, false);
-    run.write(grades);
+    Submission submission = submissions.getFirst();
+    return new Job(
+        run,
+        submission,
+        review,
+        time ->
+            review
+                .lateness()
+                .of(submission, modules.getFirst(), SubmissionTime.at(time, "upload"))
+                .share());
+  }
+
+  private static Grades grade(Job job) throws IOException {
+    ClassReview review = job.review;
+    List<Grades> grades = job.run.grade(List.of(job.submission), review, 1, System.out, false);
+    job.run.write(grades);
 
     // Gradescope shows the standard output to the instructor only.
     for (var match : review.findings().copies().getOrDefault(SUBMISSION, List.of())) {
@@ -132,12 +180,6 @@ public final class Autograder {
       System.out.println("similar to the reference: " + match.exercise() + " (" + percent + "%)");
     }
     review.findings().leftOut().forEach(file -> System.out.println("left out: " + file));
-    return new Graded(
-        grades.getFirst(),
-        time ->
-            review
-                .lateness()
-                .of(submissions.getFirst(), modules.getFirst(), SubmissionTime.at(time, "upload"))
-                .share());
+    return grades.getFirst();
   }
 }

@@ -42,6 +42,10 @@ record GradescopeMetadata(
       return Instant.parse(submissionTime);
     }
 
+    double total() {
+      return Objects.requireNonNullElse(score, 0.0);
+    }
+
     /// Empty if the grader was 1.7.0 or earlier.
     Optional<List<Version>> carried() {
       return Optional.ofNullable(results).map(Results::extraData).map(ExtraData::versions);

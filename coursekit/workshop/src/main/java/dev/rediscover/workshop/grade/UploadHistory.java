@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -36,12 +35,13 @@ final class UploadHistory {
           "(?m)^Exercise (\\S+) keeps its score of (\\S+) from your upload of (\\S+)\\.$");
 
   /// @param notes lines for the student, on the points that come from earlier uploads
-  record Score(double total, String notes) {}
+  /// @param versions what the results must carry to the next upload
+  record Score(double total, String notes, List<Version> versions) {}
 
   private final Map<String, Double> maxima;
   private final ToDoubleFunction<Instant> share;
   private final List<Attempt> attempts;
-  private final List<Version> versions = new ArrayList<>();
+  private final List<Version> versions;
   private final Instant now;
 
   /// @param current the exercises of the upload that is being graded at `now`
@@ -57,21 +57,36 @@ final class UploadHistory {
     this.share = share;
     this.now = now;
     attempts = earlier.stream().sorted(comparing(Attempt::time)).toList();
-    var best = new HashMap<String, Double>();
+    versions = improvements(attempts, current, share);
+  }
+
+  /// The score of an upload that is not graded, which is the highest earlier total.
+  static Score withoutGrading(List<Attempt> earlier, ToDoubleFunction<Instant> share) {
+    List<Attempt> attempts = earlier.stream().sorted(comparing(Attempt::time)).toList();
+    List<Version> versions = improvements(attempts, List.of(), share);
+    return attempts.stream()
+        .reduce(BinaryOperator.maxBy(Comparator.comparingDouble(Attempt::total)))
+        .map(best ->
+            new Score(
+                best.total(), kept("Earlier work", best.total(), best.submissionTime()), versions))
+        .orElse(new Score(0, "", versions));
+  }
+
+  /// Each version that earned more than the exercise's earlier ones, oldest first.
+  private static List<Version> improvements(
+      List<Attempt> attempts, List<Version> current, ToDoubleFunction<Instant> share) {
     List<Version> all =
-        Stream.concat(attempts.stream().flatMap(this::versionsIn), current.stream())
+        Stream.concat(attempts.stream().flatMap(each -> versionsIn(each, share)), current.stream())
             .sorted(comparing(Version::time))
             .toList();
+    var best = new HashMap<String, Double>();
+    var versions = new ArrayList<Version>();
     for (Version version : all) {
       if (version.points() > best.getOrDefault(version.exercise(), 0.0)) {
         best.put(version.exercise(), version.points());
         versions.add(version);
       }
     }
-  }
-
-  /// What the results must carry to the next upload.
-  List<Version> versions() {
     return List.copyOf(versions);
   }
 
@@ -91,14 +106,16 @@ final class UploadHistory {
             .toList();
     double estimate = unexplained.isEmpty() ? total : estimateFromTotals();
     if (estimate <= total + ROUNDING) {
-      return new Score(total, notes.toString());
+      return new Score(total, notes.toString(), versions);
     }
     Attempt first = unexplained.getFirst();
-    return new Score(estimate, kept("Earlier work", total(first), first.submissionTime()));
+    String note = kept("Earlier work", total(first), first.submissionTime());
+    return new Score(estimate, note, versions);
   }
 
-  /// The versions do not explain a total if a later upload failed to run and so lost them, or if it
-  /// was earned on the other track. It still counts, and only further points take a later penalty.
+  /// The versions do not explain a total that was earned on the other track, or that is older than
+  /// results without versions: those that Gradescope drops at its timeout, and some stored ones. It
+  /// still counts, and only further points take a later penalty.
   private double estimateFromTotals() {
     double total = 0;
     double beforePenalty = 0;
@@ -118,7 +135,7 @@ final class UploadHistory {
 
   private double total(Attempt attempt) {
     double maximum = maxima.values().stream().mapToDouble(Double::doubleValue).sum();
-    return Math.min(Objects.requireNonNullElse(attempt.score(), 0.0), maximum);
+    return Math.min(attempt.total(), maximum);
   }
 
   private double totalUntil(Instant time, ToDoubleFunction<Instant> shares) {
@@ -142,7 +159,7 @@ final class UploadHistory {
         * Math.min(version.points(), maxima.getOrDefault(version.exercise(), 0.0));
   }
 
-  private Stream<Version> versionsIn(Attempt attempt) {
+  private static Stream<Version> versionsIn(Attempt attempt, ToDoubleFunction<Instant> share) {
     Stream<Version> named =
         KEPT_BY_OLD_RELEASE
             .matcher(attempt.output())

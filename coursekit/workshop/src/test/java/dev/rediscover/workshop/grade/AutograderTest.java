@@ -11,7 +11,9 @@ import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
 import dev.rediscover.workshop.proof.ToyCourse;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -95,13 +97,18 @@ class AutograderTest {
     }
   }
 
-  private static int exitCode(List<String> command) throws IOException, InterruptedException {
+  private static ProcessBuilder inContainer(List<String> command) {
     var builder = new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);
     Map<String, String> environment = builder.environment();
     environment.clear();
     environment.put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
     environment.put("JAVA_HOME", System.getProperty("java.home"));
-    return builder.redirectOutput(folder.resolve("output.txt").toFile()).start().waitFor();
+    return builder;
+  }
+
+  private static int exitCode(List<String> command) throws IOException, InterruptedException {
+    File output = folder.resolve("output.txt").toFile();
+    return inContainer(command).redirectOutput(output).start().waitFor();
   }
 
   private static String runOffline(String... command) throws IOException, InterruptedException {
@@ -175,29 +182,79 @@ class AutograderTest {
         .contains("Earlier work keeps its score of 8", "upload of 2027-02-01T10:00");
   }
 
-  /// Gradescope passes on the results of the latest upload only.
-  @Test
-  void eachExercise_keepsItsBestUpload() throws Exception {
-    Path file = home.resolve("submission_metadata.json");
-    JsonObject metadata = JsonParser.parseString(Texts.read(file)).getAsJsonObject();
-    JsonArray previous = metadata.getAsJsonArray("previous_submissions");
-    var scores = new ArrayList<Double>();
-    for (String time : List.of("01T10", "04T10", "04T11")) {
-      metadata.addProperty("created_at", "2027-02-" + time + ":00:00.087023-07:00");
-      Texts.write(file, metadata.toString());
-      String source = scores.size() < 2 ? counter.replace("isFull", "hasNoRoom") : counter;
-      Texts.write(home.resolve("submission/Counter.java"), source);
-
-      runOffline("./run_autograder");
-
-      scores.add(results().get("score").getAsDouble());
+  /// Starts a container for an upload, after one that may have left results. Gradescope passes on
+  /// the results of the latest upload only.
+  private static void upload(String time, String file, String source) throws IOException {
+    Path path = home.resolve("submission_metadata.json");
+    JsonObject metadata = JsonParser.parseString(Texts.read(path)).getAsJsonObject();
+    if (Files.exists(home.resolve("results/results.json"))) {
+      JsonArray previous = metadata.getAsJsonArray("previous_submissions");
       previous.forEach(earlier -> earlier.getAsJsonObject().remove("results"));
       var attempt = new JsonObject();
       attempt.add("submission_time", metadata.get("created_at"));
       attempt.add("score", results().get("score"));
-      attempt.addProperty("autograder_error", false);
       attempt.add("results", results());
       previous.add(attempt);
+    }
+    metadata.addProperty("created_at", "2027-02-" + time + ":00:00.087023-07:00");
+    Texts.write(path, metadata.toString());
+    TemporaryFiles.delete(home.resolve("results"));
+    TemporaryFiles.delete(home.resolve("submission"));
+    Texts.write(home.resolve("submission").resolve(file), source);
+  }
+
+  /// A file in place of the records' folder makes the grader fail.
+  private static void runFailingGrader() throws Exception {
+    Path record = home.resolve("source/report/records/week01/submission");
+    TemporaryFiles.delete(record);
+    Files.createFile(record);
+    int status = exitCode(List.of("./run_autograder"));
+    Files.delete(record);
+    assertThat(status).isEqualTo(1);
+    assertThat(folder.resolve("output.txt")).content().contains("not graded: the grader failed");
+  }
+
+  /// Kills the grader when it prints its first line, which it does once grading has begun.
+  private static void runKilledGrader() throws Exception {
+    Process grader = inContainer(List.of("./run_autograder")).start();
+    try (var output = grader.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(output.readLine()).isNotNull();
+      List<ProcessHandle> children = grader.descendants().toList();
+      grader.destroyForcibly();
+      children.forEach(ProcessHandle::destroyForcibly);
+      assertThat(grader.waitFor()).isNotZero();
+    }
+  }
+
+  @Test
+  void uploadsThatAreNotGraded_carryTheEarlierPoints() throws Exception {
+    upload("01T10", "Parser.java", ToyWeek.PARSER);
+    runOffline("./run_autograder");
+    assertThat(results().get("score").getAsDouble()).isEqualTo(1);
+
+    upload("02T10", "Counter.java", counter);
+    runFailingGrader();
+    assertThat(results().get("score").getAsDouble()).isEqualTo(1);
+    assertThat(results().get("output").getAsString()).contains("This upload was not graded");
+
+    upload("02T11", "Counter.java", counter);
+    runKilledGrader();
+    assertThat(results().get("score").getAsDouble()).isEqualTo(1);
+
+    upload("05T10", "Counter.java", counter);
+    runOffline("./run_autograder");
+    assertThat(results().get("score").getAsDouble()).as("1 + 7 at half").isEqualTo(4.5);
+    assertThat(results().get("output").getAsString()).doesNotContain("was not graded");
+  }
+
+  @Test
+  void eachExercise_keepsItsBestUpload() throws Exception {
+    var scores = new ArrayList<Double>();
+    for (String time : List.of("01T10", "04T10", "04T11")) {
+      String source = scores.size() < 2 ? counter.replace("isFull", "hasNoRoom") : counter;
+      upload(time, "Counter.java", source);
+      runOffline("./run_autograder");
+      scores.add(results().get("score").getAsDouble());
     }
 
     assertThat(scores).as("only 1.2 is late").containsExactly(6.0, 6.0, 6.75);
@@ -214,16 +271,8 @@ class AutograderTest {
   }
 
   @Test
-  void failingGrader_leavesNoScore() throws Exception {
-    // A file in place of the records' folder makes the grader fail.
-    Path record = home.resolve("source/report/records/week01/submission");
-    TemporaryFiles.delete(record);
-    Files.createFile(record);
-    int status = exitCode(List.of("./run_autograder"));
-    Files.delete(record);
-
-    assertThat(status).isEqualTo(1);
-    assertThat(folder.resolve("output.txt")).content().contains("not graded: the grader failed");
+  void failingGraderWithNothingToCarry_leavesNoScore() throws Exception {
+    runFailingGrader();
     assertThat(home.resolve("results/results.json")).doesNotExist();
   }
 }

@@ -6,21 +6,28 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.rediscover.workshop.grade.GradescopeMetadata.Attempt;
 import dev.rediscover.workshop.grade.GradescopeMetadata.ExtraData;
 import dev.rediscover.workshop.grade.GradescopeMetadata.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The metadata follows Gradescope's `submission_metadata.md` of January 2025, in which only the
 /// latest previous upload has results. The penalty is 10% a day.
 class UploadHistoryTest {
   private static final Map<String, Double> MAXIMA = Map.of("1.1", 10.0, "1.2", 2.0);
 
-  private final JsonArray previous = new JsonArray();
+  private JsonArray previous = new JsonArray();
   private Instant due = Instant.parse(time(1, 23));
+  private double penalty = 0.1;
   private String notes = "";
 
   private static String time(int day, int hour) {
@@ -28,7 +35,7 @@ class UploadHistoryTest {
   }
 
   private double share(Instant time) {
-    return 1 - 0.1 * Math.max(0, Math.ceil(Duration.between(due, time).toHours() / 24.0));
+    return 1 - penalty * Math.max(0, Math.ceil(Duration.between(due, time).toHours() / 24.0));
   }
 
   private void record(String time, double score, boolean hasFailed, String results) {
@@ -41,18 +48,54 @@ class UploadHistoryTest {
     previous.add(attempt);
   }
 
+  private List<Attempt> attempts() {
+    String metadata = "{\"previous_submissions\": " + previous + "}";
+    return GradescopeMetadata.GSON.fromJson(metadata, GradescopeMetadata.class).attempts();
+  }
+
+  private double report(String time, UploadHistory.Score score) {
+    double total = Math.round(100 * score.total()) / 100.0;
+    notes = score.notes();
+    String carried = GradescopeMetadata.GSON.toJson(new ExtraData(score.versions()));
+    record(time, total, false, "{\"extra_data\": " + carried + "}");
+    return total;
+  }
+
   private double upload(String time, double first, double second) {
-    var metadata =
-        GradescopeMetadata.GSON.fromJson(
-            "{\"previous_submissions\": " + previous + "}", GradescopeMetadata.class);
     var current = List.of(new Version("1.1", time, first), new Version("1.2", time, second));
-    var history =
-        new UploadHistory(metadata.attempts(), current, Instant.parse(time), MAXIMA, this::share);
-    double score = Math.round(100 * history.score().total()) / 100.0;
-    notes = history.score().notes();
-    String carried = GradescopeMetadata.GSON.toJson(new ExtraData(history.versions()));
-    record(time, score, false, "{\"extra_data\": " + carried + "}");
-    return score;
+    var history = new UploadHistory(attempts(), current, Instant.parse(time), MAXIMA, this::share);
+    return report(time, history.score());
+  }
+
+  private double uploadThatIsNotGraded(String time) {
+    return report(time, UploadHistory.withoutGrading(attempts(), this::share));
+  }
+
+  @Test
+  void uploadThatIsNotGraded_carriesTheEarlierVersions() {
+    assertThat(upload(time(1, 10), 0, 1)).isEqualTo(1);
+    assertThat(uploadThatIsNotGraded(time(2, 10))).isEqualTo(1);
+    assertThat(upload(time(3, 10), 3, 0)).isEqualTo(3.4);
+  }
+
+  /// Each sample reports a second upload, which added a point one day late at 25% a day. Its name
+  /// is the first release with that format. 1.1.0 and 1.5.0 gave the late point no credit.
+  @ParameterizedTest
+  @CsvSource({"1.1.0, 5.25, 6", "1.5.0, 6, 6", "1.6.0, 6.75, 6.75", "1.8.0, 6.75, 6.75"})
+  void storedResults_keepTheirScores(String release, double stored, double best)
+      throws IOException {
+    due = Instant.parse(time(3, 23));
+    penalty = 0.25;
+    record(time(1, 10), 6, false, "{}");
+    Path sample = Path.of("src/test/resources/gradescope-results", release + ".json");
+    record(time(4, 11), stored, false, Files.readString(sample));
+    JsonArray afterSample = previous.deepCopy();
+
+    assertThat(upload(time(5, 10), 0, 0)).isEqualTo(6.75);
+
+    previous = afterSample;
+    assertThat(uploadThatIsNotGraded(time(5, 10))).isEqualTo(best);
+    assertThat(upload(time(5, 11), 6, 1)).isEqualTo(6.75);
   }
 
   @Test
@@ -104,7 +147,7 @@ class UploadHistoryTest {
   }
 
   @Test
-  void previousUploadThatFailedToRun_keepsTheEarlierTotals() {
+  void previousUploadWithoutResults_keepsTheEarlierTotals() {
     upload(time(1, 10), 10, 0);
     record(time(2, 10), 0, true, "{}");
     assertThat(upload(time(3, 10), 10, 2)).isEqualTo(11.6);
