@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /// The files of a handout, a student repository that has no solution source. See `docs/handout.md`.
 @NullMarked
 public final class HandoutLayout {
-  /// The file that marks a handout, with the keys `week`, `cohort`, `url` and `references`.
+  /// Marks a handout. Its keys are `release`, `week`, `cohort`, `url` and `references`.
   public static final String PROPERTIES = "coursekit/handout.properties";
 
   /// The jar that replaces a module's sources. `.mvn/course.bsh` unpacks it during the build.

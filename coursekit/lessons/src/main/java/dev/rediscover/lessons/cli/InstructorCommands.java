@@ -45,7 +45,9 @@ final class InstructorCommands {
     @Option(
         names = "--references",
         paramLabel = "all|needed",
-        description = "Include all compiled references, or those that the released weeks need.")
+        description =
+            "The compiled references to include. A new handout gets those that its weeks need;"
+                + " all adds the server and every week's.")
     private String references = "";
 
     HandoutCommand(Context context) {

@@ -59,7 +59,7 @@ public final class HandoutCommand {
   }
 
   /// Builds or updates the handout. An empty option keeps the value that the handout has; a new
-  /// handout then gets all weeks and all references.
+  /// handout then gets all weeks, and the references that they need.
   ///
   /// @throws IllegalArgumentException with a message for the instructor
   void run(Path folder, String week, String cohort, String url, String references) {
@@ -91,7 +91,7 @@ public final class HandoutCommand {
             cohort.isEmpty() ? ownCohort : cohort,
             url.isEmpty() ? previous.map(HandoutSettings::url).orElse("") : url,
             references.isEmpty()
-                ? previous.map(HandoutSettings::hasAllReferences).orElse(true)
+                ? previous.map(HandoutSettings::hasAllReferences).orElse(false)
                 : isAll(references));
     previous.ifPresent(old -> requireSuccessor(old, settings));
     var points = HandoutPoints.of(course.root(), repository);
@@ -107,9 +107,7 @@ public final class HandoutCommand {
               + String.join("\n", leaks));
     }
     if (!settings.hasAllReferences()) {
-      out.accept(
-          "With --references needed, the handout lacks ./course serve and the wrap-up sessions"
-              + " that use it.");
+      out.accept("--references all adds the server and all weeks' solutions, which decompile.");
     }
     points.adopt(out);
     out.accept(

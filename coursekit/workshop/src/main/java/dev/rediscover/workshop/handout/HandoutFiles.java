@@ -106,6 +106,9 @@ final class HandoutFiles {
       if (module.firstWeek() <= settings.week()) {
         addExercises(module);
         modules.add(module.name());
+        if (!settings.hasAllReferences() && module.lastWeek() > settings.week()) {
+          files.put(pathOf(Hunts.of(module).file()), HandoutHunts.upTo(settings.week(), module));
+        }
       } else {
         unreleased.add(module);
         files.remove(pathOf(module.testList()));

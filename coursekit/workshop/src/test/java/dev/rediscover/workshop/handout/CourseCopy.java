@@ -1,12 +1,16 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// Copies this course with its compiled classes, so that a test can turn it into a cohort.
 final class CourseCopy {
@@ -36,5 +40,16 @@ final class CourseCopy {
     new TestShell(copy).git("add", "week*/src/main/*", "week*/src/given/*");
     new TestShell(copy).git("commit", "--quiet", "--message", "The starters");
     return Course.at(copy);
+  }
+
+  /// A checksum of every file in the folders, including those in `.git`.
+  static Map<Path, Integer> checksums(Path... folders) {
+    var checksums = new TreeMap<Path, Integer>();
+    for (Path folder : folders) {
+      for (Path file : CourseModule.files(folder).values()) {
+        checksums.put(file, Arrays.hashCode(FileBytes.read(file)));
+      }
+    }
+    return checksums;
   }
 }

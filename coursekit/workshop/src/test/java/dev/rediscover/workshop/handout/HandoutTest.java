@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
-/// Builds a handout from a copy of this course: with weeks 1 and 2 and only the references that
-/// they need, and then with week 3 and all references.
+/// Builds a handout from a copy of this course: with weeks 1 and 2 and the default references, and
+/// then with week 3 and all references.
 @Timeout(1800)
 class HandoutTest {
   private static final String STORE = "week01-cache/src/main/java/dev/rediscover/store/";
@@ -69,7 +69,7 @@ class HandoutTest {
     TestShell.require("mvn");
     course = CourseCopy.in(folder.resolve("course"));
     handout = folder.resolve("handout");
-    command().run(handout, "1", "autumn-27", handout.toString(), "needed");
+    command().run(handout, "1", "autumn-27", handout.toString(), "");
 
     student = Files.createDirectory(folder.resolve("student"));
     new TestShell(handout).git("checkout-index", "--all", "--prefix=" + student + "/");

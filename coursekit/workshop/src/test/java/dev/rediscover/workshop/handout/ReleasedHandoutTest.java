@@ -3,16 +3,12 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Release;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,28 +54,17 @@ class ReleasedHandoutTest {
   void isRefused_andNoFileChanges(String release, int week, boolean hasAllReferences)
       throws Exception {
     Path handout = handoutOf(release);
-    Map<Path, Integer> before = checksums(handout, course.root());
+    Map<Path, Integer> before = CourseCopy.checksums(handout, course.root());
     var command = new HandoutCommand(course, _ -> {});
 
     assertThatThrownBy(() -> command.run(handout, "4", "autumn-27", "", ""))
         .hasMessageContainingAll("needs release 1.8.0", "git checkout 46a29646f");
 
-    assertThat(checksums(handout, course.root())).isEqualTo(before);
+    assertThat(CourseCopy.checksums(handout, course.root())).isEqualTo(before);
     assertThat(new HandoutRepository(handout).settings())
         .contains(
             new HandoutSettings(
                 Release.UNRECORDED, week, "autumn-27", "../handout", hasAllReferences));
-  }
-
-  /// Includes the files in `.git`.
-  private static Map<Path, Integer> checksums(Path... folders) {
-    var checksums = new TreeMap<Path, Integer>();
-    for (Path folder : folders) {
-      for (Path file : CourseModule.files(folder).values()) {
-        checksums.put(file, ByteBuffer.wrap(FileBytes.read(file)).hashCode());
-      }
-    }
-    return checksums;
   }
 
   private Path handoutOf(String release) throws Exception {
