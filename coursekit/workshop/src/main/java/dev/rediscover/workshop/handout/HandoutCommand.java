@@ -155,7 +155,7 @@ public final class HandoutCommand {
           String.format(
               Locale.ROOT,
               "the handout has cohort \"%s\", not \"%s\": use the copy that built it,"
-                  + " or a new folder",
+                  + " repeat its --cohort in a fresh copy, or choose a new folder",
               old.cohort(),
               next.cohort()));
     }

@@ -37,10 +37,14 @@ final class HandoutPages {
           "course (compare|handout|grade|reset p\\d)|--reference|-D(compare|start|handout)\\b"
               + "|-Pgrade|course mock (design|debug)"
               + "|they want the solution|\\]\\([^)]*solutions/"
-              + "|solution modules|`solution-\\.\\.\\.`");
+              + "|solution modules|`solution-\\.\\.\\.`|reference solution under `solutions`");
 
   /// Matches in a sentence that announces week 7's checkpoint on the server.
   private static final Pattern NEEDS_SERVER = Pattern.compile("three real processes");
+
+  /// The offers of `blame` in START-HERE.md. It needs the reference of the student's current week.
+  private static final Pattern OFFERS_BLAME =
+      Pattern.compile("(?m)^  blame .*\n|^.* run the `blame` command.*\n\n");
 
   /// Matches in a `See it run` section that starts the server, or reuses an earlier page's.
   private static final Pattern RUNS_SERVER =
@@ -91,6 +95,7 @@ final class HandoutPages {
   private static String withoutServer(String page) {
     String labs = "`./course lab` lists the programs that run your code without it.\n\n";
     String text = without(NEEDS_SERVER, section("Run your own Raft").matcher(page).replaceAll(""));
+    text = OFFERS_BLAME.matcher(text).replaceAll("");
     text =
         section("(?:On your server|See it run)")
             .matcher(text)
@@ -98,6 +103,8 @@ final class HandoutPages {
     return section("(?:1\\. Run the finished server|4\\. Run your own Redis)")
         .matcher(text)
         .replaceAll("$1" + NO_SERVER)
+        .replace("you run the server that the course builds, see", "you see")
+        .replaceAll("(?m)^(See it run: )`\\./course serve`.*\n\n", "$1" + NO_SERVER)
         .replaceAll("(?m)^\\| `\\./(?:course )?serve` \\|.*\n", "");
   }
 

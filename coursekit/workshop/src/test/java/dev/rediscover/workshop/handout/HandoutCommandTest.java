@@ -68,6 +68,18 @@ class HandoutCommandTest {
   }
 
   @Test
+  void huntAndLab_runWithoutTheNextWeeksReference() throws Exception {
+    TestShell.require("mvn");
+    release("3", "");
+    String hunts = "week03-replication/src/main/java/dev/rediscover/hunt/LogHunts.java";
+    Texts.write(handout.resolve(hunts), Texts.read(course.root().resolve("solutions/" + hunts)));
+    var student = new TestShell(handout);
+
+    assertThat(student.succeed("./course test 3.31")).containsPattern("3\\.31 .* done");
+    assertThat(student.succeed("./course lab group-commit")).contains("Reference: 3.1");
+  }
+
+  @Test
   void handoutWithAllReferences_keepsThem() {
     release("1", "all");
 

@@ -54,12 +54,27 @@ class HandoutPagesTest {
     assertThat(HandoutPages.edit(page, paths, 8).get(path)).contains("$ ./course serve");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"course blame", "`blame` command", "you run the server", "./serve"})
+  void firstPage_offersOnlyWhatTheHandoutHas(String offer) {
+    String path = "START-HERE.md";
+    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
+    var paths = new TreeSet<>(page.keySet());
+    assertThat(HandoutPages.edit(page, paths, 1).get(path))
+        .contains("  replay    ./course test 1.0", "The board summarizes")
+        .doesNotContain(offer, "under `solutions`");
+
+    paths.add(HandoutLayout.SERVER_POM);
+    assertThat(HandoutPages.edit(page, paths, 1).get(path)).contains(offer);
+  }
+
   @Test
   void sessionOfAnExercise_isSkippedOnlyIfItNeedsTheServer() {
     assertThat(edited.keySet())
         .filteredOn(path -> edited.get(path).contains("## See it run\n\nSkip this step"))
         .map(path -> Path.of(path).getFileName().toString().substring(0, 3))
         .containsExactly("4.2", "4.3", "4.5", "4.6", "4.7", "4.8", "6.6", "6.7");
+    assertThat(edited.values()).noneMatch(page -> page.contains("See it run: `./course serve"));
   }
 
   @Test
