@@ -33,17 +33,9 @@ record HandoutPoints(Path file, String text, Optional<ClassPoints> released) {
         throw Refusal.of("%s: the course has no exercise %s", ClassPoints.FILE, id);
       }
     }
-    String text = chosen.isEmpty() ? released.orElseGet(() -> textOf(all)) : TextDecoder.read(file);
+    String text =
+        chosen.isEmpty() ? released.orElseGet(() -> PointLists.text(all)) : TextDecoder.read(file);
     return new HandoutPoints(file, text.strip() + "\n", released.map(ClassPoints::parse));
-  }
-
-  private static String textOf(ClassPoints list) {
-    var text = new StringBuilder("# See \"Exercises and points\" in docs/handout.md.\n");
-    list.entries()
-        .forEach((id, entry) ->
-            text.append(
-                id + " " + entry.points() + (entry.isOptional() ? " optional\n" : " core\n")));
-    return text.toString();
   }
 
   /// Saves the list in the instructor's clone, and reports what changes there or for the class.
