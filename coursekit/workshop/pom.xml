@@ -105,6 +105,12 @@
       <artifactId>commons-csv</artifactId>
       <version>1.14.1</version>
     </dependency>
+    <!-- Submissions in tar archives. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>1.28.0</version>
+    </dependency>
     <!-- Changes the solutions in many small ways: -Ppit. -->
     <dependency>
       <groupId>org.pitest</groupId>

@@ -36,6 +36,8 @@ final class Attempts {
   /// The uploaded files that have sources.
   private final Set<Path> used = new HashSet<>();
 
+  private final List<String> unreadable = new ArrayList<>();
+
   private Attempts(CourseModule module, ZoneId zone) {
     this.module = module;
     this.zone = zone;
@@ -64,7 +66,7 @@ final class Attempts {
         }
       }
     }
-    return Sources.newest(all, true, leftOut);
+    return Sources.newest(all, true, leftOut).withUnreadable(reader.unreadable);
   }
 
   /// Names a file that was not read, and says why.
@@ -104,7 +106,9 @@ final class Attempts {
     try {
       loose = readLoose(attempt);
     } catch (IllegalArgumentException tooLarge) {
-      return Submission.nothing(String.valueOf(tooLarge.getMessage()));
+      String problem = String.valueOf(tooLarge.getMessage());
+      unreadable.add(problem);
+      return Submission.nothing(problem);
     }
     var files = new TreeMap<>(archived.files());
     files.putAll(loose.files());
@@ -140,6 +144,7 @@ final class Attempts {
         }
         Sources found = new Submission("", part, List.of(), zone).sources(module);
         all.add(found);
+        unreadable.addAll(found.unreadable());
         if (!found.files().isEmpty()) {
           used.add(part);
         }

@@ -70,11 +70,12 @@ final class Contents implements Closeable {
   private final Map<String, GitObjects> repositories = new TreeMap<>(Comparator.reverseOrder());
 
   private Closeable zip = () -> {};
+  private Optional<Path> repacked = Optional.empty();
   private Optional<String> link = Optional.empty();
 
   private Contents() {}
 
-  /// What is in a folder or in a zip.
+  /// What is in a folder, a zip or a tar archive.
   ///
   /// @param zone the time zone of zip entries that have only a local time
   static Contents of(Path place, ZoneId zone) throws IOException {
@@ -82,6 +83,11 @@ final class Contents implements Closeable {
     try {
       if (Files.isDirectory(place)) {
         contents.walk(place);
+      } else if (FileNames.isTar(UploadNames.fileName(place))) {
+        Path copy = Files.createTempFile("rediscover-tar", ".zip");
+        contents.repacked = Optional.of(copy);
+        TarArchive.repack(place, copy);
+        contents.list(copy, zone);
       } else {
         contents.list(place, zone);
       }
@@ -203,11 +209,16 @@ final class Contents implements Closeable {
     }
   }
 
-  private void add(String name, FileTime time, long sum, Opener opener) {
-    if (files.size() == FILES_MAX) {
+  /// Refuses another file if a submission already has `count` of them.
+  static void requireRoom(int count) {
+    if (count == FILES_MAX) {
       throw new IllegalArgumentException(
           "the submission is too large: more than " + FILES_MAX + " files");
     }
+  }
+
+  private void add(String name, FileTime time, long sum, Opener opener) {
+    requireRoom(files.size());
     files.put(name, new Item(time == null ? Instant.EPOCH : time.toInstant(), sum, opener));
   }
 
@@ -220,5 +231,8 @@ final class Contents implements Closeable {
   @Override
   public void close() throws IOException {
     zip.close();
+    if (repacked.isPresent()) {
+      Files.delete(repacked.get());
+    }
   }
 }

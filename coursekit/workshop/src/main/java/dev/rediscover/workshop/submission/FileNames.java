@@ -7,14 +7,16 @@ import org.jspecify.annotations.NullMarked;
 /// The suffixes that archivers, browsers and Canvas add to the name of a file.
 @NullMarked
 final class FileNames {
-  /// Only zip files can be read, but the other formats must appear in the report.
-  private static final Pattern ARCHIVE = Pattern.compile("(?i)\\.(zip|tar|tar\\.\\w+|tgz|7z|rar)$");
-
   /// `Dict-1.java`, `Dict (2).java`, or a UUID in the place of the number.
-  private static final Pattern COPY =
-      Pattern.compile(
-          "(?:-\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|-\\d+| ?\\(\\d+\\))+"
-              + "(?=\\.\\w+$)");
+  private static final String COPY_NUMBER =
+      "(?:-\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|-\\d+| ?\\(\\d+\\))";
+
+  private static final Pattern COPY = Pattern.compile(COPY_NUMBER + "+(?=\\.\\w+$)");
+
+  /// Includes the formats that cannot be read, which must appear in the report. The second upload
+  /// of `src.tar.gz` becomes `src.tar-1.gz`.
+  private static final Pattern ARCHIVE =
+      Pattern.compile("(?i)\\.(zip|7z|rar|tar|tar" + COPY_NUMBER + "*\\.\\w+|t?(gz|xz|bz2?|zst))$");
 
   /// Orders the copies of one file: `Dict.java`, `Dict-2.java`, `Dict-10.java`.
   static final Comparator<String> BY_COPY_NUMBER =
@@ -24,6 +26,18 @@ final class FileNames {
 
   static boolean isArchive(String name) {
     return ARCHIVE.matcher(name).find();
+  }
+
+  static boolean isZip(String name) {
+    return name.matches("(?is).*\\.zip");
+  }
+
+  static boolean isTar(String name) {
+    return name.matches("(?is).*\\.tar") || isGzip(name);
+  }
+
+  static boolean isGzip(String name) {
+    return name.matches("(?is).*\\.t?gz");
   }
 
   static String withoutArchiveSuffix(String name) {

@@ -17,14 +17,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 
-/// What one person has handed in: a folder, a clone, or a zip with or without a folder around everything.
+/// What one person has handed in: a folder, a clone, or an archive with or without a folder around everything.
 ///
 /// Only sources are read from it, as texts and with a limit, and no link out of it is followed.
 ///
@@ -51,16 +51,22 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   /// @param problem why it can't be read; empty if it can
   /// @param notes what was handed in besides, and doesn't count
   /// @param leftOut the uploads that were not read for this module, each with the reason
+  /// @param unreadable why each upload that may hold work could not be read
   public record Sources(
       Map<String, String> files,
       Origin origin,
       List<Sources> earlier,
       String problem,
       List<String> notes,
-      List<String> leftOut) {
+      List<String> leftOut,
+      List<String> unreadable) {
     /// Sources for which every upload was read.
     public Sources(Map<String, String> files, Origin origin, List<String> notes) {
-      this(files, origin, List.of(), "", notes, List.of());
+      this(files, origin, List.of(), "", notes, List.of(), List.of());
+    }
+
+    Sources withUnreadable(List<String> reasons) {
+      return new Sources(files, origin, earlier, problem, notes, leftOut, List.copyOf(reasons));
     }
 
     /// The time of the attempt or of the newest file, or the epoch if it is unknown.
@@ -89,7 +95,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
           });
       Sources last = all.isEmpty() ? nothing("") : all.removeLast();
       all.removeIf(one -> one.files.isEmpty());
-      return new Sources(last.files, last.origin, all, last.problem, last.notes, unread);
+      List<String> reasons = attempts.stream().flatMap(one -> one.unreadable.stream()).toList();
+      return new Sources(last.files, last.origin, all, last.problem, last.notes, unread, reasons);
     }
   }
 
@@ -161,8 +168,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     }
     boolean isFolder = Files.isDirectory(place);
     String file = String.valueOf(place.getFileName());
-    if (!isFolder && !file.toLowerCase(Locale.ROOT).endsWith(".zip")) {
-      return nothing(file + " can't be read: it must be a folder or a zip");
+    if (!isFolder && !FileNames.isZip(file) && !FileNames.isTar(file)) {
+      return unreadable(file + " can't be read: it must be a folder, a zip, a tar or a tar.gz");
     }
     try (Contents contents = Contents.of(place, zone)) {
       if (!isFolder && contents.files().isEmpty()) {
@@ -173,18 +180,29 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
         return found;
       }
       found = isFolder && found.problem().isEmpty() ? archiveInside(module) : found;
+      if (found.files().isEmpty() && found.problem().isEmpty() && found.leftOut().isEmpty()) {
+        found = nestedArchive(contents).map(Submission::unreadable).orElse(found);
+      }
       Optional<GitObjects> git = contents.repositoryOf(contents.files().values());
       if (git.isEmpty() || !found.files().isEmpty()) {
         return found;
       }
       // An earlier commit may have the module.
       var clone = new Origin.Clone(git.get());
-      return new Sources(Map.of(), clone, List.of(), found.problem(), List.of(), found.leftOut());
+      return new Sources(
+          Map.of(),
+          clone,
+          List.of(),
+          found.problem(),
+          List.of(),
+          found.leftOut(),
+          found.unreadable());
     } catch (IllegalArgumentException tooMuch) {
-      return nothing(tooMuch.getMessage());
+      return unreadable(tooMuch.getMessage());
     } catch (ZipException | EOFException e) {
-      String advice = ". Is the zip damaged, or locked with a password?";
-      return nothing(file + " can't be read: " + e.getMessage() + advice);
+      String why = e.getMessage() == null ? "it ends too early" : e.getMessage();
+      String advice = ". Is the archive damaged, or locked with a password?";
+      return unreadable(file + " can't be read: " + why + advice);
     } catch (IOException | RuntimeException e) {
       throw new GraderFailure(file + " can't be read", e);
     }
@@ -199,7 +217,21 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
   }
 
   public static Sources nothing(String problem) {
-    return new Sources(Map.of(), Origin.NONE, List.of(), problem, List.of(), List.of());
+    return new Sources(Map.of(), Origin.NONE, List.of(), problem, List.of(), List.of(), List.of());
+  }
+
+  static Sources unreadable(String problem) {
+    return nothing(problem).withUnreadable(List.of(problem));
+  }
+
+  /// Without any Java source, the work is probably in an archive that lies too deep to be read.
+  private static Optional<String> nestedArchive(Contents contents) {
+    Set<String> paths = contents.files().keySet();
+    return paths.stream()
+        .filter(FileNames::isArchive)
+        .findFirst()
+        .filter(_ -> paths.stream().noneMatch(path -> path.endsWith(".java")))
+        .map(path -> path + " can't be read: it is inside another archive or folder");
   }
 
   /// Some platforms hand out a folder for each person with the uploaded zips in it: one for each week, or a
@@ -237,12 +269,12 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     try {
       Map<String, Item> items = finder.find();
       if (items.isEmpty() && contents.link().isPresent()) {
-        return nothing(
+        return unreadable(
             contents.link().get() + " is a link to another folder, and no link is followed");
       }
       return new Sources(SourceFinder.texts(items), origin(contents, items), finder.notes());
     } catch (IllegalArgumentException unusable) {
-      return nothing(unusable.getMessage());
+      return unreadable(unusable.getMessage());
     }
   }
 }

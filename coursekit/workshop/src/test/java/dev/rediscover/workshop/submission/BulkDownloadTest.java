@@ -161,7 +161,7 @@ class BulkDownloadTest {
   @Test
   void damagedArchive_isTheStudentsProblem_andIsListed() {
     file("doe_1_2_week1.zip", "not a zip");
-    assertThat(all().getFirst().sources(WEEK).problem()).contains("Is the zip damaged");
+    assertThat(all().getFirst().sources(WEEK).problem()).contains("Is the archive damaged");
     assertThat(leftOut()).containsExactly("doe_1_2_week1.zip");
   }
 }

@@ -86,11 +86,11 @@ class SubmissionTest {
   }
 
   @Test
-  void sources_ofAnArchiveThatIsNoZip_sayWhy() {
-    Texts.write(folder.resolve("ann.tar.gz"), "packed");
+  void sources_ofAnArchiveOfAnotherFormat_sayWhy() {
+    Texts.write(folder.resolve("ann.7z"), "packed");
     Texts.write(folder.resolve("ben/homework.rar"), "packed");
     assertThat(sources("ann").problem())
-        .isEqualTo("ann.tar.gz can't be read: it must be a folder or a zip");
+        .isEqualTo("ann.7z can't be read: it must be a folder, a zip, a tar or a tar.gz");
     assertThat(sources("ben").problem()).startsWith("homework.rar can't be read");
   }
 
@@ -226,7 +226,7 @@ class SubmissionTest {
   void sources_ofADamagedZip_sayWhy() throws IOException {
     Files.write(folder.resolve("ann.zip"), new byte[0]);
     assertThat(sources("ann").problem())
-        .contains("ann.zip can't be read: ", "Is the zip damaged, or locked with a password?");
+        .contains("ann.zip can't be read: ", "Is the archive damaged, or locked with a password?");
     try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("ben.zip")))) {
       zip.setLevel(0);
       zip.putNextEntry(new ZipEntry(DICT));
