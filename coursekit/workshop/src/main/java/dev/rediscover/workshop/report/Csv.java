@@ -4,19 +4,19 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.WeekGrade;
+import java.util.ArrayList;
 import java.util.List;
 
 /// `grades.csv`: one line for each submission and exercise, as spreadsheets read it.
 final class Csv {
-  /// Without it, Excel doesn't take the file for UTF-8.
-  private static final String MARK = "\uFEFF";
+  private static final String HEADER =
+      "submission,week,exercise,state,points,points max,passed,tests,days late,test,message,mistake";
 
   private Csv() {}
 
   static String of(List<Grades> grades, Mistakes mistakes) {
-    var csv = new StringBuilder(MARK);
-    csv.append(
-        "submission,week,exercise,state,points,points max,passed,tests,days late,test,message,mistake\n");
+    var rows = new ArrayList<List<String>>();
+    rows.add(List.of(HEADER.split(",")));
     for (Grades one : grades) {
       for (WeekGrade week : one.weeks()) {
         for (ExerciseGrade grade : week.exercises()) {
@@ -36,16 +36,10 @@ final class Csv {
                   grade.test(),
                   grade.message(),
                   mistakes.of(one.submission(), grade).orElse(""));
-          csv.append(String.join(",", cells.stream().map(Csv::quoted).toList())).append('\n');
+          rows.add(cells);
         }
       }
     }
-    return csv.toString();
-  }
-
-  private static String quoted(String cell) {
-    // A spreadsheet takes a cell that begins so for a formula.
-    String safe = JUnitXml.clean(cell.matches("(?s)[=+\\-@\t\r].*") ? "'" + cell : cell);
-    return safe.matches("(?s).*[\",\n\r].*") ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
+    return CsvWriter.SPREADSHEET.text(rows);
   }
 }
