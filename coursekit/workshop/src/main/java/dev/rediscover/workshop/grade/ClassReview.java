@@ -6,6 +6,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.grade.VersionGrading.Outcome;
 import dev.rediscover.workshop.report.Alike;
 import dev.rediscover.workshop.report.ClassFindings;
+import dev.rediscover.workshop.report.Hold;
 import dev.rediscover.workshop.report.Mistakes;
 import dev.rediscover.workshop.roster.Extensions;
 import dev.rediscover.workshop.roster.Lateness;
@@ -20,6 +21,7 @@ import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,9 @@ final class ClassReview {
   private final Mistakes mistakes;
   private final List<String> strays;
   private final Map<String, List<Match>> copies = new TreeMap<>();
+
+  /// The work that may be missing from a grade, by submission.
+  private final Map<String, List<Hold>> uncounted = new HashMap<>();
 
   private final List<String> excluded = new ArrayList<>();
 
@@ -99,6 +104,7 @@ final class ClassReview {
     counted
         .computeIfAbsent(module, _ -> new LinkedHashMap<>())
         .put(name, new CountedFiles(own.files(), earned));
+    uncounted.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(outcome.uncounted());
     unused.computeIfAbsent(name, _ -> new ArrayList<>(own.leftOut())).retainAll(own.leftOut());
   }
 
@@ -157,11 +163,21 @@ final class ClassReview {
   }
 
   List<String> warnings() {
-    var warnings = new ArrayList<>(lateness.warnings());
-    roster.students().stream()
-        .filter(Student::isUnlisted)
-        .forEach(one -> warnings.add("not on the roster: " + one.submissionName()));
-    return warnings;
+    return lateness.warnings();
+  }
+
+  private Map<Student, List<Hold>> uncountedByStudent() {
+    var all = new HashMap<Student, List<Hold>>();
+    for (Student one : roster.students()) {
+      all.put(one, new ArrayList<>(uncounted.getOrDefault(one.submissionName(), List.of())));
+    }
+    for (String file : strays) {
+      var hold = new Hold(Hold.Kind.UNREADABLE, file + " is neither a folder nor an archive");
+      roster.find(file.replaceFirst("\\.[^.]*$", "")).stream()
+          .filter(one -> one.submission().isEmpty())
+          .forEach(one -> all.computeIfAbsent(one, _ -> new ArrayList<>()).add(hold));
+    }
+    return all;
   }
 
   ClassFindings findings() {
@@ -172,6 +188,15 @@ final class ClassReview {
       leftOut.addAll(track == null ? files : List.of(name + ": " + track));
     });
     return new ClassFindings(
-        roster, copies, leftOut, warnings(), excluded, mistakes, sandbox, alike, uncompared);
+        roster,
+        uncountedByStudent(),
+        copies,
+        leftOut,
+        warnings(),
+        excluded,
+        mistakes,
+        sandbox,
+        alike,
+        uncompared);
   }
 }

@@ -177,7 +177,7 @@ public final class Grade {
       }
       List<String> leftOut = Submission.strangers(folder);
       if (!leftOut.isEmpty()) {
-        out.println("skipped, neither a folder nor a zip: " + String.join(", ", leftOut));
+        out.println("skipped, neither a folder nor an archive: " + String.join(", ", leftOut));
       }
       Roster roster =
           rosterFile.map(file -> Roster.read(file, submissions)).orElse(Roster.of(submissions));

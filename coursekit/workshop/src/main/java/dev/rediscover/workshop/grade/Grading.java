@@ -104,7 +104,7 @@ final class Grading {
     }
     for (Student one : left(students)) {
       WeekGrade failed = scoring(faults).failed(one.sources, one.failure);
-      one.outcome = new Outcome(failed, Map.of());
+      one.outcome = new Outcome(failed, Map.of(), List.of());
     }
     var similarity = new ReferenceSimilarity(module, bench.tree(module));
     students.forEach(

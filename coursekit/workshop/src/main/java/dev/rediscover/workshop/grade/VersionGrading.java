@@ -4,11 +4,14 @@ import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.grade.Versions.Version;
 import dev.rediscover.workshop.judge.FaultSymptoms;
+import dev.rediscover.workshop.report.Hold;
+import dev.rediscover.workshop.report.Hold.Kind;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.WeekGrade;
 import dev.rediscover.workshop.submission.BrokenFile;
+import dev.rediscover.workshop.submission.CloneHistory.Commit;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import dev.rediscover.workshop.submission.SubmissionTime;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -38,28 +42,41 @@ final class VersionGrading {
   }
 
   /// @param files the version that counted for each exercise
-  record Outcome(WeekGrade grade, Map<ExerciseGrade, Map<String, String>> files) {}
+  /// @param uncounted the work that might raise the grade if it were tested
+  record Outcome(
+      WeekGrade grade, Map<ExerciseGrade, Map<String, String>> files, List<Hold> uncounted) {}
 
   private record Choice(
       Version version, ExerciseGrade grade, LatePenalty penalty, List<String> notes) {
-    /// Rounding keeps 70% of 10 points equal to 7.
     boolean losesTo(double points, LatePenalty other) {
-      long gain = Math.round(1e6 * (points * other.share() - grade.points() * penalty.share()));
+      long gain = gain(points, other);
       return gain > 0 || (gain == 0 && points > 0 && LATENESS.compare(other, penalty) < 0);
+    }
+
+    /// Rounding keeps 70% of 10 points equal to 7.
+    long gain(double points, LatePenalty other) {
+      return Math.round(1e6 * (points * other.share() - grade.points() * penalty.share()));
+    }
+
+    boolean isFull() {
+      return gain(grade.pointsMax(), LatePenalty.NONE) == 0;
     }
   }
 
   /// Everything that an exercise's points depend on.
   private record Attempt(String exercise, Map<String, String> code, double daysLate) {}
 
+  /// Of two versions with the same penalty, the one with a certain time comes first.
   private static final Comparator<LatePenalty> LATENESS =
-      Comparator.comparingDouble(LatePenalty::days).thenComparing(one -> !one.doubt().isEmpty());
+      Comparator.comparingDouble((LatePenalty one) -> -one.share())
+          .thenComparing(one -> !one.doubt().isEmpty())
+          .thenComparingDouble(LatePenalty::days);
 
   private final Versions history;
   private final Function<SubmissionTime, LatePenalty> policy;
   private final Map<String, Choice> best = new LinkedHashMap<>();
   private final Set<Attempt> failed = new HashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Hold> uncounted = new LinkedHashSet<>();
 
   /// One note for each declaration that the tests need, about the first version found without it.
   private final Map<String, String> changedDeclarations = new LinkedHashMap<>();
@@ -96,20 +113,33 @@ final class VersionGrading {
         continue;
       }
       if (System.nanoTime() - start >= seconds * 1e9) {
-        warnings.add(
-            "review the grade of "
-                + latest.week()
-                + ", which may be too low: its versions exceeded total-seconds, with "
-                + (versions.size() - i)
-                + " left. Grade again to continue with them");
+        String left = "exceeded total-seconds, with " + (versions.size() - i) + " left";
+        uncounted.add(new Hold(Kind.UNTESTED, "the versions of " + latest.week() + " " + left));
         break;
       }
       var sources = new Sources(version.files(), submitted.origin(), List.of());
       WeekGrade earlier = tester.grade(sources, open, i + " of " + (versions.size() - 1));
       reviewLinkErrors(version, earlier)
-          .ifPresent(why -> warnings.add("review an earlier version, where " + why));
+          .ifPresent(
+              why -> uncounted.add(new Hold(Kind.UNTESTED, "in an earlier version, " + why)));
       keepBetter(version, earlier);
     }
+    submitted.unreadable().forEach(why -> uncounted.add(new Hold(Kind.UNREADABLE, why)));
+    history
+        .unmerged()
+        .forEach((branch, commits) -> {
+          List<String> ids =
+              best.values().stream()
+                  .filter(one -> commits.stream().anyMatch(commit -> mayGain(one, commit)))
+                  .map(one -> one.grade.exercise())
+                  .toList();
+          if (!ids.isEmpty()) {
+            uncounted.add(
+                new Hold(
+                    Kind.UNMERGED,
+                    "the branch " + branch + " may improve " + String.join(", ", ids)));
+          }
+        });
     return outcome(latest);
   }
 
@@ -157,6 +187,21 @@ final class VersionGrading {
         && history.code(version.files()).isStarted(id)
         && choice.losesTo(choice.grade.pointsMax(), penalty(version, id))
         && !failed.contains(attempt(version, id));
+  }
+
+  /// Whether an exercise might earn more if a commit of an unmerged branch counted.
+  private boolean mayGain(Choice choice, Commit commit) {
+    String id = choice.grade.exercise();
+    LatePenalty penalty = policy.apply(commit.time());
+    if (choice.gain(choice.grade.pointsMax(), penalty) <= 0
+        || !history.code(commit.files()).isStarted(id)) {
+      return false;
+    }
+    Predicate<Version> hasSameCode = history.withCodeOf(id, commit.files());
+    // A squash merge repeats the code of a branch at a later time.
+    return hasSameCode.test(choice.version)
+        ? choice.gain(choice.grade.points(), penalty) > 0
+        : history.newestFirst().stream().noneMatch(hasSameCode);
   }
 
   private void keepBetter(Version version, WeekGrade run) {
@@ -212,25 +257,13 @@ final class VersionGrading {
       notes.addAll(testedElsewhere());
     }
     notes.addAll(changedDeclarations.values());
-    warnings.addAll(changedDeclarations.values());
-    List<String> unmerged =
-        history.unmerged(
-            grades.stream()
-                .filter(one -> one.points() < one.pointsMax())
-                .map(ExerciseGrade::exercise)
-                .toList());
-    if (!unmerged.isEmpty()) {
-      warnings.add(
-          "graded code of "
-              + latest.week()
-              + " earns nothing, because its branch is not merged: "
-              + String.join(", ", unmerged));
-    }
     String problem = hasPoints ? "" : latest.problem();
-    var late = new Penalties(penalties, List.copyOf(warnings));
+    var late = new Penalties(penalties, List.copyOf(changedDeclarations.values()));
+    boolean isFull = latest.weight() == 0 || best.values().stream().allMatch(Choice::isFull);
     return new Outcome(
         new WeekGrade(latest.week(), latest.weight(), grades, problem, List.copyOf(notes), late),
-        files);
+        files,
+        isFull ? List.of() : List.copyOf(uncounted));
   }
 
   /// Names the version in which an exercise earned its points, unless its penalty does. That names

@@ -40,7 +40,7 @@ final class Versions {
   private final StarterTree tree;
   private final Map<String, String> tests;
   private final List<Version> all = new ArrayList<>();
-  private final Map<String, Map<String, String>> unmerged = new TreeMap<>();
+  private final Map<String, List<Commit>> unmerged = new TreeMap<>();
   private final SourceFile.Parser parser = new SourceFile.Parser();
 
   /// Most commits leave a module as it was.
@@ -76,16 +76,9 @@ final class Versions {
         + commits.getOrDefault(files, latest.files.equals(files) ? upload : "an earlier upload");
   }
 
-  /// The unmerged branches that have code for one of these exercises which no version has.
-  List<String> unmerged(List<String> ids) {
-    return unmerged.entrySet().stream()
-        .filter(branch -> ids.stream().anyMatch(id -> isMissing(id, branch.getValue())))
-        .map(Map.Entry::getKey)
-        .toList();
-  }
-
-  private boolean isMissing(String id, Map<String, String> files) {
-    return code(files).isStarted(id) && all.stream().noneMatch(withCodeOf(id, files));
+  /// The commits of each branch that are not among the versions.
+  Map<String, List<Commit>> unmerged() {
+    return unmerged;
   }
 
   /// Selects the versions in which an exercise has the same code as in these files.

@@ -83,7 +83,7 @@ public final class Kit implements AutoCloseable {
           || Files.isDirectory(path.resolve("dev/rediscover/simulator"));
     }
     return Files.exists(path)
-        && !String.valueOf(path.getFileName()).startsWith("solution-")
+        && !String.valueOf(path.getFileName()).matches("(solution|commons-compress)-.*")
         && (!path.startsWith(root) || path.startsWith(root.resolve("coursekit")));
   }
 

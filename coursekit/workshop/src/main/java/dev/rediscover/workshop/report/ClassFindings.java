@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.report;
 
 import dev.rediscover.workshop.roster.Roster;
+import dev.rediscover.workshop.roster.Student;
 import dev.rediscover.workshop.similarity.ReferenceSimilarity.Match;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// What a run found out about the class apart from the points.
 ///
+/// @param uncounted the work of each student that may be missing from the grade
 /// @param copies the exercises that resemble the reference solution, by submission
 /// @param leftOut the files that were not graded, each with the reason
 /// @param warnings names in the instructor's files that match no student, and the reverse
@@ -17,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ClassFindings(
     Roster roster,
+    Map<Student, List<Hold>> uncounted,
     Map<String, List<Match>> copies,
     List<String> leftOut,
     List<String> warnings,

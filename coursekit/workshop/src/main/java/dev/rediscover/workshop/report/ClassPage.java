@@ -29,6 +29,7 @@ final class ClassPage {
         <a href="gradebook-blackboard.csv">Blackboard</a>.</p>
         """,
         Texts.count(all.size(), "submission"));
+    body.append(new HeldRows(gradebooks.rows()).html());
     body.append(FindingSections.list("Warnings", findings.warnings()));
     body.append(FindingSections.list("Before you import", gradebooks.warnings()));
     body.append(

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.report;
 
+import dev.rediscover.workshop.report.Hold.Kind;
 import dev.rediscover.workshop.roster.ExistingGrades;
-import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.roster.Student;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
@@ -17,17 +17,62 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param grades has no weeks if the student submitted nothing
 /// @param existing the student's grade in the roster
+/// @param holds what the instructor must decide before the student gets a row in the import files
 @NullMarked
-record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existing) {
-  static List<GradebookRow> of(Roster roster, List<Grades> all, ExistingGrades existing) {
+record GradebookRow(
+    Student student, Grades grades, ExistingGrades.Entry existing, List<Hold> holds) {
+  static List<GradebookRow> of(
+      ClassFindings findings, List<Grades> all, ExistingGrades existing, ExportedGrades exported) {
     Map<String, Grades> byName =
         all.stream().collect(Collectors.toMap(Grades::submission, grades -> grades));
     var none = new Grades("", List.of());
-    return roster.students().stream()
-        .map(one ->
-            new GradebookRow(
-                one, byName.getOrDefault(one.submissionName(), none), existing.of(one)))
-        .toList();
+    var rows = new ArrayList<GradebookRow>();
+    for (Student one : findings.roster().students()) {
+      Grades grades = byName.getOrDefault(one.submissionName(), none);
+      var row = new GradebookRow(one, grades, existing.of(one), List.of());
+      rows.add(new GradebookRow(one, grades, row.existing, row.findHolds(findings, exported)));
+    }
+    return List.copyOf(rows);
+  }
+
+  private List<Hold> findHolds(ClassFindings findings, ExportedGrades exported) {
+    if (isUngraded()) {
+      return List.of(new Hold(Kind.NOT_GRADED, grades.failure().orElseThrow()));
+    }
+    if (isKept()) {
+      return List.of();
+    }
+    List<Hold> doubts = doubts(findings);
+    boolean isSetInLms =
+        !existing.text().isEmpty() && exported.of(student).stream().allMatch(existing::differsFrom);
+    if (isSetInLms && (existing.differsFrom(grades.points()) || !doubts.isEmpty())) {
+      // That grade is the instructor's decision of any doubt.
+      String both = existing.text() + " in the LMS, " + Grades.number(grades.points()) + " here";
+      return List.of(new Hold(Kind.SET_IN_LMS, both));
+    }
+    return doubts;
+  }
+
+  /// Why the computed grade may be wrong.
+  private List<Hold> doubts(ClassFindings findings) {
+    var doubts = new ArrayList<Hold>();
+    if (student.isUnlisted()) {
+      doubts.add(new Hold(Kind.UNMATCHED, "no name, ID, username or address matches"));
+    }
+    if (!isSubmitted() && findings.roster().students().stream().anyMatch(Student::isUnlisted)) {
+      doubts.add(new Hold(Kind.MISSING, "may be the author of an unmatched submission"));
+    }
+    if (!isSubmitted() || grades.points() < grades.pointsMax()) {
+      doubts.addAll(findings.uncounted().getOrDefault(student, List.of()));
+    }
+    for (WeekGrade week : grades.weeks()) {
+      if (week.weight() > 0 && !week.doubts().isEmpty()) {
+        String late = week.daysLate() > 0 ? "only its certain late days" : "no penalty";
+        String why = String.join("; ", week.doubts());
+        doubts.add(new Hold(Kind.UNDATED, week.week() + " has " + late + ", but " + why));
+      }
+    }
+    return List.copyOf(doubts);
   }
 
   /// The points that the class could earn, or 0 if no submission was graded.
@@ -48,11 +93,8 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
     return grades.failure().isPresent();
   }
 
-  /// Why the student's code was not tested, for each week in which that happened.
-  List<String> untested() {
-    if (isUngraded()) {
-      return List.of("not graded: " + grades.failure().orElseThrow());
-    }
+  /// What the instructor may want to check, although the grader does not doubt the grade.
+  List<String> warnings() {
     var reasons = new ArrayList<String>();
     for (WeekGrade week : grades.weeks()) {
       if (!week.problem().isEmpty()) {
@@ -63,29 +105,21 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
             .findFirst()
             .ifPresent(one -> reasons.add("0 points in " + week.week() + ": " + one.message()));
       }
-    }
-    return List.copyOf(reasons);
-  }
-
-  /// Why the student's work may be later than it was graded, or may be missing from the grade.
-  List<String> doubts() {
-    var reasons = new ArrayList<String>();
-    for (WeekGrade week : grades.weeks()) {
-      if (!week.doubts().isEmpty()) {
-        reasons.add(
-            "the submission time of "
-                + week.week()
-                + " is unknown, so "
-                + (week.daysLate() > 0 ? "only the certain late days count" : "it has no penalty")
-                + ": "
-                + String.join("; ", week.doubts()));
-      }
       reasons.addAll(week.late().warnings());
     }
     return List.copyOf(reasons);
   }
 
-  /// Whether an import must leave the student's grade as it is.
+  boolean isHeld() {
+    return !holds.isEmpty();
+  }
+
+  /// Whether the import files have the computed grade.
+  boolean isExported() {
+    return !isKept() && !isHeld();
+  }
+
+  /// Whether no computed grade applies to the student, so that an import changes nothing.
   boolean isKept() {
     return existing.isExcused()
         || existing.isUnassigned()
@@ -104,18 +138,21 @@ record GradebookRow(Student student, Grades grades, ExistingGrades.Entry existin
     if (existing.isLocked()) {
       return "grade locked";
     }
-    if (!isSubmitted()) {
-      return isKept() ? "nothing submitted, grade kept" : "nothing submitted";
-    }
     if (isUngraded()) {
       return "grader error";
     }
-    return student.isUnlisted() ? "not on the roster" : "graded";
+    if (isHeld()) {
+      return "held back: " + holds.getFirst().kind().label;
+    }
+    if (!isSubmitted()) {
+      return isKept() ? "nothing submitted, grade kept" : "nothing submitted";
+    }
+    return "graded";
   }
 
-  /// The total after late penalties. If the grade is kept, it is that grade, which may be blank.
+  /// The total after late penalties if it is exported, or else the roster's grade or a blank.
   String total() {
-    return isKept() ? existing.text() : Grades.number(grades.points());
+    return isExported() ? Grades.number(grades.points()) : existing.text();
   }
 
   double daysLate() {

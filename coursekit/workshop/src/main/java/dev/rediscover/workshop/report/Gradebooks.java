@@ -1,8 +1,9 @@
 package dev.rediscover.workshop.report;
 
+import dev.rediscover.lessons.Layout;
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.roster.Column;
 import dev.rediscover.workshop.roster.ExistingGrades;
-import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.roster.Student;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.WeekGrade;
@@ -10,25 +11,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.QuoteMode;
 import org.jspecify.annotations.NullMarked;
 
 /// CSV files with one row per student: one for spreadsheets, and one for each system's import.
 ///
-/// An import omits a student whose grade is kept, because a blank cell would erase that grade.
+/// An import omits a student whose grade is kept or held back, because a blank cell would erase
+/// the existing grade.
 @NullMarked
 final class Gradebooks {
-  /// Blackboard requires quotes around every cell.
-  private static final CSVFormat QUOTED =
-      CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
-
-  /// The start of a formula, also after a character that some locales take for the delimiter.
-  private static final Pattern FORMULA = Pattern.compile("(^|[;\t\r\n])(?=[\\s\"]*[=+@-])");
-
   private final List<GradebookRow> rows;
   private final List<String> weeks;
   private final String title;
@@ -41,12 +34,12 @@ final class Gradebooks {
   /// Chooses the assignment's column.
   ///
   /// @param assignment the name of the assignment; if empty, the names of the weeks
-  Gradebooks(Roster roster, List<Grades> all, String assignment) {
+  Gradebooks(ClassFindings findings, List<Grades> all, String assignment, ExportedGrades exported) {
     this.weeks =
         all.stream().flatMap(one -> one.weeks().stream()).map(WeekGrade::week).distinct().toList();
     this.title = assignment.isEmpty() ? String.join("+", weeks) : assignment;
-    this.existing = new ExistingGrades(roster, title);
-    this.rows = GradebookRow.of(roster, all, existing);
+    this.existing = new ExistingGrades(findings.roster(), title);
+    this.rows = GradebookRow.of(findings, all, existing, exported);
     boolean isKnown = all.stream().anyMatch(one -> one.failure().isEmpty());
     this.pointsMax = isKnown ? Grades.number(GradebookRow.pointsMax(rows)) : "";
   }
@@ -60,18 +53,41 @@ final class Gradebooks {
     return rows;
   }
 
-  /// What the instructor should know before an import.
-  List<String> warnings() {
-    var warnings = new ArrayList<String>();
-    if (!pointsMax.isEmpty()) {
-      existing.mismatch(GradebookRow.pointsMax(rows), pointsMax).ifPresent(warnings::add);
+  /// The console's lines, which fit one screen. The class page has the details.
+  List<String> summary() {
+    var lines = new ArrayList<String>();
+    mismatch().map(Layout::paragraph).ifPresent(lines::addAll);
+    int others = notes().size();
+    if (others > 0) {
+      lines.add("The class page has " + Texts.count(others, "note") + " under Before you import.");
     }
+    lines.addAll(new HeldRows(rows).console());
+    return lines;
+  }
+
+  /// What the instructor should know before an import, apart from the rows that are held back.
+  List<String> warnings() {
+    var warnings = new ArrayList<>(notes());
+    mismatch().ifPresent(warnings::addFirst);
+    return warnings;
+  }
+
+  private Optional<String> mismatch() {
+    return pointsMax.isEmpty()
+        ? Optional.empty()
+        : existing.mismatch(GradebookRow.pointsMax(rows), pointsMax);
+  }
+
+  private List<String> notes() {
+    var warnings = new ArrayList<String>();
     var kept = new ArrayList<String>();
     var replaced = new ArrayList<String>();
     for (GradebookRow row : rows) {
       String name = row.student().describe();
-      row.untested().forEach(why -> warnings.add(name + ": " + why.lines().findFirst().orElse("")));
-      row.doubts().forEach(why -> warnings.add(name + ": " + why));
+      if (row.isHeld()) {
+        continue;
+      }
+      row.warnings().forEach(why -> warnings.add(name + ": " + why.lines().findFirst().orElse("")));
       if (row.isKept()) {
         kept.add(name + ": " + row.status());
       } else if (row.existing().differsFrom(row.grades().points())) {
@@ -83,8 +99,7 @@ final class Gradebooks {
     }
     if (!replaced.isEmpty()) {
       warnings.add(
-          "the import replaces these grades, so delete the row of any that you set by hand: "
-              + String.join("; ", replaced));
+          "the import replaces these grades of an earlier export: " + String.join("; ", replaced));
     }
     return warnings;
   }
@@ -92,8 +107,7 @@ final class Gradebooks {
   /// The text of each file by its name.
   Map<String, String> files() {
     return Map.of(
-        // Excel needs the byte order mark to recognize UTF-8.
-        "gradebook.csv", "\uFEFF" + general(),
+        "gradebook.csv", general(),
         "gradebook-canvas.csv", canvas(),
         "gradebook-moodle.csv", moodle(),
         "gradebook-blackboard.csv", blackboard());
@@ -104,7 +118,7 @@ final class Gradebooks {
     header.addAll(List.of("days late", "late penalty", "marked late"));
     header.addAll(weeks);
     return table(
-        CSVFormat.RFC4180,
+        CsvWriter.SPREADSHEET,
         List.of(header),
         _ -> true,
         row -> {
@@ -130,9 +144,9 @@ final class Gradebooks {
         cells("Student", "ID", "SIS User ID", "SIS Login ID", "Section", existing.header());
     var maximum = cells("Points Possible", "", "", "", "", pointsMax);
     return table(
-        CSVFormat.RFC4180,
+        CsvWriter.IMPORT,
         pointsMax.isEmpty() ? List.of(header) : List.of(header, maximum),
-        row -> !row.isKept() || row.existing().isExcused(),
+        row -> row.isExported() || row.existing().isExcused(),
         row -> {
           Student student = row.student();
           return cells(
@@ -150,9 +164,9 @@ final class Gradebooks {
     var header = cells("Identifier", "Grade", "Last modified (grade)", "Full name");
     header.addAll(List.of("ID number", "Username", "Email address"));
     return table(
-        CSVFormat.RFC4180,
+        CsvWriter.IMPORT,
         List.of(header),
-        row -> !row.isKept(),
+        GradebookRow::isExported,
         row -> {
           Student student = row.student();
           String participant = student.get(Column.MOODLE_ID);
@@ -169,9 +183,9 @@ final class Gradebooks {
 
   private String blackboard() {
     return table(
-        QUOTED,
+        CsvWriter.QUOTED_IMPORT,
         List.of(cells("Username", existing.header())),
-        row -> !row.isKept(),
+        GradebookRow::isExported,
         row -> {
           String username = row.student().get(Column.USERNAME);
           return cells(username.isEmpty() ? row.student().name() : username, row.total());
@@ -183,20 +197,12 @@ final class Gradebooks {
   }
 
   private String table(
-      CSVFormat format,
+      CsvWriter writer,
       List<List<String>> header,
       Predicate<GradebookRow> isIncluded,
       Function<GradebookRow, List<String>> cells) {
     var lines = new ArrayList<>(header);
     rows.stream().filter(isIncluded).map(cells).forEach(lines::add);
-    var text = new StringBuilder();
-    for (List<String> line : lines) {
-      Object[] safe =
-          line.stream()
-              .map(cell -> FORMULA.matcher(JUnitXml.clean(cell)).replaceAll("$1'"))
-              .toArray();
-      text.append(format.format(safe)).append("\r\n");
-    }
-    return text.toString();
+    return writer.text(lines);
   }
 }

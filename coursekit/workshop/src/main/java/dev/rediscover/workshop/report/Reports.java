@@ -26,12 +26,14 @@ public final class Reports {
 
   /// Writes them.
   ///
-  /// @return what the instructor should know before importing a gradebook
+  /// @return the console's summary of what the instructor should know before an import
   public static List<String> write(
       Path folder, List<Grades> grades, Settings settings, ClassFindings findings, TestCode code) {
 
     Mistakes mistakes = findings.mistakes();
-    var gradebooks = new Gradebooks(findings.roster(), grades, settings.assignment());
+    var exported = new ExportedGrades(folder, findings.roster());
+    var gradebooks = new Gradebooks(findings, grades, settings.assignment(), exported);
+    exported.record(gradebooks.rows().stream().filter(GradebookRow::isExported).toList());
     var names = new StudentNames(findings.roster());
     Texts.write(folder.resolve("index.html"), ClassPage.of(grades, findings, gradebooks));
     gradebooks.files().forEach((name, text) -> writeCsv(folder.resolve(name), text));
@@ -55,7 +57,7 @@ public final class Reports {
       }
       Texts.write(own.resolve("exercism/results.json"), Json.text(Exercism.of(one, code)));
     }
-    return gradebooks.warnings();
+    return gradebooks.summary();
   }
 
   /// A file that a full disk has cut short would still import, with 1 in place of 15.

@@ -30,7 +30,10 @@ final class StudentTable {
     html.append("<th>submitted</th><th>exercises</th></tr>\n");
     String max = Grades.number(GradebookRow.pointsMax(rows));
     for (GradebookRow row : rows) {
-      String points = row.isKept() ? Html.text(row.total()) : row.total() + " of " + max;
+      String points =
+          row.isKept() || (row.isHeld() && !row.isSubmitted())
+              ? Html.text(row.total())
+              : Grades.number(row.grades().points()) + " of " + max;
       Html.add(
           html,
           "<tr><td>%s</td><td class=\"number\">%s</td>"
@@ -52,7 +55,9 @@ final class StudentTable {
     if (!student.id().isEmpty() && !student.id().equals(student.name())) {
       cell += " <small>" + Html.text(student.id()) + "</small>";
     }
-    if (row.isSubmitted() && !row.status().equals("graded")) {
+    if (row.isHeld()) {
+      cell += "<br><a href=\"#held\"><mark>held back</mark></a>";
+    } else if (row.isSubmitted() && !row.status().equals("graded")) {
       cell += "<br><mark>" + row.status() + "</mark>";
     }
     if (flagged.contains(student.submissionName())) {

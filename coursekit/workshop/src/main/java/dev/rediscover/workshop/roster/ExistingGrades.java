@@ -17,6 +17,8 @@ public final class ExistingGrades {
 
   private static final Pattern BLACKBOARD_MAXIMUM = Pattern.compile("\\[Total Pts: ([\\d.,]+)");
 
+  private static final double HUNDREDTHS = 0.01;
+
   private final Roster roster;
   private final String title;
   private final Optional<String> column;
@@ -25,7 +27,8 @@ public final class ExistingGrades {
   ///
   /// @param text empty if the student has no grade yet
   /// @param isLocked whether Moodle says that the grade cannot be changed
-  public record Entry(String text, boolean isLocked) {
+  /// @param precision the step to which the export rounds
+  public record Entry(String text, boolean isLocked, double precision) {
     /// Whether the student is excused from the assignment.
     public boolean isExcused() {
       return text.matches("(?i)EX|excused|exempt");
@@ -38,7 +41,7 @@ public final class ExistingGrades {
 
     /// Whether there is a grade, and it is not this one at the precision of an export.
     public boolean differsFrom(double points) {
-      return !text.isEmpty() && !isAbout(text, points);
+      return !text.isEmpty() && !isAbout(text, points, precision);
     }
   }
 
@@ -67,12 +70,15 @@ public final class ExistingGrades {
   /// The grade that a student has now.
   public Entry of(Student student) {
     if (isOtherWorksheet()) {
-      return new Entry("", false);
+      return new Entry("", false, HUNDREDTHS);
     }
     String text = cell(student.row(), isWorksheet() ? "Grade" : column.orElse(""));
     boolean isUngraded = text.matches("(?i)-|(Needs Grading|In Progress).*");
     boolean isLocked = cell(student.row(), "Grade can be changed").equalsIgnoreCase("No");
-    return new Entry(isUngraded ? "" : text, isLocked);
+    // Moodle rounds a grade like the maximum. A whole maximum proves no rounding, because a
+    // spreadsheet drops trailing zeros.
+    boolean hasTenths = cell(student.row(), "Maximum grade").matches("\\d+[.,]0");
+    return new Entry(isUngraded ? "" : text, isLocked, hasTenths ? 0.1 : HUNDREDTHS);
   }
 
   /// Why the export does not fit an assignment that is worth `pointsMax`, if it does not.
@@ -105,7 +111,7 @@ public final class ExistingGrades {
             ? "change the maximum before you import"
             : "the import will change Points Possible to " + shown;
     return (canvas.isEmpty() ? maximum() : Optional.of(canvas))
-        .filter(maximum -> !isAbout(maximum, pointsMax))
+        .filter(maximum -> !isAbout(maximum, pointsMax, HUNDREDTHS))
         .map(maximum ->
             String.format(
                 Locale.ROOT,
@@ -157,8 +163,8 @@ public final class ExistingGrades {
     return index >= 0 && index < row.size() ? row.get(index) : "";
   }
 
-  private static boolean isAbout(String cell, double points) {
-    return number(cell).stream().anyMatch(value -> Math.abs(value - points) < 0.0051);
+  private static boolean isAbout(String cell, double points, double precision) {
+    return number(cell).stream().anyMatch(value -> Math.abs(value - points) < 0.51 * precision);
   }
 
   /// As in Canvas' import, the last point or comma is the decimal separator.

@@ -108,7 +108,8 @@ public final class Lateness {
     return Optional.empty();
   }
 
-  /// Computes the penalty, for only as many days as the work is known to be late.
+  /// Computes the penalty, for only as many days as the work is known to be late. It has a doubt
+  /// only if the work may be late enough to lose more points.
   ///
   /// @param written the time that a version of the submission gives
   public LatePenalty of(Submission submission, CourseModule module, SubmissionTime written) {
@@ -141,12 +142,20 @@ public final class Lateness {
     }
     if (platform == Platform.CANVAS && listed == null) {
       // The marker and the times in an archive are only lower bounds.
-      String doubt = "Canvas marked it as late, but does not say by how much";
-      return days == 0 && extension == null
-          ? penalty(time, 1, "Canvas' LATE marker", doubt)
-          : penalty(time, days, basis, doubt);
+      boolean isByMarker = days == 0 && extension == null;
+      double least = isByMarker ? 1 : days;
+      String doubt = "Canvas marked it as late, and does not say by how much";
+      return penalty(
+          time,
+          least,
+          isByMarker ? "Canvas' LATE marker" : basis,
+          mayCostMore(policy, least, Instant.MAX) ? doubt : "");
     }
-    return penalty(time, days, basis, policy.daysLate(time.latest()) > days ? time.doubt() : "");
+    return penalty(time, days, basis, mayCostMore(policy, days, time.latest()) ? time.doubt() : "");
+  }
+
+  private static boolean mayCostMore(Settings policy, double days, Instant latest) {
+    return policy.share(policy.daysLate(latest)) < policy.share(days);
   }
 
   private LatePenalty penalty(SubmissionTime time, double days, String basis, String doubt) {

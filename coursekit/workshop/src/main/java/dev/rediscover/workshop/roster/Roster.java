@@ -160,7 +160,7 @@ public record Roster(
   }
 
   /// The students to whom a text may refer: a submission's name, an ID, or a student's name.
-  List<Student> find(String text) {
+  public List<Student> find(String text) {
     return Stream.of(
             students.stream().filter(one -> one.submissionName().equals(text)),
             students.stream().filter(one -> hasEntryNamed(one.submission(), text)),

@@ -4,8 +4,10 @@ import dev.rediscover.workshop.submission.Submission;
 import dev.rediscover.workshop.submission.Upload.Sender;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// One row of the gradebook: a roster entry, a submission, or both.
@@ -84,6 +86,16 @@ public record Student(
   /// The most specific ID, or an empty string.
   public String id() {
     return Column.IDS.stream().map(this::get).filter(id -> !id.isEmpty()).findFirst().orElse("");
+  }
+
+  /// The IDs and the name, in a spelling that survives a spreadsheet.
+  public List<String> identifiers() {
+    Stream<String> ids =
+        Column.IDS.stream().map(column -> Names.plainId(get(column)).toLowerCase(Locale.ROOT));
+    return Stream.concat(ids, Stream.of(Names.key(name())))
+        .filter(key -> !key.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /// The name of the submission, or an empty string.

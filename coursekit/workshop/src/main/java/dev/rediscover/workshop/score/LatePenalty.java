@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param time when it was submitted, or the epoch if that is unknown
 /// @param share what is left of its points, from 0 to 1
 /// @param basis the time and its source for the reports, or the empty string
-/// @param doubt why the work may be later than `days`, or the empty string
+/// @param doubt why the work may be late enough for a lower `share`, or the empty string
 @NullMarked
 public record LatePenalty(Instant time, double days, double share, String basis, String doubt) {
   public static final LatePenalty NONE = new LatePenalty(Instant.EPOCH, 0, 1, "", "");

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /// The lateness of one module of a submission.
 ///
 /// @param byExercise the penalty of the version that counts, by the exercise's ID
-/// @param warnings why work may be missing from the grade
+/// @param warnings the changed declarations that fail tests in some version
 @NullMarked
 public record Penalties(Map<String, LatePenalty> byExercise, List<String> warnings) {
   /// For work that has not been dated.

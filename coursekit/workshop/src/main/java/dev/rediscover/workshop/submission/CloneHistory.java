@@ -23,9 +23,9 @@ import org.jspecify.annotations.NullMarked;
 /// A module's sources in each commit of a student's clone, found as they are in a folder.
 ///
 /// @param commits HEAD and its ancestors, parents first
-/// @param unmerged the sources of each branch that HEAD does not contain
+/// @param unmerged the commits of each branch that HEAD does not contain
 @NullMarked
-public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>> unmerged) {
+public record CloneHistory(List<Commit> commits, Map<String, List<Commit>> unmerged) {
   /// @param files texts as in [Submission.Sources#files]
   public record Commit(SubmissionTime time, Map<String, String> files) {}
 
@@ -49,6 +49,9 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
     /// Lets the commits share the text of a file that they do not change.
     private final Map<String, String> texts = new HashMap<>();
 
+    /// For each commit, the latest date that it or one of its ancestors has.
+    private final Map<String, Long> latest = new HashMap<>();
+
     Reader(GitObjects git, CourseModule module) {
       this.git = git;
       this.module = module;
@@ -56,10 +59,20 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
 
     CloneHistory read() throws IOException, Unreadable {
       Set<String> course = courseCommits();
+      List<Commit> commits = commits("HEAD", course);
+      Set<String> merged = Set.copyOf(latest.keySet());
+      var unmerged = new TreeMap<String, List<Commit>>();
+      for (Map.Entry<String, String> branch : git.branches().entrySet()) {
+        if (!merged.contains(branch.getValue()) && !course.contains(branch.getValue())) {
+          unmerged.put(branch.getKey(), commits("HEAD.." + branch.getValue(), course));
+        }
+      }
+      return new CloneHistory(commits, unmerged);
+    }
+
+    private List<Commit> commits(String range, Set<String> course) throws IOException, Unreadable {
       var commits = new ArrayList<Commit>();
-      // For each commit, the latest date that it or one of its ancestors has.
-      var latest = new HashMap<String, Long>();
-      String log = git.ask("log --topo-order --reverse --format=%H,%at,%ct,%P HEAD --");
+      String log = git.ask("log --topo-order --reverse --format=%H,%at,%ct,%P " + range + " --");
       for (String line : log.lines().toList()) {
         List<String> words = List.of(line.split("[, ]", -1));
         String id = words.getFirst();
@@ -78,13 +91,7 @@ public record CloneHistory(List<Commit> commits, Map<String, Map<String, String>
               new Commit(time(id, Long.parseLong(words.get(1)), committed, last), files(id)));
         }
       }
-      var unmerged = new TreeMap<String, Map<String, String>>();
-      for (Map.Entry<String, String> branch : git.branches().entrySet()) {
-        if (!latest.containsKey(branch.getValue()) && !course.contains(branch.getValue())) {
-          unmerged.put(branch.getKey(), files(branch.getValue()));
-        }
-      }
-      return new CloneHistory(commits, unmerged);
+      return commits;
     }
 
     /// A rebase or an amend renews the commit date but not the author date, so the earlier counts.

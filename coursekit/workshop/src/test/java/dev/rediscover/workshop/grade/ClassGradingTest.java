@@ -70,11 +70,12 @@ class ClassGradingTest {
         """;
     String roster =
         """
-        Student,ID,SIS User ID,SIS Login ID,Section,Week 1 (77)
-        "Doe, Jane",11,s1,jd1,A,
-        "Doe, Jane",12,s2,jd2,A,
-        "Poe, Bo",14,s4,bpoe,B,
-        "Moe;=1+1",15,s5,cmoe,B,
+        Student,ID,SIS User ID,SIS Login ID,Section,Week 1 (77),submitted
+        "Doe, Jane",11,s1,jd1,A,,2027-02-02 10:00
+        "Doe, Jane",12,s2,jd2,A,,
+        "Poe, Bo",14,s4,bpoe,B,,
+        "Moe;=1+1",15,s5,cmoe,B,,
+        =Al Roe,16,s6,aroe,B,,2027-02-01 10:00
         """;
     Settings settings = Settings.read(write("grading.yaml", yaml));
     List<CourseModule> modules = toy.course().only("week01").modules();
@@ -114,7 +115,7 @@ class ClassGradingTest {
             "Doe, Jane",12,doejane_12,graded,1,5,0,0,,1
             "Poe, Bo",14,bpoe,graded,3.2,5,2,0.8,,3.2
             Moe;'=1+1,15,,nothing submitted,0,5,0,0,,0
-            '=Al Roe,13,'=Al Roe_13,not on the roster,4,5,0,0,,4
+            '=Al Roe,16,'=Al Roe_13,graded,4,5,0,0,,4
             """);
   }
 
@@ -140,11 +141,10 @@ class ClassGradingTest {
     assertThat(report("index.html"))
         .contains("<mark>LATE</mark> 1 day, −0.5 points", "2 days, −0.8 points")
         .contains("points <small>2027-02-06 10:00:00 +01:00, upload</small>")
-        .containsPattern("(?s)Before you import.*Al Roe[^<]*is unknown, so it has no penalty")
         .contains(">Doe, Jane (11)</a></td><td>1.4 (100%)</td></tr>\n</table>")
         .containsOnlyOnce("<mark>similar to the reference</mark>")
         .contains("syllabus.pdf: belongs to no student", "onlinetext.html: neither a Java source")
-        .contains("nothing submitted", "not on the roster: =Al Roe_13");
+        .contains("nothing submitted");
   }
 
   @Test

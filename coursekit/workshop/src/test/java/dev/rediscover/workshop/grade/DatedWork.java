@@ -30,6 +30,15 @@ public final class DatedWork {
       Settings settings,
       Set<String> ids,
       BiPredicate<Map<String, String>, String> passes) {
+    return outcome(submission, module, settings, ids, passes).grade();
+  }
+
+  static VersionGrading.Outcome outcome(
+      Submission submission,
+      CourseModule module,
+      Settings settings,
+      Set<String> ids,
+      BiPredicate<Map<String, String>, String> passes) {
     var lateness = new Lateness(settings, Roster.of(List.of(submission)), Extensions.NONE);
     Submission.Sources submitted = submission.sources(module);
     var history = new Versions(module, StarterTree.of(module), submitted, ids);
@@ -45,8 +54,7 @@ public final class DatedWork {
                       .toList();
               return new WeekGrade("week", 1, exercises, "", sources.notes(), Penalties.NONE);
             },
-            settings.limits().totalSeconds())
-        .grade();
+            settings.limits().totalSeconds());
   }
 
   private static ExerciseGrade grade(String id, boolean passes) {

@@ -9,6 +9,7 @@ import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.workshop.report.Hold;
 import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Chooses among versions of week 5, whose `Ring` has both the core exercise 5.5 and the optional
@@ -121,12 +123,15 @@ class VersionGradingTest {
   void versionsBeyondTheTimeLimit_areListedForReview() throws IOException {
     Texts.write(folder.resolve("policy.yaml"), "limits: {total-seconds: 0}");
     commitPunctualWork();
-    assertThat(grade("in").late().warnings()).isEmpty();
+    assertThat(uncounted("in")).isEmpty();
     edit("Ring", "solved", "wrong", 9);
 
-    WeekGrade grade = grade("in");
-    assertThat(grade.points()).isEqualTo(10);
-    assertThat(grade.late().warnings()).singleElement().asString().contains("review", "2 left");
+    assertThat(grade("in").points()).isEqualTo(10);
+    assertThat(uncounted("in")).singleElement().asString().contains("total-seconds", "2 left");
+
+    Texts.write(folder.resolve("policy.yaml"), "");
+    assertThat(grade("in").points()).isEqualTo(20);
+    assertThat(uncounted("in")).isEmpty();
   }
 
   @ParameterizedTest
@@ -204,7 +209,80 @@ class VersionGradingTest {
     clone.git(3, "rebase", "course");
 
     assertUnknown("in", "as after a rebase");
-    assertThat(grade("in").late().warnings()).isEmpty();
+    assertThat(uncounted("in")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'late: {percent-per-day: 10, free-days: 2}', true, true",
+    "'late: {percent-per-day: 10, free-days: 3}', true, false",
+    "'late: {percent-per-day: 0}', true, false",
+    "'late: {percent-per-day: 10}', false, false"
+  })
+  void lateCommitDate_isADoubtOnlyIfItCouldCostPoints(String late, boolean isDue, boolean isDoubt)
+      throws IOException {
+    Texts.write(folder.resolve("policy.yaml"), late + (isDue ? "\ndue: " + DUE : ""));
+    commitPunctualWork();
+    clone.git(3, "commit", "--amend", "--no-edit");
+
+    assertThat(grade("in").doubts()).hasSize(isDoubt ? 1 : 0);
+  }
+
+  @Test
+  void uncommittedEdit_isNoDoubtAfterACommitWithinTheFreeDays() throws IOException {
+    Texts.write(
+        folder.resolve("policy.yaml"), "late: {percent-per-day: 10, free-days: 2}\ndue: " + DUE);
+    clone.git(0, "init");
+    solve("Ring", "5.5", 9);
+    clone.commit(1);
+    edit("Ring", "solved", "tidy(); solved", 9);
+
+    assertThat(grade("in").points()).isEqualTo(10);
+    assertThat(grade("in").doubts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, false"})
+  void lateMarkerOfCanvas_isADoubtOnlyWithADeadline(boolean isDue, boolean isDoubt)
+      throws IOException {
+    Texts.write(
+        folder.resolve("policy.yaml"),
+        "late: {percent-per-day: 10}" + (isDue ? "\ndue: " + DUE : ""));
+    solve("Ring", "5.5", 0);
+    Texts.write(folder.resolve("lms/ann_LATE_1_5_Ring.java"), Texts.read(file("Ring")));
+
+    assertThat(grade("lms").doubts()).hasSize(isDoubt ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, 1, 10", "3, 0, 7"})
+  void squashedBranch_isListedOnlyIfItWasEarlier(int day, int listed, double points)
+      throws IOException {
+    clone.git(0, "init", "--initial-branch=main");
+    clone.commit(-9);
+    clone.git(0, "switch", "-c", "work");
+    solve("Ring", "5.5", 9);
+    clone.commit(day);
+    clone.git(0, "switch", "main");
+    clone.git(0, "merge", "--squash", "work");
+    clone.commit(2.9);
+    assertThat(uncounted("in")).hasSize(listed);
+
+    clone.git(9, "merge", "-s", "ours", "work");
+    assertThat(uncounted("in")).isEmpty();
+    assertThat(grade("in").points()).isEqualTo(points);
+  }
+
+  @Test
+  void unreadableUpload_isListedOnlyIfPointsAreMissing() throws IOException {
+    Texts.write(folder.resolve("lms/ann_1_4_work.rar"), "Rar!");
+    solve("Ring", "5.5", 0);
+    Texts.write(folder.resolve("lms/ann_1_5_Ring.java"), Texts.read(file("Ring")));
+    assertThat(uncounted("lms")).singleElement().asString().contains("work.rar");
+
+    solve("FirstShards", "5.0", 0);
+    Texts.write(folder.resolve("lms/ann_1_6_FirstShards.java"), Texts.read(file("FirstShards")));
+    assertThat(uncounted("lms")).isEmpty();
   }
 
   @Test
@@ -232,15 +310,12 @@ class VersionGradingTest {
     clone.git(0, "switch", "main");
     clone.git(0, "clone", ".", "../../cloned/ann");
 
-    assertThat(grade("in").late().warnings())
-        .singleElement()
-        .asString()
-        .endsWith("not merged: work");
-    assertThat(grade("cloned").late().warnings())
-        .singleElement()
-        .asString()
-        .endsWith("not merged: origin/work");
+    assertThat(uncounted("in")).containsExactly("the branch work may improve 5.5");
+    assertThat(uncounted("cloned")).containsExactly("the branch origin/work may improve 5.5");
     assertThat(grade("cloned").points()).isZero();
+
+    clone.git(0, "branch", "-D", "work");
+    assertThat(uncounted("in")).isEmpty();
   }
 
   @Test
@@ -364,11 +439,19 @@ class VersionGradingTest {
 
   /// Grades 5.0, 5.5 and the optional exercises.
   private WeekGrade grade(String submissions, String... optional) {
+    return outcome(submissions, optional).grade();
+  }
+
+  private List<String> uncounted(String submissions) {
+    return outcome(submissions).uncounted().stream().map(Hold::detail).toList();
+  }
+
+  private VersionGrading.Outcome outcome(String submissions, String... optional) {
     Settings settings = Settings.read(folder.resolve("policy.yaml"));
     Submission ann = Submission.in(folder.resolve(submissions), settings.zone()).getFirst();
     var ids = new HashSet<>(List.of("5.0", "5.5"));
     ids.addAll(List.of(optional));
-    return DatedWork.grade(ann, MODULE, settings, ids, this::passes);
+    return DatedWork.outcome(ann, MODULE, settings, ids, this::passes);
   }
 
   private boolean passes(Map<String, String> files, String id) {

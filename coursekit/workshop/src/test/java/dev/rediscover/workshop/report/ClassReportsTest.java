@@ -8,9 +8,11 @@ import dev.rediscover.lessons.worker.TestResult.Verdict;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.roster.Roster;
+import dev.rediscover.workshop.roster.Student;
 import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.workshop.score.LatePenalty;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
@@ -19,16 +21,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The reports for a class with a roster, from grades that are given.
@@ -38,6 +45,9 @@ class ClassReportsTest {
   @TempDir Path folder;
 
   private final List<Grades> grades = new ArrayList<>();
+
+  private final Map<String, Hold> holds = new HashMap<>();
+  private List<String> console = List.of();
 
   private void grade(String submission, double weight, String problem, ExerciseGrade... exercises) {
     var week =
@@ -70,22 +80,46 @@ class ClassReportsTest {
   private String report(String csv, List<Submission> submissions) {
     write("week01/week1/1.1-hash.md", "# 1.1 A hash table\n");
     Roster roster = Roster.read(write("roster.csv", csv), submissions);
-    Reports.write(
-        folder,
-        grades,
-        Settings.read(write("grading.yaml", "assignment: Week 1")),
-        new ClassFindings(
-            roster,
-            Map.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            new Mistakes(List.of()),
-            "",
-            List.of(new Alike(grades.getFirst().submission(), grades.getLast().submission(), 0.9)),
-            List.of()),
-        new TestCode(List.of(new CourseModule(folder, "week01", 1, 1, List.of()))));
+    console =
+        Reports.write(
+            folder,
+            grades,
+            Settings.read(write("grading.yaml", "assignment: Week 1")),
+            new ClassFindings(
+                roster,
+                uncounted(roster),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new Mistakes(List.of()),
+                "",
+                List.of(
+                    new Alike(grades.getFirst().submission(), grades.getLast().submission(), 0.9)),
+                List.of()),
+            new TestCode(List.of(new CourseModule(folder, "week01", 1, 1, List.of()))));
     return read("index.html");
+  }
+
+  private Map<Student, List<Hold>> uncounted(Roster roster) {
+    var all = new HashMap<Student, List<Hold>>();
+    holds.forEach((name, hold) -> all.put(roster.find(name).getFirst(), List.of(hold)));
+    return all;
+  }
+
+  private void gradeWithADoubt(String submission) {
+    var penalty = new LatePenalty(Instant.EPOCH, 0, 1, "", "graded code is not committed");
+    var late = new Penalties(Map.of("1.1", penalty), List.of());
+    var week = new WeekGrade("week01", 1, List.of(exercise("1.1", 20, 20)), "", List.of(), late);
+    grades.add(new Grades(submission, List.of(week)));
+  }
+
+  /// Grades Ann alone, and returns Blackboard's file.
+  private String export(double points, String roster) {
+    grades.clear();
+    grade("ann", points);
+    report(roster);
+    return read("gradebook-blackboard.csv");
   }
 
   private String read(String name) {
@@ -115,11 +149,131 @@ class ClassReportsTest {
                 hal,8,,,A,EX,
                 """);
     assertThat(read("gradebook-canvas.csv"))
-        .endsWith("20\nann,1,,,A,EX\nben,2,,,A,EX\nflo,6,,,A,15\ngus,7,,,A,12.5\nhal,8,,,A,0\n");
+        .endsWith("20\nann,1,,,A,EX\nben,2,,,A,EX\ngus,7,,,A,12.5\nhal,8,,,A,0\n");
     assertThat(read("gradebook.csv")).contains("ann,1,ann,excused,EX,", "grade kept\",17.00,");
     assertThat(page)
-        .contains("by hand: flo (6) from 18.00 to 15</li>", "ed (5): grader error")
+        .contains("flo (6)</bdi>: 18.00 in the LMS, 15 here", "ed (5)</bdi>: no compiler")
         .doesNotContain("maximum");
+  }
+
+  @Test
+  void regrade_replacesAnyEarlierExport_butNoOtherGrade() {
+    export(5, "name\nann");
+    export(6, "username,name\na1,Ann");
+    String roster = "username,name,Week 1\na1,Ann,";
+    assertThat(export(9, roster + "5")).contains("\"9\"");
+    assertThat(read("index.html")).contains("Ann (a1) from 5 to 9");
+    assertThat(export(9, roster + "6")).contains("\"9\"");
+    assertThat(export(9, roster + "7.5")).hasLineCount(1);
+    assertThat(read("gradebook.csv")).contains("held back: graded in the LMS,7.5,");
+  }
+
+  @Test
+  void gradeThatWasHeldBackOrWasANamesakes_doesNotCountAsExported() {
+    assertThat(export(8, "name,Week 1\nann,7.5")).hasLineCount(1);
+    assertThat(export(9, "name,Week 1\nann,8")).hasLineCount(1);
+
+    grade("a2", 4);
+    String roster = "username,name,Week 1\nann,Ann Doe,X\na2,Ann Doe,";
+    report(roster.replace("X", ""));
+    report(roster.replace("X", "4"));
+    assertThat(read("gradebook-blackboard.csv")).contains("a2").doesNotContain("ann");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          7.456  | 7.46     | 20.00   | true
+          7.5    | 7,50     | 20,00   | true
+          7.5    | 7.50000  | 20      | true
+          7.46   | 7,5      | 20,0    | true
+          1234.5 | 1,234.50 | 2000.00 | true
+          7.46   | 7.5      | 20      | false
+          7.5    | 8        | 20      | false
+          7.5    | B+       | 20      | false
+          """)
+  void exportedGrade_isRecognizedAsTheLmsWritesIt(
+      double exported, String cell, String maximum, boolean isReplaced) {
+    String roster = "Identifier;Full name;Maximum Grade;Grade\nParticipant 1;ann;" + maximum + ";";
+    export(exported, roster);
+    assertThat(export(15, roster + cell)).hasLineCount(isReplaced ? 2 : 1);
+  }
+
+  @Test
+  void zeroOfAMissingStudent_isReplacedAfterTheySubmit() {
+    export(5, "name\nann\nben");
+    grade("ben", 7);
+    report("name,Week 1\nann,5\nben,0.00");
+    assertThat(read("gradebook-blackboard.csv")).contains("\"ben\",\"7\"");
+  }
+
+  @Test
+  void gradeInTheLms_decidesADoubt() {
+    gradeWithADoubt("ann");
+    report("name,Week 1\nann,20");
+    assertThat(read("gradebook-blackboard.csv")).hasLineCount(1);
+    assertThat(console).contains("- 1 graded in the LMS: ann").noneMatch(s -> s.contains("later"));
+  }
+
+  @Test
+  void rosterRow_releasesAnUnmatchedSubmissionAndTheZeros() {
+    assertThat(export(5, "name\nben")).hasLineCount(1);
+    assertThat(export(5, "name\nben\nann")).contains("\"ben\",\"0\"", "\"ann\",\"5\"");
+  }
+
+  @Test
+  void damagedRecordOfExports_isRefused() {
+    write("records/exported-grades.json", "{\"ann\": [");
+    assertThatThrownBy(() -> export(5, "name\nann")).hasMessageContaining("json is damaged");
+  }
+
+  @Test
+  void console_fitsOneScreenForALargeClass_andThePageListsEveryRow() {
+    var roster = new StringBuilder("username,name,Week 1 [Total Pts: 50 Score] |7\n");
+    List<Hold.Kind> kinds = List.of(Hold.Kind.UNREADABLE, Hold.Kind.UNMERGED, Hold.Kind.UNTESTED);
+    for (int i = 0; i < 150; i++) {
+      String id = "s" + i;
+      roster.append(id + ",Student Number " + i + (i % 10 == 0 ? ",7.5\n" : ",\n"));
+      switch (i % 10) {
+        case 0 -> grade(id, 5);
+        case 1 -> grade(id, 1, "killed", ExerciseGrade.ourFault("1.1", "killed"));
+        case 2 -> grade(id + "-gh", 5);
+        case 3, 4, 5 -> {
+          grade(id, 5);
+          holds.put(id, new Hold(kinds.get(i % 10 - 3), "a reason"));
+        }
+        case 6 -> gradeWithADoubt(id);
+        default -> grade(id, 1, "no sources", exercise("1.1", 0, 20));
+      }
+    }
+    String page = report(roster.toString());
+
+    assertThat(String.join("\n", console).lines())
+        .hasSizeLessThan(22)
+        .allMatch(line -> line.length() <= 80)
+        .contains("The LMS files hold back 120 of 165 rows. Decide each, then grade again:")
+        .contains("- 15 graded in the LMS: Student Number 0; Student Number 10 and 13 more");
+    assertThat(page.lines().filter(line -> line.startsWith("<li><bdi>"))).hasSize(120);
+  }
+
+  @ParameterizedTest
+  @ValueSource(chars = {',', ';', '\t'})
+  void studentsText_isNoFormulaAtAnyDelimiter(char delimiter) throws IOException {
+    String text = "=1;=6*7,=6*7\t+6*7;\" @A1\n-6*7";
+    grade("ann;=6*7", 1, "", exercise("1.1", 0, 20).withCompileError(text));
+    report("name\n\"ann;=6*7\"");
+
+    CSVFormat format = CSVFormat.EXCEL.builder().setDelimiter(delimiter).setLenientEof(true).get();
+    for (String file : List.of("grades", "gradebook", "gradebook-canvas", "gradebook-blackboard")) {
+      try (var parser = CSVParser.parse(read(file + ".csv"), format)) {
+        assertThat(parser.stream().flatMap(row -> row.stream()))
+            .as(file)
+            .anyMatch(cell -> cell.contains("6*7"))
+            .noneMatch(cell -> cell.matches("(?s)\\s*[=+@-].*"));
+      }
+    }
   }
 
   @Test
@@ -200,8 +354,8 @@ class ClassReportsTest {
     grades.clear();
     grade("ann", 1, problem, ExerciseGrade.ourFault("1.1", "killed"));
 
-    assertThat(report("name\nann"))
-        .contains("Before you import</h2>\n<ul>\n<li>ann: not graded: killed");
+    assertThat(report("name\nann")).contains("1 not graded</h3>", "<li><bdi>ann</bdi>: killed");
+    assertThat(console).contains("  Fix the cause: killed");
     for (String system : List.of("canvas", "moodle", "blackboard")) {
       assertThat(read("gradebook-" + system + ".csv")).hasLineCount(1);
     }

@@ -200,6 +200,7 @@ class ReportsTest {
         new ClassFindings(
             Roster.of(submissions),
             Map.of(),
+            Map.of(),
             List.of(),
             List.of(),
             List.of(),
