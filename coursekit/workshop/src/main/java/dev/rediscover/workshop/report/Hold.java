@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 public record Hold(Kind kind, String detail) {
   /// The cases, each with the way to release its rows. Both texts fit one line of the console.
   public enum Kind {
-    NOT_GRADED("not graded", "Fix the cause, which the class page gives for each."),
+    NOT_GRADED("not graded", "Fix the cause."),
     UNMATCHED(
         "not on the roster",
         "Rename the submission after its student, add a roster row, or remove it."),

@@ -30,6 +30,7 @@ final class TarArchive implements Closeable {
   /// The library keeps an entry's name and attributes in memory.
   private static final int HEADER_BYTES_MAX = 1 << 20;
 
+  @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
   private record Entry(TarArchiveEntry header, byte[] beginning) {}
 
   private final TarArchiveInputStream tar;

@@ -1,6 +1,5 @@
 package dev.rediscover.workshop.grade;
 
-import static dev.rediscover.workshop.grade.StudentClone.DUE;
 import static dev.rediscover.workshop.grade.StudentClone.day;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,10 +36,10 @@ class HeldRowsTest {
       assignment: Week 1
       points: {"1.0": 0, "1.1": 0, "1.2": 0, "1.3": 0, "1.4": 10}
       limits: {test-seconds: 120}
-      due:\s\
-      """
-          + DUE
-          + "\nlate:\n  percent-per-day: 10\n";
+      due: 2020-02-01T12:00:00Z
+      late:
+        percent-per-day: 10
+      """;
   private static final String ROSTER =
       """
       username,name,Week 1,submitted
@@ -158,8 +157,7 @@ class HeldRowsTest {
     }
   }
 
-  private static Export grade(String policy, String roster, String extensions)
-      throws IOException {
+  private static Export grade(String policy, String roster, String extensions) throws IOException {
     Settings settings = Settings.read(write("grading.yaml", policy));
     Path report = folder.resolve("out");
     var run =
