@@ -6,8 +6,8 @@ points:
   "1.3": 3
   # When a week is graded by its number, an optional exercise counts only if it is listed here.
   # "1.6": 2
-  # Some stages of the project track count only if they are listed here; see docs/grading-reference.md.
-  # p8.5: 1
+  # An optional stage of the project track counts if it is listed here.
+  # p9.1: 1
 
 # How often a week's points count in the total. Add `project: 1` to grade the project track as well.
 weights:

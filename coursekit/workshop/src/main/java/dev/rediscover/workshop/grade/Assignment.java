@@ -38,16 +38,16 @@ record Assignment(
     String name = options.apply("week");
     String track = options.apply("track");
     Matcher number = NUMBER.matcher(name);
-    boolean isWeek = number.matches();
-    List<String> all = Grade.stages(course);
-    Set<String> listed = isWeek ? Set.copyOf(all) : settings.points().keySet();
-    var stages = StageGrading.range(all, options.apply("from"), options.apply("stage"), listed);
+    Set<String> listed = settings.points().keySet();
+    var stages =
+        StageGrading.range(
+            Grade.stages(course), options.apply("from"), options.apply("stage"), listed);
 
     Predicate<String> isInClass =
         id ->
             (rules.points().includes(id) || hasPoints(settings, id))
                 && (!ProjectTrack.isStage(id) || stages.test(id));
-    if (isWeek) {
+    if (number.matches()) {
       return ofWeek(course, settings, rules, Integer.parseInt(number.group(1)), track, isInClass);
     }
     if (!track.isEmpty()) {

@@ -29,16 +29,11 @@ final class StageGrading {
   /// A check may start several JVMs, and the track spans all eight weeks.
   private static final int TIME_FACTOR = 4;
 
-  /// The last stage of each week in release 1.1.0.
-  private static final List<String> RELEASED =
-      List.of("p1.5", "p2.9", "p3.5", "p4.6", "p5.4", "p6.4", "p7.5", "p8.4");
-
   private StageGrading() {}
 
   /// The stages from `first` to `last`. An empty bound is open.
   ///
-  /// A stage that was added after release 1.1.0 counts only on request, so that it changes no
-  /// existing total: if it is a bound, or if the grading file gives it points.
+  /// An optional stage counts only if it is a bound, or if the grading file gives it points.
   ///
   /// @param listed the exercises under `points:` in the grading file
   static Predicate<String> range(
@@ -61,14 +56,7 @@ final class StageGrading {
       return isInRange.and(
           stage -> stage.equals(last) || ProjectTrack.week(stage) <= OptionalStages.BASE_WEEK);
     }
-    return isInRange.and(stage ->
-        isReleased(stage) || listed.contains(stage) || List.of(first, last).contains(stage));
-  }
-
-  private static boolean isReleased(String stage) {
-    return RELEASED.stream()
-        .anyMatch(
-            end -> ProjectTrack.week(end) == ProjectTrack.week(stage) && stage.compareTo(end) <= 0);
+    return isInRange.and(stage -> !OptionalStages.contains(stage) || listed.contains(stage));
   }
 
   /// Builds and tests a server in another language.

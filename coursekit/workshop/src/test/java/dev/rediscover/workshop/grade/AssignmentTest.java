@@ -63,6 +63,24 @@ class AssignmentTest {
   }
 
   @Test
+  void project_countsAllCoreStages_andOptionalOnesOnRequest(@TempDir Path folder) {
+    List<String> core = Grade.stages(COURSE).stream().filter(id -> !id.startsWith("p9.")).toList();
+    assertThat(core).contains("p3.6", "p4.7", "p5.5", "p6.5", "p8.5");
+    assertThat(stages(Settings.USUAL, "", "")).isEqualTo(core);
+
+    Texts.write(folder.resolve("a.yaml"), "points: {p9.2: 1}");
+    assertThat(stages(Settings.read(folder.resolve("a.yaml")), "p8.5", ""))
+        .containsExactly("p8.5", "p9.2");
+    assertThat(stages(Settings.USUAL, "", "p9.2")).endsWith("p2.9", "p9.2");
+    assertThat(stages(Settings.USUAL, "p9.1", "")).startsWith("p9.1", "p9.2");
+  }
+
+  private static List<String> stages(Settings settings, String from, String to) {
+    Assignment project = of(settings, Map.of("week", "project", "from", from, "stage", to));
+    return Grade.stages(COURSE).stream().filter(project.isGraded()).toList();
+  }
+
+  @Test
   void moduleName_stillSelectsTheWholeModule() {
     assertThat(of("week03", "").week()).isZero();
     assertThat(of("week03", "").modules()).extracting(CourseModule::lastWeek).containsExactly(4);
