@@ -3,7 +3,6 @@ package dev.rediscover.workshop.grade;
 import dev.rediscover.lessons.source.SourceMembers;
 import dev.rediscover.lessons.source.SourceMembers.Member;
 import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.submission.ReleasedFiles;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Traces a link error to a declaration that the student removed or changed. A file that is as the
-/// course released it has none, so a link error there is the course's fault.
+/// Traces a link error to a declaration that the student removed or changed. A file that is as in
+/// the starter has none, so a link error there is the course's fault.
 @NullMarked
 final class ChangedDeclarations {
   /// The JVM's ways to name a method or a field.
@@ -37,8 +36,7 @@ final class ChangedDeclarations {
     changed
         .entrySet()
         .removeIf(file ->
-            file.getValue().strip().equals(starter.getOrDefault(file.getKey(), "").strip())
-                || ReleasedFiles.has(file.getValue()));
+            file.getValue().strip().equals(starter.getOrDefault(file.getKey(), "").strip()));
   }
 
   /// The declaration, such as `Dict.find(Slice)`, or nothing if the student is not at fault.

@@ -8,7 +8,6 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.report.Alike;
 import dev.rediscover.workshop.starter.StarterTree;
-import dev.rediscover.workshop.submission.ReleasedFiles;
 import dev.rediscover.workshop.submission.ServerSources;
 import java.io.File;
 import java.io.IOException;
@@ -59,7 +58,7 @@ final class Resemblance {
           ServerSources.without(files)
               .forEach((path, text) -> {
                 String code = comparable(text);
-                if (base.containsValue(code) || ReleasedFiles.has(text)) {
+                if (base.containsValue(code)) {
                   return;
                 }
                 if (parses(code)) {

@@ -9,7 +9,6 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.Penalties;
 import dev.rediscover.workshop.score.Settings;
 import dev.rediscover.workshop.score.WeekGrade;
-import dev.rediscover.workshop.submission.IgnoredChanges;
 import dev.rediscover.workshop.submission.Submission.Sources;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,10 +66,7 @@ record Scoring(
         exercises.add(CompileErrors.explain(grade, judged.broken(), where));
       }
     }
-    Map<String, String> starter = history.starter(sources.files());
-    judged.notes().stream()
-        .filter(note -> !IgnoredChanges.isAboutRelease(note, sources.files(), starter))
-        .forEach(notes::add);
+    notes.addAll(judged.notes());
     judged.broken().forEach(file -> notes.add(file.note(where)));
     return week(exercises, judged.problem(), notes);
   }

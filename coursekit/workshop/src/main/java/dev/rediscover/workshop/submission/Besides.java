@@ -27,15 +27,15 @@ final class Besides {
     var tests = new ArrayList<String>();
     for (Map.Entry<String, Path> test : module.testSources().entrySet()) {
       Item theirs = contents.files().get(home + "src/test/java/" + test.getKey());
-      if (isModified(theirs, test.getValue())) {
+      if (differs(theirs, test.getValue())) {
         tests.add(Texts.fileName(test.getKey()));
       }
     }
     if (!tests.isEmpty()) {
-      notes.add(some(tests) + ": modified. The grader ran the course's original tests.");
+      notes.add(some(tests) + ": not the course's version, which the grader ran instead.");
     }
-    if (isModified(contents.files().get(home + "pom.xml"), module.home().resolve("pom.xml"))) {
-      notes.add("pom.xml: modified. Added dependencies are not available to the grader.");
+    if (differs(contents.files().get(home + "pom.xml"), module.home().resolve("pom.xml"))) {
+      notes.add("pom.xml: not the course's version. The grader ignores added dependencies.");
     }
     List<String> foreign =
         contents.files().keySet().stream()
@@ -48,19 +48,13 @@ final class Besides {
     return notes;
   }
 
-  static boolean differs(Item theirs, Path ours) throws IOException {
-    return theirs != null
-        && !ReleasedFiles.plain(text(theirs)).equals(ReleasedFiles.plain(Texts.read(ours)));
+  private static boolean differs(Item theirs, Path ours) throws IOException {
+    return theirs != null && !plain(text(theirs)).equals(plain(Texts.read(ours)));
   }
 
-  /// An earlier release's file is not modified, but today's with another answer's hash is.
-  private static boolean isModified(Item theirs, Path ours) throws IOException {
-    if (!differs(theirs, ours)) {
-      return false;
-    }
-    String text = text(theirs);
-    return !ReleasedFiles.has(text)
-        || ReleasedFiles.fingerprint(text).equals(ReleasedFiles.fingerprint(Texts.read(ours)));
+  /// A text without its line endings and the parent POM, whose version changes with each release.
+  private static String plain(String text) {
+    return text.replace("\r", "").replaceFirst("(?s)<parent>.*?</parent>", "").strip();
   }
 
   private static String text(Item item) throws IOException {

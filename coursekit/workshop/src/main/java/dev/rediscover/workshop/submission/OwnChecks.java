@@ -31,22 +31,6 @@ final class OwnChecks {
     return changed.isEmpty() ? theirs : Graft.of(theirs, given, changed);
   }
 
-  /// Whether each of the checks in a learner's text is today's or an earlier release's.
-  static boolean areReleased(String given, String theirs) {
-    List<Member> checks = checks(given);
-    return SourceMembers.of(theirs).stream()
-        .filter(member -> checks.stream().anyMatch(member::isSame))
-        .map(member -> plain(code(theirs, member)))
-        .allMatch(code -> plain(given).contains(code) || ReleasedFiles.has(code));
-  }
-
-  /// The code of a starter's checks, as [ReleasedFiles] records it.
-  static List<String> of(String given) {
-    return given.contains(" " + CHECK + "(")
-        ? checks(given).stream().map(check -> plain(code(given, check))).toList()
-        : List.of();
-  }
-
   private static List<Member> checks(String given) {
     List<Member> methods =
         SourceMembers.of(given).stream().filter(member -> member.kind() == Kind.METHOD).toList();

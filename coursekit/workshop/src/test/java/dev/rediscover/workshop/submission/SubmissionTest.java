@@ -248,8 +248,8 @@ class SubmissionTest {
     Texts.write(folder.resolve(tests + "MyOwnTest.java"), "class MyOwnTest {}");
     assertThat(sources("ann").notes())
         .containsExactly(
-            "DictTest.java: modified. The grader ran the course's original tests.",
-            "pom.xml: modified. Added dependencies are not available to the grader.",
+            "DictTest.java: not the course's version, which the grader ran instead.",
+            "pom.xml: not the course's version. The grader ignores added dependencies.",
             "Fast.kt: not read. Only Java sources count.");
   }
 
