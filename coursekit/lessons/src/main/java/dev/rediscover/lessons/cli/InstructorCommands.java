@@ -94,7 +94,10 @@ final class InstructorCommands {
     @Option(names = "--submissions", paramLabel = "DIR", description = "The students' work.")
     private String submissions = "";
 
-    @Option(names = "--report", paramLabel = "DIR", description = "Where to write the grades.")
+    @Option(
+        names = "--report",
+        paramLabel = "DIR",
+        description = "Where to write the grades. By itself, shows the stored ones.")
     private String report = "";
 
     @Option(
@@ -148,8 +151,8 @@ final class InstructorCommands {
         }
       }
       boolean isGrading = autograder.isEmpty();
-      if (isGrading == submissions.isEmpty() || isGrading == report.isEmpty()) {
-        throw new UsageError("Give either --submissions and --report, or --gradescope.");
+      if (isGrading == report.isEmpty() || !(isGrading || submissions.isEmpty())) {
+        throw new UsageError("Give --submissions and --report, --report alone, or --gradescope.");
       }
       var options = new TreeMap<String, String>();
       Context.putIfGiven(options, "week", module);

@@ -43,26 +43,34 @@ public final class Grade {
 
   private Grade() {}
 
-  /// Grades what the system properties name, and writes the reports.
+  /// Grades what the system properties name, and writes the reports. Without submissions, it
+  /// shows the grades that the report folder has.
   public static void main(String[] args) throws IOException {
     Path root = Path.of(Options.text("course.root", "."));
     try {
       Course course = Course.at(root);
-      Path submissions = Options.path(course.root(), Options.needed("submissions"));
       Path report = Options.path(course.root(), Options.needed("report"));
-      Settings settings = settings(course, optionalFile(course, "grading"));
+      if (Options.text("submissions", "").isEmpty()) {
+        StoredGrades.describe(report).forEach(System.out::println);
+        return;
+      }
+      Path submissions = Options.path(course.root(), Options.needed("submissions"));
       ClassRules own = ClassRules.of(course);
+      if (own.conflictsWith(report)) {
+        System.out.println(String.join("\n", StoredGrades.describe(report)) + "\n");
+      }
       ClassRules rules = own.orThoseOf(report);
+      Settings settings = settings(course, optionalFile(course, "grading"));
       Assignment assignment =
           Assignment.of(course, settings, rules, name -> Options.text(name, ""));
       List<CourseModule> modules = assignment.modules();
       if (modules.stream().noneMatch(CourseModule::isProject)) {
         Options.warnIfGiven("only the project track has stages", "from", "stage");
       }
-      if (!rules.equals(own)) {
+      if (!rules.points().equals(own.points())) {
         System.out.println(
-            "This report folder keeps the points with which it was first graded."
-                + " To apply those of this clone, use a new folder.");
+            "This report folder keeps the points with which it was first graded.\n"
+                + "To apply those of this clone, use a new folder.");
       }
       boolean isTerminal = System.console() != null && System.console().isTerminal();
       var run = assignment.run(course, settings, Options.text("cohort", ""), report);

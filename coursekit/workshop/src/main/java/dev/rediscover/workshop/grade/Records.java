@@ -15,7 +15,6 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// What was found out about each submission, on the disk: a run that was interrupted goes on from there,
@@ -23,6 +22,9 @@ import java.util.Optional;
 ///
 /// A record counts as long as the version of the submission, the tests and the limits are what they were.
 final class Records {
+  /// The file with a module's [Tried], which a run writes before it grades any submission.
+  static final String TRIED = ".tests.json";
+
   private final Path folder;
 
   /// @param folder the module's folder of records
@@ -40,11 +42,6 @@ final class Records {
       String problem,
       List<String> notes,
       List<BrokenFile> broken) {
-    Judged {
-      // The records of version 1 lack this field.
-      broken = Objects.requireNonNullElse(broken, List.of());
-    }
-
     static Judged notRun(String print, String problem, List<String> notes) {
       return new Judged(print, List.of(), problem, notes, List.of());
     }
@@ -68,9 +65,7 @@ final class Records {
   /// A link error is never reused, because it depends on the grader too. Nor is a test that was
   /// not reached, which may hide one.
   Optional<Judged> judged(String name, String print) {
-    // Up to release 1.4.0, a submission had only one record.
     return read(name + "/" + print + ".json", Judged.class)
-        .or(() -> read(name + ".json", Judged.class))
         .filter(known -> known.print().equals(print))
         .filter(known ->
             known.results().stream()
@@ -79,7 +74,7 @@ final class Records {
   }
 
   Optional<Tried> tried(String print) {
-    return read(".tests.json", Tried.class).filter(known -> known.print().equals(print));
+    return read(TRIED, Tried.class).filter(known -> known.print().equals(print));
   }
 
   private <T> Optional<T> read(String name, Class<T> type) {
@@ -98,7 +93,7 @@ final class Records {
   }
 
   void keep(Tried tried) {
-    write(".tests.json", tried);
+    write(TRIED, tried);
   }
 
   private void write(String name, Record content) {

@@ -208,19 +208,6 @@ class ProjectGradingTest {
   }
 
   @Test
-  void stagesAddedAfterTheRelease_countOnlyOnRequest() {
-    List<String> stages = List.of("p2.9", "p3.5", "p3.6", "p8.4", "p8.5", "p9.1", "p9.2");
-    assertThat(stages.stream().filter(StageGrading.range(stages, "", "", Set.of())))
-        .containsExactly("p2.9", "p3.5", "p8.4");
-    assertThat(stages.stream().filter(StageGrading.range(stages, "", "p8.5", Set.of("p3.6"))))
-        .containsExactly("p2.9", "p3.5", "p3.6", "p8.4", "p8.5");
-    assertThat(stages.stream().filter(StageGrading.range(stages, "", "p9.2", Set.of())))
-        .containsExactly("p2.9", "p9.2");
-    assertThat(stages.stream().filter(StageGrading.range(stages, "p9.1", "", Set.of())))
-        .containsExactly("p9.1", "p9.2");
-  }
-
-  @Test
   void project_isGradedOnlyOnRequest() {
     assertThat(Grade.modules(COURSE, "", Settings.USUAL)).doesNotContain(PROJECT);
     assertThat(Grade.modules(COURSE, "project", Settings.USUAL)).containsExactly(PROJECT);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.worker.TestResult;
 import dev.rediscover.lessons.worker.TestResult.Verdict;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordsTest {
   @TempDir Path folder;
 
-  /// Earlier graders recorded the second message for a deleted class.
+  /// The second message can stand for a deleted class.
   @ParameterizedTest
   @ValueSource(strings = {"BootstrapMethodError: no such method", "the test was not reached"})
   void linkError_isDiscarded(String message) {
@@ -26,12 +25,9 @@ class RecordsTest {
     assertThat(new Records(folder).judged("ann", "p")).isEmpty();
   }
 
-  /// Each module's tests have changed since release 1.3.0, so no fault of those graders survives.
   @Test
   void recordOfOtherTests_isDiscarded() {
-    Texts.write(
-        folder.resolve("ann.json"),
-        "{\"print\": \"old\", \"problem\": \"\", \"notes\": [], \"results\": []}");
+    new Records(folder).keep("ann", Records.Judged.notRun("old", "", List.of()));
 
     assertThat(new Records(folder).judged("ann", "old")).isPresent();
     assertThat(new Records(folder).judged("ann", "new")).isEmpty();

@@ -2,79 +2,77 @@ package dev.rediscover.workshop.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
-import dev.rediscover.workshop.course.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// The grader resumes from the `records` folders that releases 1.1.0 to 1.7.0 wrote. The first
-/// graded a module, and the others a week. Since 1.6.0, the folder also has the class's rules.
+/// The grader shows the report folders of earlier releases, and changes none of their bytes.
 ///
-/// That release's grader made each `released/VERSION/grading.zip`. A
-/// record is valid only for the same tests, limits and sources, so the zip also has the toy course,
-/// the grading file and the submissions. Its `expected.txt` lists that grader's results. Never
-/// regenerate them with a newer build.
+/// Each sample in `released/VERSION` was written by that release's grader, for model-written
+/// submissions to a toy course. Never regenerate one with a newer build. A `report.zip` is a whole
+/// folder. A `grading.zip` has the course, the submissions and only the folder's records, like a
+/// run that was interrupted.
 @Timeout(600)
-@ParameterizedClass
-@CsvSource({
-  "1.1.0, week01, week01",
-  "1.2.0, 1, week01-week1",
-  "1.3.0, 1, week01-week1",
-  "1.4.0, 1, week01-week1",
-  "1.5.0, 1, week01-week1",
-  "1.6.0, 1, week01-week1",
-  "1.7.0, 1, week01-week1"
-})
 class ReleasedGradingTest {
-  /// The modification time of the unpacked files, which shows whether the grader wrote one again.
-  private static final FileTime UNPACKED = FileTime.fromMillis(1_000_000_000_000L);
+  @TempDir Path root;
 
-  @Parameter(0)
-  private String release;
+  @ParameterizedTest
+  @CsvSource({
+    "1, correct 3 of 5 week01-toy, wrong 2.13 of 5 week01-toy, grades.csv",
+    "1.1.0, correct 6 of 10 graded, wrong 4.25 of 10 graded, gradebook-canvas.csv",
+    "1.8.0, correct 6 of 10 graded, wrong 2.75 of 10 graded, gradebook-canvas.csv"
+  })
+  void storedGrades_areShown(String release, String correct, String wrong, String export)
+      throws IOException {
+    assertThat(openUnchanged(release + "/report.zip"))
+        .contains(correct, wrong, "index.html", export)
+        .contains("Pages and exports in " + root.toRealPath().resolve("report") + ":");
+  }
 
-  @Parameter(1)
-  private String assignment;
+  @ParameterizedTest
+  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0"})
+  void interruptedRun_isNotResumed(String release) throws IOException {
+    assertThat(openUnchanged(release + "/grading.zip"))
+        .singleElement()
+        .asString()
+        .contains("has no exported grades");
+  }
 
-  @Parameter(2)
-  private String recordsFolder;
+  /// Shows a sample and tries to regrade it. Returns the lines that both commands print.
+  private List<String> openUnchanged(String sample) throws IOException {
+    unpack("/released/" + sample);
+    var folder = new GradingFolder(root);
+    GradeProcess.checkOut(folder, "2.0.0");
+    Map<Path, String> before = GradeProcess.snapshot(root);
 
-  private GradingFolder folder;
-  private Path records;
+    GradeProcess shown = GradeProcess.show(folder);
+    GradeProcess refused = GradeProcess.grade(folder);
 
-  @BeforeEach
-  void unpack(@TempDir Path root) throws IOException {
-    String fixture = "/released/" + release + "/grading.zip";
-    try (var zip = new ZipInputStream(getClass().getResourceAsStream(fixture))) {
+    assertThat(shown.status()).as(shown.output()).isZero();
+    assertThat(refused.status()).isOne();
+    assertThat(refused.output())
+        .startsWith(shown.output())
+        .contains("belongs to 1.8.0 or earlier", "check out 46a29646f");
+    assertThat(GradeProcess.snapshot(root)).isEqualTo(before);
+    return shown.lines();
+  }
+
+  private void unpack(String resource) throws IOException {
+    try (var zip = new ZipInputStream(getClass().getResourceAsStream(resource))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = root.resolve(entry.getName());
         Files.createDirectories(file.getParent());
         Files.copy(zip, file);
-        Files.setLastModifiedTime(file, UNPACKED);
       }
     }
-    folder = new GradingFolder(root);
-    records = folder.report().resolve("records");
-  }
-
-  /// They affect how later submissions run, but no grade shows them.
-  @Test
-  void unrestrictedTestsAreFound() {
-    Path week = records.resolve(recordsFolder);
-    var json = JsonParser.parseString(Texts.read(week.resolve(".tests.json"))).getAsJsonObject();
-    var reader = new Records(week);
-
-    assertThat(reader.tried(json.get("print").getAsString()).orElseThrow().open())
-        .containsExactly("dev.rediscover.toy.CounterTest#failsOnTheReference");
   }
 }

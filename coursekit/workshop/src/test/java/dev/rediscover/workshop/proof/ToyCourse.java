@@ -43,6 +43,7 @@ public final class ToyCourse {
   /// Lays the course out in `root`.
   public ToyCourse(Path root) {
     this.root = root;
+    write("pom.xml", "<project><version>2.0.0</version></project>");
     write("week01-toy/pom.xml", "<project/>");
     write("week02-later/pom.xml", "<project/>");
     write("week02-later/week2/README.md", "Not built yet.\n");
