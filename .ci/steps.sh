@@ -170,6 +170,7 @@ step instructor-tools grading
   paths "${shipped[@]}" "${no_packages[@]}" coursekit/workshop/src/test
   in_checkout
   tests {Autograder,Cheating,DebuggingHabits,EndlessLoop,MachineFailure,Court,GermanGrader,Orphans}Test
+  tests Sandbox{,Grading}Test
   tests {Class,ClassPoints,Project,Week}GradingTest HeldRowsTest
   tests {DecompiledReference,ReferenceSimilarity,DesignLabs,Prove,RediscoverStages}Test
 

@@ -36,6 +36,7 @@
     <extensions></extensions>
     <autograder></autograder>
     <alike></alike>
+    <allow-no-sandbox></allow-no-sandbox>
     <track></track>
     <stage></stage>
     <from></from>
@@ -661,6 +662,7 @@
                     <argument>-Dextensions=${extensions}</argument>
                     <argument>-Dcohort=${cohort}</argument>
                     <argument>-Dalike=${alike}</argument>
+                    <argument>-Dallow-no-sandbox=${allow-no-sandbox}</argument>
                     <argument>-Dtrack=${track}</argument>
                     <argument>-Dstage=${stage}</argument>
                     <argument>-Dfrom=${from}</argument>

@@ -6,7 +6,8 @@ here=$(cd "$(dirname "$0")" && pwd)
 . "$here/find-jdk25.sh"
 
 install() {
-  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q "$@"
+  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q "$@" &&
+    apt-get clean # A submission could unpack Redis from the cache.
 }
 
 find_jdk25 || install openjdk-25-jdk-headless || true

@@ -135,6 +135,11 @@ final class InstructorCommands {
     @Option(names = "--workers", paramLabel = "N", description = "How many to grade at once.")
     private @Nullable Integer workers;
 
+    @Option(
+        names = "--allow-no-sandbox",
+        description = "Grade even if the students' code cannot be isolated from your files.")
+    private boolean allowsNoSandbox;
+
     @Spec private @Nullable CommandSpec spec;
 
     GradeCommand(Context context) {
@@ -168,6 +173,7 @@ final class InstructorCommands {
       Context.putIfGiven(options, "stage", stage);
       Context.putIfGiven(options, "from", from);
       Context.putIfGiven(options, "workers", workers);
+      Context.putIfGiven(options, "allow-no-sandbox", allowsNoSandbox ? "true" : "");
       return run(context, "grade", isGrading ? "grade.Grade" : "grade.AutograderPackage", options);
     }
   }

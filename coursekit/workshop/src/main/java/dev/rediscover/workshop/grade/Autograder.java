@@ -8,6 +8,7 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.grade.GradescopeMetadata.ExtraData;
 import dev.rediscover.workshop.grade.GradescopeMetadata.Version;
+import dev.rediscover.workshop.judge.Sandbox;
 import dev.rediscover.workshop.roster.Extensions;
 import dev.rediscover.workshop.roster.Roster;
 import dev.rediscover.workshop.score.ExerciseGrade;
@@ -170,6 +171,7 @@ public final class Autograder {
   }
 
   private static Grades grade(Job job) throws IOException {
+    Sandbox.ofThisMachine().prepareOwnContainer();
     ClassReview review = job.review;
     List<Grades> grades = job.run.grade(List.of(job.submission), review, 1, System.out, false);
     job.run.write(grades);

@@ -9,6 +9,7 @@ import dev.rediscover.workshop.course.GraderFailure;
 import dev.rediscover.workshop.course.Options;
 import dev.rediscover.workshop.course.Refusal;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.judge.SandboxCheck;
 import dev.rediscover.workshop.proof.Workbench;
 import dev.rediscover.workshop.report.Reports;
 import dev.rediscover.workshop.report.TestCode;
@@ -72,6 +73,7 @@ public final class Grade {
             "This report folder keeps the points with which it was first graded.\n"
                 + "To apply those of this clone, use a new folder.");
       }
+      SandboxCheck.require(course.root());
       boolean isTerminal = System.console() != null && System.console().isTerminal();
       var run = assignment.run(course, settings, Options.text("cohort", ""), report);
       run.setClassLists(optionalFile(course, "roster"), optionalFile(course, "extensions"));

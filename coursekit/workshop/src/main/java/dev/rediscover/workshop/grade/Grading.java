@@ -11,6 +11,7 @@ import dev.rediscover.workshop.grade.Records.Tried;
 import dev.rediscover.workshop.grade.VersionGrading.Outcome;
 import dev.rediscover.workshop.grade.VersionGrading.Tester;
 import dev.rediscover.workshop.judge.Court;
+import dev.rediscover.workshop.judge.Sandbox;
 import dev.rediscover.workshop.proof.Workbench;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.Settings;
@@ -83,8 +84,7 @@ final class Grading {
     Map<String, String> faults = Map.of();
     Files.createDirectories(report);
     try (var runner =
-        new VersionRunner(
-            module, bench.tree(module), tests, () -> open(submissions, review), isCohort)) {
+        new VersionRunner(module, bench.tree(module), tests, () -> open(review), isCohort)) {
       faults = records.tried(testsPrint).orElseGet(() -> tryOut(runner.court())).faults();
       progress.begins();
       gradeAll(students, scoring(faults), runner, workers);
@@ -120,16 +120,13 @@ final class Grading {
     return new Scoring(module, settings, assignment, tests, faults.keySet());
   }
 
-  private Court open(List<Submission> submissions, ClassReview review) {
-    List<Path> hidden =
-        List.of(report, submissions.getFirst().place().toAbsolutePath().getParent());
+  private Court open(ClassReview review) {
     Path classes = bench.testClasses(module);
     Court court =
         module.isProject()
-            ? StageGrading.court(module, tests.all(), classes, settings.limits(), draws, hidden)
-            : new Court(
-                module, tests.all(), groups.byTest(), classes, settings.limits(), draws, hidden);
-    review.setSandbox(court.sandbox().describe());
+            ? StageGrading.court(module, tests.all(), classes, settings.limits(), draws)
+            : new Court(module, tests.all(), groups.byTest(), classes, settings.limits(), draws);
+    review.setSandbox(Sandbox.ofThisMachine().describe());
     records.tried(testsPrint).ifPresent(known -> court.remember(known.open(), known.faults()));
     return court;
   }

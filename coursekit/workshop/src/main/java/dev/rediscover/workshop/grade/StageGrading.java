@@ -103,8 +103,7 @@ final class StageGrading {
       List<Listed> tests,
       Path testClasses,
       Limits limits,
-      Map<String, String> draws,
-      List<Path> hidden) {
+      Map<String, String> draws) {
     var properties = new TreeMap<>(draws);
     properties.put("timeout", String.valueOf(Math.max(1, Math.round(limits.testSeconds() / 3))));
     properties.put("rediscover.optional", "true");
@@ -117,7 +116,7 @@ final class StageGrading {
             limits.outputMb(),
             limits.diskMb(),
             1);
-    return new Court(module, tests, Map.of(), testClasses, longer, properties, hidden);
+    return new Court(module, tests, Map.of(), testClasses, longer, properties);
   }
 
   /// A stage stops at its first failure. The checks after it must not decide the stage's state.

@@ -63,7 +63,7 @@ public record BuiltServer(Path folder, String error) implements AutoCloseable {
     command.addAll(List.of(ServerBuild.class.getName(), SOURCES));
     Process process =
         launch
-            .inSandbox(command, folder)
+            .inSandbox(command, folder, List.of(), Sandbox.Role.BUILD)
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
@@ -81,6 +81,10 @@ public record BuiltServer(Path folder, String error) implements AutoCloseable {
 
   private static String explain(int status, Path log) throws IOException {
     String output = Texts.beginning(log, MESSAGE_BYTES);
+    boolean lacksProgram = status == ServerBuild.MISSING_PROGRAM || output.contains("status 127");
+    if (lacksProgram && RedisPrograms.isNamedIn(output)) {
+      return "A submission cannot run the Redis and Valkey programs.\n" + output;
+    }
     if (status == ServerBuild.MISSING_PROGRAM) {
       throw new GraderFailure(
           output + " The instructor must install it outside the home folder and grade again.");

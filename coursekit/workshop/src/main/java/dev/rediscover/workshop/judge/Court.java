@@ -3,7 +3,6 @@ package dev.rediscover.workshop.judge;
 import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.limits.MachineLoad;
 import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.LincheckUse;
 import dev.rediscover.lessons.worker.Listed;
 import dev.rediscover.lessons.worker.TestResult;
@@ -18,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,20 +40,18 @@ public final class Court implements AutoCloseable {
   private final Map<String, Mode> modes = new TreeMap<>();
   private final Map<String, String> faults = new TreeMap<>();
 
-  /// Packs what is needed, and finds out what this machine holds.
+  /// Packs what is needed.
   ///
   /// @param tests the tests that judge exercises
   /// @param groups the group of each test that two [Timeouts] of a submission may keep from running
   /// @param settings system properties that they read
-  /// @param hidden folders with other people's work, which no submission needs
   public Court(
       CourseModule module,
       List<Listed> tests,
       Map<String, String> groups,
       Path testClasses,
       Limits limits,
-      Map<String, String> settings,
-      List<Path> hidden) {
+      Map<String, String> settings) {
     this.module = module;
     this.tests = tests;
     this.groups = groups;
@@ -65,44 +61,17 @@ public final class Court implements AutoCloseable {
       Launch.show(scratch);
       Path folder = Files.createDirectory(scratch.resolve("kit"));
       kit = new Kit(module, testClasses, folder);
-      Path writable = Files.createDirectory(scratch.resolve("probe"));
-      Launch.open(writable);
-
-      Path forbidden = Files.createDirectory(scratch.resolve("forbidden"));
-      Launch.open(forbidden);
-      var sandbox = Sandbox.find(Launch.probe(kit, writable, forbidden), writable, hidden(hidden));
-      launch = new Launch(kit, limits, sandbox, settings);
+      Launch.show(folder);
+      FileBytes.list(folder).forEach(Launch::show);
+      launch = new Launch(kit, limits, Sandbox.ofThisMachine(), settings);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create the grader's working directory", e);
     }
   }
 
-  /// The grader's own folders: what a submission reads there could get into its author's page.
-  private List<Path> hidden(List<Path> more) throws IOException {
-    Path java = Path.of(JavaCommand.PROGRAM);
-    var all = new ArrayList<Path>(more);
-    all.addAll(List.of(module.root(), Path.of(System.getProperty("user.home"))));
-    var hidden = new ArrayList<Path>();
-    for (Path folder : all) {
-      if (Files.isDirectory(folder)) {
-        Path real = folder.toRealPath();
-        boolean isNeeded = scratch.startsWith(real) || java.toRealPath().startsWith(real);
-        hidden.addAll(isNeeded ? List.of() : List.of(real));
-      }
-    }
-    // From the inside out: an outer one covers the others.
-    hidden.sort(Comparator.comparing(folder -> -folder.getNameCount()));
-    return hidden;
-  }
-
   /// What submissions run on.
   public Kit kit() {
     return kit;
-  }
-
-  /// What keeps them from the rest of the machine.
-  public Sandbox sandbox() {
-    return launch.sandbox();
   }
 
   /// Runs all tests on our own solution, to find out what each needs and which are no use here.

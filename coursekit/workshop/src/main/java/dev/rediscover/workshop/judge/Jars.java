@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.zip.Deflater;
 
 /// Packs classes into jars.
@@ -28,9 +29,14 @@ final class Jars {
     write(files, jar);
   }
 
-  /// Packs the files of some folders; the first folder that has a file wins.
-  static void packFolders(Path jar, Path... folders) {
-    write(read(folders), jar);
+  /// Packs the wanted files of some folders or jars; the first one that has a file wins.
+  static void packFiles(Predicate<String> isWanted, Path jar, Path... places) {
+    Map<String, byte[]> files = new TreeMap<>();
+    for (Path place : places) {
+      readPackage(place, "").forEach(files::putIfAbsent);
+    }
+    files.keySet().removeIf(isWanted.negate());
+    write(files, jar);
   }
 
   /// Packs the folders of some packages as a module that opens nothing.
@@ -54,22 +60,19 @@ final class Jars {
   }
 
   private static Map<String, byte[]> readPackage(Path place, String path) {
-    if (Files.isDirectory(place)) {
+    if (!Files.isRegularFile(place)) {
       return read(place.resolve(path));
     }
     try (var jar = FileSystems.newFileSystem(place)) {
-      return read(jar.getPath(path));
+      return read(jar.getPath("/", path));
     } catch (IOException e) {
       throw new UncheckedIOException("can't read " + place, e);
     }
   }
 
-  private static Map<String, byte[]> read(Path... folders) {
+  private static Map<String, byte[]> read(Path folder) {
     Map<String, byte[]> files = new TreeMap<>();
-    for (Path folder : folders) {
-      CourseModule.files(folder)
-          .forEach((path, file) -> files.putIfAbsent(path, FileBytes.read(file)));
-    }
+    CourseModule.files(folder).forEach((path, file) -> files.put(path, FileBytes.read(file)));
     return files;
   }
 

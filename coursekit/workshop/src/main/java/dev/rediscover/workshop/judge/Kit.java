@@ -26,6 +26,10 @@ public final class Kit implements AutoCloseable {
   /// The libraries that the learner's module of the project track declares.
   private static final String PROJECT_JARS = "(ratis|slf4j-api|jspecify)-.*";
 
+  /// The bug hunts in the test kit contain the compiled reference of each week.
+  private static final String HUNTS = "dev/rediscover/lessons/question/hunts/";
+
+  private final Path folder;
   private final Path referee;
   private final List<Path> classpath = new ArrayList<>();
   private final List<Path> earlier = new ArrayList<>();
@@ -40,6 +44,7 @@ public final class Kit implements AutoCloseable {
   /// @param testClasses the compiled tests
   /// @param folder where to, a folder that exists
   public Kit(CourseModule module, Path testClasses, Path folder) {
+    this.folder = folder;
     referee = folder.resolve("referee.jar");
 
     isProject = module.isProject();
@@ -53,13 +58,14 @@ public final class Kit implements AutoCloseable {
             "dev/rediscover/lessons/worker",
             JavaCommand.locationOf(TestRun.class)));
     Path tests = folder.resolve("tests.jar");
-    Jars.packFolders(tests, testClasses, module.home().resolve("src/test/resources"));
+    Path resources = module.home().resolve("src/test/resources");
+    Jars.packFiles(file -> !isProject || isOfStages(file, module), tests, testClasses, resources);
     classpath.add(tests);
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       Path path = Path.of(entry).toAbsolutePath().normalize();
       boolean isRaft = isGivenRaft(path);
       if (isRaft || (!path.equals(workshop) && isNeeded(path, module.root()))) {
-        Path jar = copy(path, folder, classpath.size());
+        Path jar = copy(path, classpath.size());
         classpath.add(jar);
         boolean isDeclared = !isProject || path.getFileName().toString().matches(PROJECT_JARS);
         if (isRaft || (isJar(path) && isDeclared)) {
@@ -69,11 +75,17 @@ public final class Kit implements AutoCloseable {
     }
     for (CourseModule week : module.below()) {
       Path jar = folder.resolve(week.key() + ".jar");
-      Jars.packFolders(jar, week.classes());
+      Jars.packFiles(_ -> true, jar, week.classes());
       earlier.add(jar);
     }
     taken = loader(classpath);
     below = loader(earlier);
+  }
+
+  /// A server can read this kit, and the reference's own tests include a complete Raft.
+  private static boolean isOfStages(String file, CourseModule project) {
+    return !file.endsWith(".class")
+        || Files.exists(project.tests().resolve(file.replaceFirst("(\\$.*)?\\.class$", ".java")));
   }
 
   /// Libraries, and of the course's modules what tests stand on: not the solution that they judge.
@@ -94,12 +106,12 @@ public final class Kit implements AutoCloseable {
             () -> Files.isSameFile(entry, JavaCommand.locationOf(ConsensusModule.class)));
   }
 
-  private static Path copy(Path path, Path folder, int number) {
+  private Path copy(Path path, int number) {
     Path jar = folder.resolve(number + "-" + path.getFileName() + (isJar(path) ? "" : ".jar"));
-    if (isJar(path)) {
+    if (isJar(path) && !path.equals(JavaCommand.locationOf(TestRun.class))) {
       return Unchecked.get(() -> Files.copy(path, jar));
     }
-    Jars.packFolders(jar, path);
+    Jars.packFiles(file -> !isProject || !file.startsWith(HUNTS), jar, path);
     return jar;
   }
 
@@ -142,6 +154,14 @@ public final class Kit implements AutoCloseable {
     return classpath.stream()
         .filter(jar -> jar.getFileName().toString().contains("byte-buddy-agent"))
         .findFirst();
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  boolean isProject() {
+    return isProject;
   }
 
   /// The module path of a process.

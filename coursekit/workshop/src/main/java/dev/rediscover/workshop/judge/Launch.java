@@ -1,6 +1,8 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.worker.JavaCommand;
+import dev.rediscover.workshop.judge.Sandbox.Role;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,15 +38,6 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
   static List<String> java(int heapMb) {
     var command = new ArrayList<>(List.of(JavaCommand.PROGRAM, "-Xmx" + heapMb + "m"));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
-    return command;
-  }
-
-  /// The command of a process that only tries what it is kept from.
-  static List<String> probe(Kit kit, Path writable, Path forbidden) {
-    List<String> command = java(64);
-    command.addAll(referee(kit));
-    command.addAll(List.of("-cp", kit.classpath(writable), "-m", MAIN));
-    command.addAll(List.of("probe", writable.toString(), forbidden.toString()));
     return command;
   }
 
@@ -90,8 +83,13 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
     command.add("-Dbasedir=" + folder);
     kit.serverClasspath(classes.resolveSibling(SERVER_JAR))
         .ifPresent(path -> command.add("-Drediscover.server.classpath=" + path));
+    command.add("-Drediscover.server.prefix=" + String.join("\n", sandbox.serverPrefix()));
     command.addAll(List.of("-cp", kit.classpath(classes), "-m", MAIN));
-    return inSandbox(command, folder).redirectError(errors.toFile()).start();
+    var readable = new ArrayList<>(List.of(classes, classes.resolveSibling(SERVER_JAR)));
+    readable.forEach(Launch::show);
+    Optional.ofNullable(settings.get(ProjectServer.GRADED)).map(Path::of).ifPresent(readable::add);
+    Role role = kit.isProject() ? Role.STAGES : Role.TESTS;
+    return inSandbox(command, folder, readable, role).redirectError(errors.toFile()).start();
   }
 
   /// How long a test waits for an event.
@@ -112,16 +110,21 @@ record Launch(Kit kit, Limits limits, Sandbox sandbox, Map<String, String> setti
   }
 
   /// Prepares a process that runs in a folder, and may write only there.
-  ProcessBuilder inSandbox(List<String> command, Path folder) throws IOException {
+  ///
+  /// @param own the submission's files outside that folder
+  ProcessBuilder inSandbox(List<String> command, Path folder, List<Path> own, Role role)
+      throws IOException {
     Path temporary = Files.createDirectories(folder.resolve(TEMPORARY));
     open(folder);
     open(temporary);
-    var builder = new ProcessBuilder(sandbox.around(command, folder, limits.diskMb()));
+    var readable = new ArrayList<>(own);
+    readable.add(kit.folder());
+    var builder =
+        new ProcessBuilder(sandbox.around(command, folder, readable, role, limits.diskMb()));
     // Whoever grades may have keys in the environment.
     Map<String, String> environment = builder.environment();
-    Optional<String> path = Optional.ofNullable(environment.get("PATH"));
     environment.keySet().retainAll(List.of("SystemRoot", "LANG"));
-    path.ifPresent(value -> environment.put("PATH", value));
+    environment.put("PATH", JavaCommand.join(Toolchains.path()));
     // FaultSymptoms matches the untranslated messages of the C library and the toolchains.
     environment.put("LC_MESSAGES", "C");
     // Compilers need a place for their caches.

@@ -1,158 +1,208 @@
 package dev.rediscover.workshop.judge;
 
+import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.source.TemporaryFiles;
 import dev.rediscover.lessons.worker.Processes;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 
-/// What stands before the command of a submission's process, so that the system keeps it from the network,
-/// the disk and other processes.
+/// Wraps the command of a submission's process in Linux namespaces, in which it has no privileges,
+/// a private loopback network, and only the files of a [FileView].
 ///
-/// Which way a machine allows is found out by trying each, the strictest first, with a process that tells
-/// what it was kept from.
+/// Tests need Redis as a peer, but a submitted server must not run it. The test process therefore
+/// has an access that it drops when it starts a server: see [#serverPrefix].
+@NullMarked
 public final class Sandbox {
-  /// Runs in the new namespaces before the program does: brings the loopback address up, covers the folders that
-  /// are to be hidden, and makes everything but the given folder read-only.
-  private static final String SET_UP =
-      """
-      folder=$1; shift
-      ip link set lo up 2>/dev/null || ifconfig lo up
-      while [ "$1" != -- ]; do
-        mount -t tmpfs -o size=4k hidden "$1" || exit 1
-        shift
-      done
-      shift
-      mount --bind "$folder" "$folder" && cd "$folder" || exit 1
-      while read -r device point type rest; do
-        case "$type" in proc|sysfs|devtmpfs|devpts|mqueue|cgroup*) continue;; esac
-        [ "$point" = "$folder" ] || mount -o remount,bind,ro "$point" 2>/dev/null
-      done < /proc/self/mounts
-      mount -t proc proc /proc
-      exec "$@"
-      """;
-
   /// Long enough for a JVM to start on a machine that has much else to do.
   private static final long PROBE_SECONDS = 180;
 
-  private static final List<String> NOBODY =
-      List.of(
-          "setpriv",
-          "--reuid=65534",
-          "--regid=65534",
-          "--clear-groups",
-          "--bounding-set=-all",
-          "--inh-caps=-all",
-          "--no-new-privs");
+  private static final List<String> UNSHARE =
+      List.of("unshare", "--mount", "--net", "--pid", "--ipc", "--fork", "--kill-child");
+
+  private static final List<String> AS_NOBODY =
+      List.of("setpriv", "--reuid=65534", "--regid=65534", "--no-new-privs");
+
+  /// A process needs this capability to leave a group.
+  private static final List<String> MAY_LEAVE_GROUP =
+      List.of("--inh-caps=-all,+setgid", "--ambient-caps=+setgid");
+
+  /// What a process does, which decides what it sees.
+  enum Role {
+    /// Tests of the guided track. The submitted code cannot start programs.
+    TESTS,
+    /// The project's stages, which start the submitted server.
+    STAGES,
+    /// The build command of a server.
+    BUILD
+  }
 
   private enum Way {
-    /// Namespaces made by root; the program runs as nobody.
+    /// Namespaces that root creates. The process runs as nobody.
     ROOT,
-    /// Namespaces that any user may make, where the system allows it.
+    /// Namespaces inside a user namespace, where the system allows one.
     USER,
-    /// The same by bubblewrap, which some systems allow more.
-    BUBBLEWRAP,
-    /// No namespaces, but another user.
-    NOBODY_ONLY,
-    /// A process as any other.
+    /// No namespaces, but root can switch to nobody.
+    NOBODY,
+    /// A process like any other.
     PLAIN
+  }
+
+  /// The sandbox that was checked before grading is the one that grading uses.
+  private static final class ThisMachine {
+    static final Sandbox SANDBOX = Unchecked.get(Sandbox::find);
   }
 
   private final Way way;
   private final boolean hasLimits;
-  private final Set<String> held;
-  private final List<Path> hidden;
 
-  private Sandbox(Way way, boolean hasLimits, Set<String> held, List<Path> hidden) {
+  /// False where the kernel has no ambient capabilities. The stages then get no peers.
+  private final boolean canLeaveGroup;
+
+  private Sandbox(Way way, boolean hasLimits, boolean canLeaveGroup) {
     this.way = way;
     this.hasLimits = hasLimits;
-    this.held = held;
-    this.hidden = hidden;
+    this.canLeaveGroup = canLeaveGroup;
   }
 
-  /// Finds the strictest sandbox that works here.
-  ///
-  /// @param probe a Java command that prints what it is kept from: see the referee's `Probe`
-  /// @param folder a folder that submissions may write in
-  /// @param hidden folders that they are to find empty, where there are namespaces
-  static Sandbox find(List<String> probe, Path folder, List<Path> hidden) {
-    boolean hasLimits = !tells(List.of("prlimit", "--core=0", "echo", "works"), folder).isEmpty();
-    for (Way way : Way.values()) {
-      Set<String> said =
-          tells(new Sandbox(way, false, Set.of(), hidden).around(probe, folder, 0), folder);
-      if (said.remove("works")) {
-        return new Sandbox(way, hasLimits, said, hidden);
-      }
+  /// The strictest sandbox that works here, which may not [isolate][#isolates] at all.
+  public static Sandbox ofThisMachine() {
+    return ThisMachine.SANDBOX;
+  }
+
+  private static Sandbox find() throws IOException {
+    if (!System.getProperty("os.name").equals("Linux")) {
+      return new Sandbox(Way.PLAIN, false, false);
     }
-    return new Sandbox(Way.PLAIN, hasLimits, Set.of(), hidden);
+    boolean hasLimits = succeeds(List.of("prlimit", "--core=0", "true"));
+    var leaving = new ArrayList<>(AS_NOBODY);
+    leaving.add("--clear-groups");
+    leaving.addAll(MAY_LEAVE_GROUP);
+    leaving.addAll(new Sandbox(Way.NOBODY, false, true).serverPrefix());
+    leaving.add("true");
+    boolean canLeaveGroup = succeeds(leaving);
+
+    Path folder = Scratch.make();
+    try {
+      Launch.open(folder);
+      for (Way way : List.of(Way.ROOT, Way.USER, Way.NOBODY)) {
+        var sandbox = new Sandbox(way, hasLimits, canLeaveGroup);
+        var probe = new ArrayList<>(sandbox.serverPrefix());
+        // Root in a user namespace of its own could still change the kernel's settings.
+        probe.addAll(List.of("sh", "-c", "test ! -w /proc/sys/kernel/core_pattern && exec \"$@\""));
+        probe.add("sh");
+        probe.addAll(Launch.java(64));
+        probe.add("-version");
+        if (succeeds(sandbox.around(probe, folder, new FileView(), Role.STAGES, 1))) {
+          return sandbox;
+        }
+      }
+      return new Sandbox(Way.PLAIN, hasLimits, false);
+    } finally {
+      TemporaryFiles.delete(folder);
+    }
   }
 
-  private static Set<String> tells(List<String> command, Path folder) {
-    Path out = folder.resolve("probe.txt");
-    var probe = new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(out.toFile());
+  private static boolean succeeds(List<String> command) {
+    var probe = new ProcessBuilder(command).directory(new File("/")).redirectErrorStream(true);
     try {
-      Process process = probe.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      Process process = probe.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
       process.getOutputStream().close();
       process.onExit().completeOnTimeout(process, PROBE_SECONDS, TimeUnit.SECONDS).join();
       Processes.killTree(process.toHandle());
-      return new TreeSet<>(
-          process.onExit().join().exitValue() == 0 ? Files.readAllLines(out) : List.of());
-    } catch (IOException notThere) {
-      return new TreeSet<>();
+      return process.onExit().join().exitValue() == 0;
+    } catch (IOException notInstalled) {
+      return false;
     }
   }
 
-  /// What submissions are kept from here: `disk`, `memory`, `network`.
-  public Set<String> held() {
-    return held;
+  /// Whether submissions are kept from this machine's files, network and processes.
+  public boolean isolates() {
+    return way == Way.ROOT || way == Way.USER;
   }
 
-  /// What is and isn't held, in a sentence for the report.
+  /// Prepares a disposable container that grades one submission. Without namespaces, this changes
+  /// the permissions of the container's Redis programs.
+  ///
+  /// @throws IllegalStateException if the submission would run as the grader's own user
+  public void prepareOwnContainer() throws IOException {
+    if (way == Way.PLAIN) {
+      throw new IllegalStateException("the autograder needs namespaces, or root and setpriv");
+    }
+    if (way == Way.NOBODY) {
+      RedisPrograms.restrictToGroup();
+    }
+  }
+
+  /// A sentence for the class page.
   public String describe() {
-    String yes = held.isEmpty() ? "nothing" : String.join(", ", held);
-    var missing = new TreeSet<>(Set.of("disk", "memory", "network"));
-    missing.removeAll(held);
-    return "The sandbox blocks: "
-        + yes
-        + (missing.isEmpty() ? "." : ". Not blocked: " + String.join(", ", missing) + ".");
+    return isolates()
+        ? "Submissions ran in the sandbox."
+        : "Submissions ran without the sandbox, so they could reach this machine's files and"
+            + " network.";
+  }
+
+  /// The words that the stages put before the command of a submitted server, so that it can neither
+  /// open the peers nor inspect their processes.
+  List<String> serverPrefix() {
+    if (way == Way.USER) {
+      // The second user namespace locks the mount.
+      String cover = "mount -nt tmpfs -o ro none " + FileView.PEERS + " && exec unshare -U \"$@\"";
+      return List.of("unshare", "--map-root-user", "--mount", "sh", "-c", cover, "sh");
+    }
+    return canLeaveGroup
+        ? List.of("setpriv", "--clear-groups", "--inh-caps=-all", "--ambient-caps=-all")
+        : List.of();
   }
 
   /// The command of a process inside.
   ///
   /// @param folder the one folder that it may write in
-  List<String> around(List<String> command, Path folder, int diskMb) {
+  /// @param readable the grader's files and folders that it needs
+  List<String> around(List<String> command, Path folder, List<Path> readable, Role role, int mb) {
+    var view = new FileView();
+    if (isolates()) {
+      readable.forEach(view::show);
+      if (role != Role.TESTS) {
+        Toolchains.onPath().forEach(view::show);
+        Toolchains.strayFiles().forEach(view::cover);
+        RedisPrograms.installed().forEach(view::cover);
+      }
+      if (role != Role.BUILD) {
+        RedisPrograms.peers().forEach(view::addPeer);
+      }
+    }
+    return around(command, folder, view, role, mb);
+  }
+
+  private List<String> around(List<String> command, Path folder, FileView view, Role role, int mb) {
     var all = new ArrayList<String>();
     if (hasLimits) {
-      all.add("prlimit");
-      all.add("--core=0");
-      all.add("--nofile=4096");
-      all.add("--fsize=" + ((long) diskMb << 20));
+      all.addAll(List.of("prlimit", "--core=0", "--nofile=4096", "--fsize=" + ((long) mb << 20)));
+    }
+    if (isolates()) {
+      all.addAll(UNSHARE);
+      if (way == Way.USER) {
+        all.add("--map-root-user");
+      }
+      Toolchains.system().forEach(view::show);
+      String script = view.script(folder, way == Way.ROOT ? RedisPrograms.GROUP : 0);
+      all.addAll(List.of("sh", "-ec", script, "sh"));
     }
     switch (way) {
-      case ROOT, USER -> {
-        all.addAll(List.of("unshare", "--mount", "--net", "--pid", "--ipc", "--fork"));
-        all.add("--kill-child");
-        if (way == Way.USER) {
-          all.addAll(List.of("--user", "--map-root-user"));
-        }
-        all.addAll(List.of("sh", "-c", SET_UP, "sh", folder.toString()));
-        hidden.forEach(one -> all.add(one.toString()));
-        all.add("--");
-        // Out of the namespace where it is root, into one where it is nobody.
-        all.addAll(way == Way.ROOT ? NOBODY : List.of("unshare", "--user", "--"));
+      case ROOT, NOBODY -> {
+        all.addAll(AS_NOBODY);
+        boolean mayLeave = role == Role.STAGES && canLeaveGroup;
+        boolean hasPeers = role == Role.TESTS || mayLeave;
+        all.add(hasPeers ? "--groups=" + RedisPrograms.GROUP : "--clear-groups");
+        all.addAll(mayLeave ? MAY_LEAVE_GROUP : List.of("--inh-caps=-all"));
       }
-      case BUBBLEWRAP -> {
-        all.addAll(List.of("bwrap", "--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc"));
-        hidden.forEach(one -> all.addAll(List.of("--tmpfs", one.toString())));
-        all.addAll(List.of("--bind", folder.toString(), folder.toString()));
-        all.addAll(List.of("--unshare-all", "--die-with-parent", "--new-session"));
-        all.addAll(List.of("--chdir", folder.toString()));
-      }
-      case NOBODY_ONLY -> all.addAll(NOBODY);
+      // Out of the namespace where it is root, into one where it is nobody.
+      case USER -> all.addAll(List.of("unshare", "--map-user=65534", "--map-group=65534", "--"));
       case PLAIN -> {}
     }
     all.addAll(command);

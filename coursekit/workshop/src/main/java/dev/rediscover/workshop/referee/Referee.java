@@ -31,12 +31,8 @@ public final class Referee {
     this.resumes = resumes;
   }
 
-  /// Does what the standard input says, and ends. `probe` tries out what this process is kept from.
+  /// Does what the standard input says, and ends.
   public static void main(String[] args) throws IOException, ClassNotFoundException {
-    if (args.length > 0) {
-      Probe.main(args);
-      return;
-    }
     var order = (Order) new ObjectInputStream(System.in).readObject();
     System.in.close();
     OwnMemory.hide();

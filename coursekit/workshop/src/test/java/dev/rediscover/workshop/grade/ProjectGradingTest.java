@@ -10,6 +10,7 @@ import dev.rediscover.lessons.source.MemoryCompiler;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.workshop.judge.Sandbox;
 import dev.rediscover.workshop.score.Grades;
 import dev.rediscover.workshop.score.Settings;
 import java.io.OutputStream;
@@ -57,8 +58,8 @@ class ProjectGradingTest {
     return Settings.read(folder.resolve("grading.yaml"));
   }
 
-  /// Calls `SourceTree.afterWeek(1)`, a class in the tests of another module.
-  private Map<?, ?> serverAfterWeekOne() throws Exception {
+  /// Calls `SourceTree.afterWeek`, a class in the tests of another module.
+  static Map<?, ?> serverAfterWeek(int week, Path folder) throws Exception {
     String tree = PACKAGE + "proof/SourceTree.java";
     String command = PACKAGE + "harness/ServerCommand.java";
     Map<String, String> sources =
@@ -70,13 +71,13 @@ class ProjectGradingTest {
     Path classes = folder.resolve("classes");
     MemoryCompiler.write(compiled.classes(), classes);
     URL[] path = {classes.toUri().toURL()};
-    try (var loader = new URLClassLoader(path, getClass().getClassLoader())) {
+    try (var loader = new URLClassLoader(path, ProjectGradingTest.class.getClassLoader())) {
       Class<?> type = loader.loadClass("dev.rediscover.project.proof.SourceTree");
       Method afterWeek = type.getDeclaredMethod("afterWeek", int.class);
       Method files = type.getDeclaredMethod("files");
       afterWeek.setAccessible(true);
       files.setAccessible(true);
-      return (Map<?, ?>) files.invoke(afterWeek.invoke(null, 1));
+      return (Map<?, ?>) files.invoke(afterWeek.invoke(null, week));
     }
   }
 
@@ -91,7 +92,8 @@ class ProjectGradingTest {
   @Test
   @Timeout(600)
   void earlyEmptyAndBrokenProjects_earnThePointsOfTheirStages() throws Exception {
-    serverAfterWeekOne().forEach((name, text) -> submit("early", name + ".java", (String) text));
+    serverAfterWeek(1, folder)
+        .forEach((name, text) -> submit("early", name + ".java", (String) text));
     submitReleasedRaft("early");
     submit(
         "early",
@@ -182,7 +184,7 @@ class ProjectGradingTest {
     assertThat(grades.get(1).exercises().getFirst().message()).contains("SyntaxError");
     assertThat(states(grades.get(2))).containsExactly("p1.1 our fault", "p7.1 our fault");
     assertThat(grades.get(2).exercises().getFirst().message()).contains("no-such-compiler");
-    assumeTrue(Texts.read(report.resolve("index.html")).contains("blocks: disk"), "no namespaces");
+    assumeTrue(Sandbox.ofThisMachine().isolates(), "no namespaces");
     assertThat(outside).isEmptyDirectory();
   }
 

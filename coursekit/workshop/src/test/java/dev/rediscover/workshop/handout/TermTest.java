@@ -174,7 +174,7 @@ class TermTest {
     assertThat(
             instructor.succeed(
                 grade
-                    + " --submissions link/ --roster link/../roster.csv"
+                    + " --allow-no-sandbox --submissions link/ --roster link/../roster.csv"
                     + " --report link/../week3-grades/ --stage p3.1 --track ''"))
         .contains("--stage is ignored", "--track is empty");
     assertThat(report("gradebook-blackboard.csv")).contains("\"ben\",\"" + points + "\"");
@@ -222,7 +222,11 @@ class TermTest {
             .filter(block -> block.contains(text))
             .toList();
     assertThat(blocks).hasSize(1);
-    return blocks.getFirst().replaceAll("(?<=[Ww]eek ?|grade )1", "3");
+    // The option takes effect only on a machine without the sandbox.
+    return blocks
+        .getFirst()
+        .replaceAll("(?<=[Ww]eek ?|grade )1", "3")
+        .replace(" --submissions ", " --allow-no-sandbox --submissions ");
   }
 
   private TestShell at(String name, String time) {

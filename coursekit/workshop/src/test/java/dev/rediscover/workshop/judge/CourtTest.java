@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -91,7 +90,7 @@ class CourtTest {
 
   @Test
   void judge_aSubmissionThatLeavesItsFolder_isHeldBack() {
-    assumeTrue(court.sandbox().held().containsAll(List.of("disk", "memory", "network")));
+    assumeTrue(Sandbox.ofThisMachine().isolates());
     // A folder that everybody may write in, but for the sandbox.
     Path outside = Path.of(System.getProperty("java.io.tmpdir"), "rediscover-was-here");
     String tries =
@@ -113,17 +112,16 @@ class CourtTest {
 
   @Test
   void judge_aSubmissionThatConnectsToTheHost_cannotReachIt() throws IOException {
-    assumeTrue(court.sandbox().held().contains("network"));
+    assumeTrue(Sandbox.ofThisMachine().isolates());
     try (var listener = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
       String connect = "new java.net.Socket(\"127.0.0.1\", " + listener.getLocalPort() + ");";
-      // The sandbox has its own loopback interface, which stays down without ip or ifconfig.
-      assertThat(said(judge(connect))).containsAnyOf("Connection refused", "unreachable");
+      assertThat(said(judge(connect))).contains("Connection refused");
     }
   }
 
   @Test
   void judge_aSubmissionThatReadsTheSolution_findsNothing() {
-    assumeTrue(court.sandbox().held().contains("network"), "namespaces, which can hide folders");
+    assumeTrue(Sandbox.ofThisMachine().isolates());
     Path solution = root.resolve(ToyCourse.COUNTER);
     assertThat(solution).exists();
     String read = "new java.io.FileInputStream(\"" + solution + "\").readAllBytes();";

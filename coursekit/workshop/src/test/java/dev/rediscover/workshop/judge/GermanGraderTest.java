@@ -25,8 +25,9 @@ class GermanGraderTest {
       assertThatThrownBy(() -> Files.writeString(Path.of("/dev/full"), "x"))
           .hasMessageContaining("Speicherplatz");
       try (var court = new ToyCourt(Path.of(args[0]))) {
-        // The sandbox drops LOCPATH, which an installed locale would not need.
-        String script = "LOCPATH='" + System.getenv("LOCPATH") + "' cat build.sh > /dev/full";
+        // The sandbox drops LOCPATH and hides its folder, so the build compiles the locale again.
+        String script =
+            "localedef -i de_DE -f UTF-8 \"$PWD/$LANG\"; LOCPATH=$PWD cat build.sh > /dev/full";
         assertThatThrownBy(() -> System.out.println(court.build(script)))
             .isInstanceOf(GraderFailure.class)
             .hasMessageContaining(FaultSymptoms.NO_SPACE);
@@ -43,7 +44,6 @@ class GermanGraderTest {
     String compiled = locales.resolve(GERMAN).toString();
     var localedef = new ProcessBuilder("localedef", "-i", "de_DE", "-f", "UTF-8", compiled);
     assertThat(localedef.start().waitFor()).isZero();
-    Launch.show(locales);
 
     var builder =
         new ProcessBuilder(

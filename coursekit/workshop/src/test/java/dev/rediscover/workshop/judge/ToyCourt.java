@@ -24,15 +24,7 @@ final class ToyCourt implements AutoCloseable {
     CourseModule week = toy.course().find("week01").orElseThrow();
     bench = new Workbench(toy.course(), 1, 120);
     var limits = new Limits(60, 300, 256, 200, 4, 16, 1);
-    court =
-        new Court(
-            week,
-            bench.tests(week),
-            Map.of(),
-            bench.testClasses(week),
-            limits,
-            Map.of(),
-            List.of());
+    court = new Court(week, bench.tests(week), Map.of(), bench.testClasses(week), limits, Map.of());
     court.remember(List.of(), Map.of());
   }
 
@@ -42,10 +34,6 @@ final class ToyCourt implements AutoCloseable {
     try (BuiltServer built = court.build(Map.of("course.conf", config, "build.sh", script))) {
       return built.error();
     }
-  }
-
-  Sandbox sandbox() {
-    return court.sandbox();
   }
 
   /// Judges a counter that never counts, with some code in the method that the tests call first.

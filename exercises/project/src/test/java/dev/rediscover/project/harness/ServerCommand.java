@@ -32,6 +32,9 @@ public record ServerCommand(List<String> argv, Path directory, String replayFlag
   private static final String GRADED_CLASS_PATH =
       System.getProperty("rediscover.server.classpath", "");
 
+  /// The words, one per line, with which the grader keeps a submission from running Redis.
+  private static final String GRADED_PREFIX = System.getProperty("rediscover.server.prefix", "");
+
   /// Options that make a short-lived JVM start quickly.
   public static final List<String> QUICK_JVM =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xmx512m", "-ea");
@@ -122,6 +125,13 @@ public record ServerCommand(List<String> argv, Path directory, String replayFlag
     host.addAll(QUICK_JVM);
     host.addAll(GivenHost.around(argv));
     return host;
+  }
+
+  /// A complete command line of this server, as it is started. Only the real Redis keeps the
+  /// test's own access.
+  public List<String> confined(List<String> line) {
+    boolean isPeer = argv.equals(List.of("redis-server"));
+    return isPeer ? line : Stream.concat(GRADED_PREFIX.lines(), line.stream()).toList();
   }
 
   private static String hostClassPath() {

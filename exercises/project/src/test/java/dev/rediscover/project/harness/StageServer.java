@@ -91,7 +91,8 @@ public final class StageServer implements AutoCloseable {
     run.recovery(name, process == null ? start.strip() : "restart " + name);
     try {
       String before = process == null ? "" : log() + "\n--- the test restarts " + name + " ---\n";
-      process = new ProcessTree(ServerCommand.hosted(argv), command.directory(), variables);
+      List<String> line = command.confined(ServerCommand.hosted(argv));
+      process = new ProcessTree(line, command.directory(), variables);
       earlierLogs = before;
       isKilled = false;
       isPaused = false;

@@ -63,7 +63,7 @@ final class ProgramSession implements AutoCloseable {
     argv.addAll(List.of("--raft-sim", "yes"));
     commandLine = command.describe(argv.subList(command.argv().size(), argv.size()));
     try {
-      process = new PipedProcess(argv, command.directory());
+      process = new PipedProcess(command.confined(argv), command.directory());
     } catch (IOException e) {
       deleteDirectory();
       throw new TimingFault(
