@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Wraps the command of a submission's process in Linux namespaces, in which it has no privileges,
@@ -58,14 +59,16 @@ public final class Sandbox {
   }
 
   private final Way way;
-  private final boolean hasLimits;
+
+  /// The start of a `prlimit` command, or nothing if it is not installed.
+  private final List<String> limits;
 
   /// False where the kernel has no ambient capabilities. The stages then get no peers.
   private final boolean canLeaveGroup;
 
-  private Sandbox(Way way, boolean hasLimits, boolean canLeaveGroup) {
+  private Sandbox(Way way, List<String> limits, boolean canLeaveGroup) {
     this.way = way;
-    this.hasLimits = hasLimits;
+    this.limits = limits;
     this.canLeaveGroup = canLeaveGroup;
   }
 
@@ -76,13 +79,18 @@ public final class Sandbox {
 
   private static Sandbox find() throws IOException {
     if (!System.getProperty("os.name").equals("Linux")) {
-      return new Sandbox(Way.PLAIN, false, false);
+      return new Sandbox(Way.PLAIN, List.of(), false);
     }
-    boolean hasLimits = succeeds(List.of("prlimit", "--core=0", "true"));
+    // A machine may already allow fewer open files, and then refuses to raise that limit.
+    List<String> limits =
+        Stream.of(List.of("prlimit", "--core=0", "--nofile=4096"), List.of("prlimit", "--core=0"))
+            .filter(words -> succeeds(Stream.concat(words.stream(), Stream.of("true")).toList()))
+            .findFirst()
+            .orElse(List.of());
     var leaving = new ArrayList<>(AS_NOBODY);
     leaving.add("--clear-groups");
     leaving.addAll(MAY_LEAVE_GROUP);
-    leaving.addAll(new Sandbox(Way.NOBODY, false, true).serverPrefix());
+    leaving.addAll(new Sandbox(Way.NOBODY, limits, true).serverPrefix());
     leaving.add("true");
     boolean canLeaveGroup = succeeds(leaving);
 
@@ -90,7 +98,7 @@ public final class Sandbox {
     try {
       Launch.open(folder);
       for (Way way : List.of(Way.ROOT, Way.USER, Way.NOBODY)) {
-        var sandbox = new Sandbox(way, hasLimits, canLeaveGroup);
+        var sandbox = new Sandbox(way, limits, canLeaveGroup);
         var probe = new ArrayList<>(sandbox.serverPrefix());
         // Root in a user namespace of its own could still change the kernel's settings.
         probe.addAll(List.of("sh", "-c", "test ! -w /proc/sys/kernel/core_pattern && exec \"$@\""));
@@ -101,7 +109,7 @@ public final class Sandbox {
           return sandbox;
         }
       }
-      return new Sandbox(Way.PLAIN, hasLimits, false);
+      return new Sandbox(Way.PLAIN, limits, false);
     } finally {
       TemporaryFiles.delete(folder);
     }
@@ -180,9 +188,9 @@ public final class Sandbox {
   }
 
   private List<String> around(List<String> command, Path folder, FileView view, Role role, int mb) {
-    var all = new ArrayList<String>();
-    if (hasLimits) {
-      all.addAll(List.of("prlimit", "--core=0", "--nofile=4096", "--fsize=" + ((long) mb << 20)));
+    var all = new ArrayList<>(limits);
+    if (!limits.isEmpty()) {
+      all.add("--fsize=" + ((long) mb << 20));
     }
     if (isolates()) {
       all.addAll(UNSHARE);
