@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.judge;
 
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.project.Executables;
 import dev.rediscover.workshop.course.Options;
 import java.io.File;
@@ -147,8 +147,8 @@ final class Toolchains {
     if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
       return List.of();
     }
-    try (Stream<Path> all = Unchecked.get(() -> Files.list(folder))) {
-      return all.filter(file -> String.valueOf(file.getFileName()).matches(pattern)).toList();
-    }
+    return FileBytes.list(folder).stream()
+        .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
+        .toList();
   }
 }
