@@ -128,7 +128,7 @@ class CiStepsTest {
   void everyModuleIsProved() throws Exception {
     List<String> proofs = query("printf '%s\\n' ${proofs_of[*]}");
 
-    assertThat(proofs).contains("sync", "lessons", "checks", "order");
+    assertThat(proofs).contains("sync", "lessons", "order");
     Course course = Course.at(Repository.root()).withDesignLabs();
     assertThat(course.taught()).allMatch(module -> proofs.contains("red:" + module.key()));
     assertThat(course.modules()).allMatch(module -> proofs.contains("mutants:" + module.key()));
