@@ -15,9 +15,6 @@ import org.jspecify.annotations.NullMarked;
 /// Callers see keys, values and handles, never where bytes lie. A slice that a method fills is
 /// valid until the next change; to that change it may still be given.
 ///
-/// Solutions of earlier versions of exercise 1.4 override some of these methods, so none is final.
-/// They also declare a private `write` and `insert`, which is why those have longer names here.
-///
 /// Thread: engine.
 /// Invariant: a record has a deadline or an eviction entry only as long as it is live.
 @NullMarked

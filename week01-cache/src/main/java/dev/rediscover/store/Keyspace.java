@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 /// The string commands of one database. A command that throws [StoreException] changes nothing.
 ///
 /// It inherits `find(key)`, `peek(key)`, `exists(key)`, `string(handle, into)`,
+/// `writeStringRecord(handle, key, value)`, `insertStringRecord(key, value)`,
 /// `remove(handle, why)`, `requireLength(length)` and the fields `dict`, `expiry` and `listener`.
 public final class Keyspace extends KeyspaceBase {
   /// Exercise 1.4: GET. Points `into` at the key's string, and returns whether the key exists.
@@ -51,16 +52,6 @@ public final class Keyspace extends KeyspaceBase {
 
   public Keyspace(Dict dict) {
     super(dict);
-  }
-
-  /// Stores a string in the key's entry, or in a new one if `handle` is NONE. Returns the handle.
-  private int write(int handle, Slice key, Slice value) {
-    return writeStringRecord(handle, key, value);
-  }
-
-  /// Creates an entry for a missing key, without checking the length. Returns its handle.
-  private int insert(Slice key, Slice value) {
-    return insertStringRecord(key, value);
   }
 
   /// A keyspace by itself: own memory, own secret seed.

@@ -7,6 +7,7 @@ package dev.rediscover.resp;
 ///
 /// - `array`, the input, and `end`, the index after its last byte
 /// - `start`, where the current command begins, and `at`, the first byte that is not parsed yet
+/// - `numberInInput(from, to)`, which parses the digits from index `from` up to `to`, exclusive
 /// - the constants `NOT_YET` and `UNKNOWN`, and for step 2, `limits`
 public final class RespReader extends RespReaderBase {
   private int wordsLeft;
@@ -52,18 +53,9 @@ public final class RespReader extends RespReaderBase {
     return found;
   }
 
-  /// Parses the digits from index `from` up to, but not including, `to`.
-  private long number(int from, int to) {
-    return numberInInput(from, to);
-  }
-
   /// Use it as `throw die(message)`, which raises a protocol error and disables the reader.
   private ProtocolException die(String what) {
-    return die(ProtocolException.of(what));
-  }
-
-  private ProtocolException die(ProtocolException reason) {
-    return disableAfterError(reason);
+    return disableAfterError(ProtocolException.of(what));
   }
 
   @Override

@@ -226,6 +226,7 @@ public abstract class ReplicaLinkBase {
     }
   }
 
+  /// Executes commands, skips PING, and sets [#asked] on a GETACK.
   void execute(List<Words> commands) {
     Slice name = commands.isEmpty() ? new Slice() : commands.getFirst().word(0);
     if (name.equalsIgnoreCase("REPLCONF")) {

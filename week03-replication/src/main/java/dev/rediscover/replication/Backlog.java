@@ -3,7 +3,8 @@ package dev.rediscover.replication;
 import dev.rediscover.bytes.Slice;
 
 /// The most recent bytes of the replication stream, from offset `first` to `end`, in the ring
-/// `blocks`. These fields, `capacity`, `neededFrom` and `spare` are inherited.
+/// `blocks`. These fields, `capacity`, `neededFrom` and `spare` are inherited, and so are
+/// `slotOf(offset)` and `blockForWriting(offset)`.
 public final class Backlog extends BacklogBase {
   /// An empty backlog, at the beginning of a stream.
   ///
@@ -56,16 +57,6 @@ public final class Backlog extends BacklogBase {
   /// The start of the block after the one that an offset is in.
   private static long nextBlock(long offset) {
     return (offset / BLOCK_BYTES + 1) * BLOCK_BYTES;
-  }
-
-  /// The index in `blocks` of the block that an offset is in.
-  private int slot(long offset) {
-    return slotOf(offset);
-  }
-
-  /// The block that an offset is in, allocated if necessary.
-  private byte[] blockAt(long offset) {
-    return blockForWriting(offset);
   }
 
   @Override

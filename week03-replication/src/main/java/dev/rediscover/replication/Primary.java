@@ -1,11 +1,11 @@
 package dev.rediscover.replication;
 
 import dev.rediscover.bytes.Slice;
-import java.util.List;
 import java.util.function.Supplier;
 
 /// The primary's side of replication. The fields that the constructor assigns are inherited, and so
-/// are `snapshotRuns`, `mark` and the map `replicas`.
+/// are `snapshotRuns`, `mark`, the map `replicas`, `replicasIn(state)`, `sendLine(number, line)`
+/// and `pinBacklog()`.
 public final class Primary extends PrimaryBase {
   /// @param marks makes a random text of 40 characters, never the same
   public Primary(
@@ -91,20 +91,6 @@ public final class Primary extends PrimaryBase {
   public int inTouch(long nowMillis, long lagMillisMax) {
     throw new UnsupportedOperationException(
         "exercise 4.5: count the online replicas whose lag is within the limit");
-  }
-
-  /// Pins the backlog. It needs `super`, because an older `pinBacklog` here calls this method.
-  private void keepWhatIsNeeded() {
-    super.pinBacklog();
-  }
-
-  private List<Replica> in(Replica.State state) {
-    return replicasIn(state);
-  }
-
-  /// Sends a line, and adds `\r\n`.
-  private void send(int number, String line) {
-    sendLine(number, line);
   }
 
   /// Removes and disconnects a replica.

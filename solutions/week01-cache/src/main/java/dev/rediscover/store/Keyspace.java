@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 /// The string commands of one database. A command that throws [StoreException] changes nothing.
 ///
 /// It inherits `find(key)`, `peek(key)`, `exists(key)`, `string(handle, into)`,
+/// `writeStringRecord(handle, key, value)`, `insertStringRecord(key, value)`,
 /// `remove(handle, why)`, `requireLength(length)` and the fields `dict`, `expiry` and `listener`.
 public final class Keyspace extends KeyspaceBase {
   /// Exercise 1.4: GET. Points `into` at the key's string, and returns whether the key exists.
@@ -27,7 +28,7 @@ public final class Keyspace extends KeyspaceBase {
   /// Exercise 1.4: SET. Replaces a value of any type, clears the TTL and returns the handle.
   public int put(Slice key, Slice value) {
     // exercise 1.4 begin: store the string and clear the TTL
-    int handle = write(find(key), key, value);
+    int handle = writeStringRecord(find(key), key, value);
     expiry.clear(handle);
     listener.changed(key);
     return handle;
@@ -76,7 +77,7 @@ public final class Keyspace extends KeyspaceBase {
     if (((before ^ sum) & (delta ^ sum)) < 0) {
       throw StoreException.overflow();
     }
-    write(handle, key, Slice.of(digits, 0, Numbers.write(sum, digits, 0)));
+    writeStringRecord(handle, key, Slice.of(digits, 0, Numbers.write(sum, digits, 0)));
     listener.changed(key);
     return sum;
     // exercise 1.4 end
@@ -89,7 +90,7 @@ public final class Keyspace extends KeyspaceBase {
     int length = handle == NONE ? 0 : string(handle, new Slice()).length();
     requireLength((long) length + suffix.length());
     if (handle == NONE) {
-      handle = insert(key, new Slice());
+      handle = insertStringRecord(key, new Slice());
     }
     dict.resizeValue(handle, length + suffix.length());
     Slice value = string(handle, new Slice());
@@ -103,16 +104,6 @@ public final class Keyspace extends KeyspaceBase {
 
   public Keyspace(Dict dict) {
     super(dict);
-  }
-
-  /// Stores a string in the key's entry, or in a new one if `handle` is NONE. Returns the handle.
-  private int write(int handle, Slice key, Slice value) {
-    return writeStringRecord(handle, key, value);
-  }
-
-  /// Creates an entry for a missing key, without checking the length. Returns its handle.
-  private int insert(Slice key, Slice value) {
-    return insertStringRecord(key, value);
   }
 
   /// A keyspace by itself: own memory, own secret seed.

@@ -7,6 +7,7 @@ package dev.rediscover.resp;
 ///
 /// - `array`, the input, and `end`, the index after its last byte
 /// - `start`, where the current command begins, and `at`, the first byte that is not parsed yet
+/// - `numberInInput(from, to)`, which parses the digits from index `from` up to `to`, exclusive
 /// - the constants `NOT_YET` and `UNKNOWN`, and for step 2, `limits`
 public final class RespReader extends RespReaderBase {
   private int wordsLeft;
@@ -40,7 +41,7 @@ public final class RespReader extends RespReaderBase {
     if (lineEnd == NOT_YET) {
       return false;
     }
-    long count = number(at + 1, lineEnd);
+    long count = numberInInput(at + 1, lineEnd);
     if (count > limits.countMax()) {
       throw die("invalid multibulk length");
     }
@@ -63,7 +64,7 @@ public final class RespReader extends RespReaderBase {
     if (array[at] != '$') {
       throw die("expected '$', got '" + (char) (array[at] & 0xff) + "'");
     }
-    long length = number(at + 1, lineEnd);
+    long length = numberInInput(at + 1, lineEnd);
     if (length < 0 || length > limits.bulkMaxBytes()) {
       throw die("invalid bulk length");
     }
@@ -129,18 +130,9 @@ public final class RespReader extends RespReaderBase {
     return found;
   }
 
-  /// Parses the digits from index `from` up to, but not including, `to`.
-  private long number(int from, int to) {
-    return numberInInput(from, to);
-  }
-
   /// Use it as `throw die(message)`, which raises a protocol error and disables the reader.
   private ProtocolException die(String what) {
-    return die(ProtocolException.of(what));
-  }
-
-  private ProtocolException die(ProtocolException reason) {
-    return disableAfterError(reason);
+    return disableAfterError(ProtocolException.of(what));
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.Objects;
 ///
 /// - `array`, of which the first `size` bytes are in use, and `protocol`, which is 2 or 3
 /// - `room(n)`, which ensures space for `n` more bytes
-/// - `raw(bytes, from, to)` and `crlf()`, which make room and append
+/// - `raw(bytes, from, to)` and `writeCrlfOfReply()`, which make room and append
 public final class RespWriter extends RespWriterBase {
   /// Exercise 2.7: replaces `array` with an [Arrays#copyOf] that is at least twice as long and has
   /// room for `more` bytes after the first `size`. Throws `tooLarge()` beyond `BYTES_MAX`.
@@ -37,7 +37,7 @@ public final class RespWriter extends RespWriterBase {
     } else {
       size = Numbers.write(number, array, size);
     }
-    crlf();
+    writeCrlfOfReply();
     // exercise 2.7 end
   }
 
@@ -47,7 +47,7 @@ public final class RespWriter extends RespWriterBase {
     int length = bytes.length();
     head('$', length);
     raw(bytes.array(), bytes.offset(), bytes.offset() + length);
-    crlf();
+    writeCrlfOfReply();
     // exercise 2.7 end
   }
 
@@ -101,7 +101,7 @@ public final class RespWriter extends RespWriterBase {
         break;
       }
     }
-    crlf();
+    writeCrlfOfReply();
     // exercise 2.7 end
   }
 
@@ -134,10 +134,6 @@ public final class RespWriter extends RespWriterBase {
   }
 
   // The rest is given. The overrides let the other reply types call your private methods.
-
-  private void crlf() {
-    writeCrlfOfReply();
-  }
 
   private static RespError tooLarge() {
     return new RespError("ERR the reply is larger than 2 GiB");

@@ -3,7 +3,8 @@ package dev.rediscover.replication;
 import dev.rediscover.bytes.Slice;
 
 /// The most recent bytes of the replication stream, from offset `first` to `end`, in the ring
-/// `blocks`. These fields, `capacity`, `neededFrom` and `spare` are inherited.
+/// `blocks`. These fields, `capacity`, `neededFrom` and `spare` are inherited, and so are
+/// `slotOf(offset)` and `blockForWriting(offset)`.
 public final class Backlog extends BacklogBase {
   /// An empty backlog, at the beginning of a stream.
   ///
@@ -28,7 +29,7 @@ public final class Backlog extends BacklogBase {
     // exercise 4.1 begin: append the bytes, and drop blocks that are no longer needed
     int done = 0;
     while (done < bytes.length()) {
-      byte[] block = blockAt(end);
+      byte[] block = blockForWriting(end);
       int at = (int) (end % BLOCK_BYTES);
       int length = Math.min(BLOCK_BYTES - at, bytes.length() - done);
       System.arraycopy(bytes.array(), bytes.offset() + done, block, at, length);
@@ -45,8 +46,8 @@ public final class Backlog extends BacklogBase {
     // exercise 4.1 begin: drop the blocks that neither the capacity nor a replica needs
     long keep = Math.min(end - capacity, neededFrom);
     while (nextBlock(first) <= keep) {
-      spare = blocks[slot(first)];
-      blocks[slot(first)] = null;
+      spare = blocks[slotOf(first)];
+      blocks[slotOf(first)] = null;
       first = nextBlock(first);
     }
     // exercise 4.1 end
@@ -76,23 +77,13 @@ public final class Backlog extends BacklogBase {
     }
     long until = Math.min(end, nextBlock(offset));
     int at = (int) (offset % BLOCK_BYTES);
-    return into.set(blocks[slot(offset)], at, (int) (until - offset));
+    return into.set(blocks[slotOf(offset)], at, (int) (until - offset));
     // exercise 4.1 end
   }
 
   /// The start of the block after the one that an offset is in.
   private static long nextBlock(long offset) {
     return (offset / BLOCK_BYTES + 1) * BLOCK_BYTES;
-  }
-
-  /// The index in `blocks` of the block that an offset is in.
-  private int slot(long offset) {
-    return slotOf(offset);
-  }
-
-  /// The block that an offset is in, allocated if necessary.
-  private byte[] blockAt(long offset) {
-    return blockForWriting(offset);
   }
 
   @Override

@@ -1,11 +1,11 @@
 package dev.rediscover.replication;
 
 import dev.rediscover.bytes.Slice;
-import java.util.List;
 import java.util.function.Supplier;
 
 /// The primary's side of replication. The fields that the constructor assigns are inherited, and so
-/// are `snapshotRuns`, `mark` and the map `replicas`.
+/// are `snapshotRuns`, `mark`, the map `replicas`, `replicasIn(state)`, `sendLine(number, line)`
+/// and `pinBacklog()`.
 public final class Primary extends PrimaryBase {
   /// @param marks makes a random text of 40 characters, never the same
   public Primary(
@@ -38,13 +38,13 @@ public final class Primary extends PrimaryBase {
     snapshotRuns = true;
     mark = marks.get();
     stream.beginWithSnapshot();
-    for (Replica replica : in(Replica.State.WAITS)) {
+    for (Replica replica : replicasIn(Replica.State.WAITS)) {
       replica.state = Replica.State.SNAPSHOT;
       replica.sent = stream.offset();
-      send(replica.number(), "+FULLRESYNC " + stream.history().id() + " " + stream.offset());
-      send(replica.number(), "$EOF:" + mark);
+      sendLine(replica.number(), "+FULLRESYNC " + stream.history().id() + " " + stream.offset());
+      sendLine(replica.number(), "$EOF:" + mark);
     }
-    keepWhatIsNeeded();
+    pinBacklog();
     effects.beginSnapshot();
     // exercise 4.2 end
   }
@@ -55,7 +55,7 @@ public final class Primary extends PrimaryBase {
   /// @param whole false if the snapshot failed, in which case its replicas are dropped instead
   public void snapshotEnded(long nowMillis, boolean whole) {
     // exercise 4.2 begin: finish the snapshot, and start the next one if it is due
-    for (Replica replica : in(Replica.State.SNAPSHOT)) {
+    for (Replica replica : replicasIn(Replica.State.SNAPSHOT)) {
       if (whole) {
         effects.send(replica.number(), Slice.of(mark));
         replica.state = Replica.State.LOADS;
@@ -106,7 +106,7 @@ public final class Primary extends PrimaryBase {
   public void sent(int number, int bytes) {
     // exercise 4.2 begin: advance the replica's send offset, and update what the backlog keeps
     replicas.get(number).sent += bytes;
-    keepWhatIsNeeded();
+    pinBacklog();
     // exercise 4.2 end
   }
 
@@ -124,7 +124,7 @@ public final class Primary extends PrimaryBase {
     replica.state = Replica.State.ONLINE;
     replica.sent = offset;
     replica.acked = offset;
-    send(replica.number(), "+CONTINUE " + stream.history().id());
+    sendLine(replica.number(), "+CONTINUE " + stream.history().id());
     return true;
     // exercise 4.3 end
   }
@@ -157,20 +157,6 @@ public final class Primary extends PrimaryBase {
     }
     return count;
     // exercise 4.5 end
-  }
-
-  /// Pins the backlog. It needs `super`, because an older `pinBacklog` here calls this method.
-  private void keepWhatIsNeeded() {
-    super.pinBacklog();
-  }
-
-  private List<Replica> in(Replica.State state) {
-    return replicasIn(state);
-  }
-
-  /// Sends a line, and adds `\r\n`.
-  private void send(int number, String line) {
-    sendLine(number, line);
   }
 
   /// Removes and disconnects a replica.

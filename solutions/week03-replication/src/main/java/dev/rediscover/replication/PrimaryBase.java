@@ -190,6 +190,7 @@ public abstract class PrimaryBase {
     effects.close(replica.number(), reason);
   }
 
+  /// Sends a line, and adds `\r\n`.
   void sendLine(int number, String line) {
     effects.send(number, Slice.of((line + "\r\n").getBytes(StandardCharsets.US_ASCII)));
   }

@@ -1,11 +1,9 @@
 package dev.rediscover.replication;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.resp.Words;
-import java.util.List;
 
 /// A replica's link to its primary. The fields that the constructor assigns are inherited, and so
-/// are `state`, `frame`, `reader` and `asked`.
+/// are `state`, `frame`, `reader`, `asked` and `execute(commands)`.
 public final class ReplicaLink extends ReplicaLinkBase {
   public enum State {
     DOWN,
@@ -58,8 +56,8 @@ public final class ReplicaLink extends ReplicaLinkBase {
         state = State.CAPABILITIES;
         effects.send(WriteStream.command("REPLCONF", "capa", "eof", "capa", "psync2"));
       }
-      case CAPABILITIES -> askForStream();
-      case PSYNC -> answeredPsync(nowMillis, answer);
+      case CAPABILITIES -> requestStream();
+      case PSYNC -> dispatchPsyncReply(nowMillis, answer);
       case FRAME -> {
         frame = SnapshotFrame.of(answer);
         state = State.SNAPSHOT;
@@ -77,7 +75,7 @@ public final class ReplicaLink extends ReplicaLinkBase {
   private int takeStream(Slice bytes) {
     // exercise 4.2 begin: apply and forward the stream, and answer a GETACK
     asked = false;
-    reader.take(bytes, this::apply, stream::pass);
+    reader.take(bytes, this::execute, stream::pass);
     if (asked) {
       ack();
     }
@@ -114,19 +112,6 @@ public final class ReplicaLink extends ReplicaLinkBase {
   private void tellPort() {
     state = State.PORT;
     effects.send(settings.address());
-  }
-
-  private void askForStream() {
-    requestStream();
-  }
-
-  private void answeredPsync(long nowMillis, String answer) {
-    dispatchPsyncReply(nowMillis, answer);
-  }
-
-  /// Executes commands, skips PING, and sets `asked` on a GETACK.
-  private void apply(List<Words> commands) {
-    execute(commands);
   }
 
   /// Tells the primary how much this node has applied.
