@@ -76,11 +76,6 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
     return isCompact() ? "listpack" : "skiplist";
   }
 
-  /// Whether a compact sorted set keeps this score as a whole number.
-  public static boolean isWhole(double score) {
-    return ScorePairs.isWhole(score);
-  }
-
   /// Whether it has the compact layout.
   public boolean isCompact() {
     return large == null;

@@ -86,7 +86,7 @@ public record OutputLimits(Map<ClientClass, Limit> byClass) {
   }
 
   private static long bytes(String text) {
-    // CONFIG REWRITE of release 1 wrote the digits of the default locale.
+    // A stored configuration file may have the digits of any locale.
     boolean isNumber = text.matches("\\p{Nd}+");
     long bytes = SettingKind.parseMemory(isNumber ? new BigInteger(text).toString() : text);
     return bytes < 0 ? Long.MAX_VALUE : bytes;

@@ -4,10 +4,10 @@ import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.Handler;
 import dev.rediscover.engine.admission.ManagedMemory;
 import dev.rediscover.engine.admission.MemoryBudget;
-import dev.rediscover.eviction.AbstractExactLru;
 import dev.rediscover.eviction.Candidates;
 import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
+import dev.rediscover.eviction.ExactLruBase;
 import dev.rediscover.eviction.MemoryLimit;
 import dev.rediscover.eviction.MemoryLimit.Room;
 import dev.rediscover.expiry.DeadlineListener;
@@ -103,7 +103,7 @@ public final class Housekeeping implements ManagedMemory.Evictor {
     Eviction policy = memory.evictionOf(keyspace);
     return (from, to) -> {
       own.moved(from, to);
-      if (policy instanceof AbstractExactLru list) {
+      if (policy instanceof ExactLruBase list) {
         list.moved(from, to);
       } else {
         // The copy has the original's stamp, which every policy keeps.

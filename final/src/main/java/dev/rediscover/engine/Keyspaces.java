@@ -271,8 +271,8 @@ public final class Keyspaces implements ManagedMemory.Reclaimer {
   public long lazyFreeBytes() {
     long bytes = retired.bytes() + compaction.pendingBytes();
     for (int i = 0; i < databases.count(); i++) {
-      bytes += RetiredKeyspaces.droppedBytes(databases.get(i));
-      bytes += besides == null ? 0 : RetiredKeyspaces.droppedBytes(besides.get(i));
+      bytes += databases.get(i).droppedBytes();
+      bytes += besides == null ? 0 : besides.get(i).droppedBytes();
     }
     return bytes;
   }

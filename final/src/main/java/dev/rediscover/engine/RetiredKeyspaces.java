@@ -1,6 +1,5 @@
 package dev.rediscover.engine;
 
-import dev.rediscover.store.AbstractKeyspace;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener.Removal;
 import java.util.ArrayDeque;
@@ -78,12 +77,7 @@ final class RetiredKeyspaces {
   }
 
   private static long bytesOf(Keyspace keyspace) {
-    return keyspace.usedBytes() + droppedBytes(keyspace);
-  }
-
-  /// A learner's keyspace of release 1.1.0 or earlier does not count its dropped objects.
-  static long droppedBytes(Keyspace keyspace) {
-    return (Object) keyspace instanceof AbstractKeyspace keys ? keys.droppedBytes() : 0;
+    return keyspace.usedBytes() + keyspace.droppedBytes();
   }
 
   void setLazy(boolean lazy) {

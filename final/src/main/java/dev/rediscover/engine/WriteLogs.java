@@ -15,9 +15,6 @@ public final class WriteLogs implements WriteLog {
   /// is held until its command ends.
   private static final int ENCODING_COPIES = 3;
 
-  /// The Raft log holds a write in a batch, in an entry and in the messages to the followers.
-  private static final int RAFT_COPIES = 3;
-
   private record Cost(WriteLog log, int copies, LongSupplier bufferedBytes) {}
 
   private final List<Cost> costs = new ArrayList<>();
@@ -44,10 +41,7 @@ public final class WriteLogs implements WriteLog {
   }
 
   /// As [#add(WriteLog)], for the one that goes to the disk.
-  public void addFile(WriteLog log) {
-    addFile(log, () -> 0);
-  }
-
+  ///
   /// @param bufferedBytes the memory that it holds now for earlier writes
   public void addFile(WriteLog log, LongSupplier bufferedBytes) {
     file = log;
@@ -83,16 +77,7 @@ public final class WriteLogs implements WriteLog {
   }
 
   /// Adds a log that receives every change, whatever a script selects with `redis.set_repl`.
-  public void addMandatory(WriteLog log) {
-    addMandatory(log, () -> 0);
-  }
-
-  /// @param bufferedBytes the memory that it holds now for earlier writes
-  public void addMandatory(WriteLog log, LongSupplier bufferedBytes) {
-    addMandatory(log, RAFT_COPIES, bufferedBytes);
-  }
-
-  /// As [#addMandatory(WriteLog)], with the costs of [#add(WriteLog, int, LongSupplier)].
+  /// The costs are those of [#add(WriteLog, int, LongSupplier)].
   public void addMandatory(WriteLog log, int copies, LongSupplier bufferedBytes) {
     mandatory = log;
     mandatoryBytes = bufferedBytes;

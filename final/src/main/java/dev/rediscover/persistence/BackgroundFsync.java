@@ -1,6 +1,6 @@
 package dev.rediscover.persistence;
 
-import static dev.rediscover.persistence.AbstractAppendLog.NEVER;
+import static dev.rediscover.persistence.AppendLog.NEVER;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +30,6 @@ public final class BackgroundFsync implements AutoCloseable {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("append-fsync").factory());
 
-  /// Null for a learner's [AppendLog] from an earlier release, whose batches stay as they are.
-  private final @Nullable AbstractAppendLog state;
-
   private @Nullable Fsync running;
   private boolean isOwed;
   private int overlaps;
@@ -41,7 +38,6 @@ public final class BackgroundFsync implements AutoCloseable {
   public BackgroundFsync(AppendLog log, Runnable onEnd) {
     this.log = log;
     this.onEnd = onEnd;
-    state = (Object) log instanceof AbstractAppendLog current ? current : null;
   }
 
   /// Returns whether an fsync has started whose outcome is not recorded yet.
@@ -56,13 +52,10 @@ public final class BackgroundFsync implements AutoCloseable {
 
   /// Replaces [AppendLog#step(long)].
   public @Nullable DiskWork step(long nowMillis) {
-    if (state == null) {
-      return log.step(nowMillis);
-    }
     boolean needsOwnFsync = log.policy() == FsyncPolicy.ALWAYS || log.isSwitching();
     if (running != null) {
       // Two fsyncs must not overlap, because the kernel reports an error to only one of them.
-      state.committer.lastFsyncMillis = nowMillis;
+      log.committer.lastFsyncMillis = nowMillis;
       return needsOwnFsync ? null : log.step(nowMillis);
     }
     DiskWork work = log.step(nowMillis);
@@ -79,23 +72,20 @@ public final class BackgroundFsync implements AutoCloseable {
 
   /// Returns a batch that only writes what is pending, which may end inside a transaction. No
   /// batch may be in flight, and no file switch in progress.
-  public @Nullable DiskWork stepInTransaction(long nowMillis) {
-    if (state == null) {
-      return null;
-    }
-    state.committer.start(nowMillis, false);
-    state.work.plan(log.file(), false, false, false);
-    return state.work;
+  public DiskWork stepInTransaction(long nowMillis) {
+    log.committer.start(nowMillis, false);
+    log.work.plan(log.file(), false, false, false);
+    return log.work;
   }
 
   /// Replaces [AppendLog#done(long)], and starts the fsync that was taken out of the batch.
   public void done(long nowMillis) {
     log.done(nowMillis);
-    if (isOwed && state != null) {
+    if (isOwed) {
       isOwed = false;
       LogFile file = log.file();
       var fsync =
-          new Fsync(state.committer.lastFsyncMillis, log.written(), new CompletableFuture<>());
+          new Fsync(log.committer.lastFsyncMillis, log.written(), new CompletableFuture<>());
       thread.execute(() -> {
         fsync.error.complete(sync(file));
         onEnd.run();
@@ -118,24 +108,24 @@ public final class BackgroundFsync implements AutoCloseable {
   /// Waits for the running fsync, if there is one, and records its outcome in the log.
   public void await(long nowMillis) {
     Fsync fsync = running;
-    if (fsync == null || state == null) {
+    if (fsync == null) {
       return;
     }
     running = null;
     IOException error = fsync.error.join();
-    AofBuffer buffer = state.buffer;
+    AofBuffer buffer = log.buffer;
     if (error == null) {
       buffer.durable = Math.max(buffer.durable, fsync.offset);
-      state.unsafeSinceMillis = buffer.durable == buffer.appended ? NEVER : fsync.startMillis;
+      log.unsafeSinceMillis = buffer.durable == buffer.appended ? NEVER : fsync.startMillis;
     } else {
-      state.committer.failure = error;
-      state.committer.failureMillis = nowMillis;
+      log.committer.failure = error;
+      log.committer.failureMillis = nowMillis;
       // The error may also concern bytes that were written during the fsync.
-      state.committer.failedFsyncOffset = buffer.taken;
+      log.committer.failedFsyncOffset = buffer.taken;
     }
     overlaps = buffer.taken == fsync.offset ? 0 : overlaps + 1;
     // An fsync that stays in its batch follows at once, while it has the least to do.
-    state.committer.lastFsyncMillis = overlaps >= OVERLAPS_MAX ? NEVER : fsync.startMillis;
+    log.committer.lastFsyncMillis = overlaps >= OVERLAPS_MAX ? NEVER : fsync.startMillis;
   }
 
   @Override

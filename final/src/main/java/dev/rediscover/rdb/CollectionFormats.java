@@ -13,7 +13,6 @@ import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.persistence.ValueFormat;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
-import dev.rediscover.store.ValueType;
 import dev.rediscover.types.RedisType;
 import org.jspecify.annotations.Nullable;
 
@@ -61,11 +60,6 @@ public final class CollectionFormats implements ValueFormat {
       }
     }
     return RdbType.VERSION;
-  }
-
-  @Override
-  public boolean handles(Value value) {
-    return value.type() != ValueType.STRING;
   }
 
   @Override

@@ -34,9 +34,8 @@ public final class CellEvacuation {
     return moved != cell;
   }
 
-  /// As [#evacuate(ByteArena, Dict, int)], for a key. A learner's [Keyspace] from version 1 does
-  /// not expose its table, so its keys stay where they are.
+  /// As [#evacuate(ByteArena, Dict, int)], for a key.
   public static boolean evacuate(ByteArena arena, Keyspace keyspace, int handle) {
-    return (Object) keyspace instanceof AbstractKeyspace keys && evacuate(arena, keys.dict, handle);
+    return evacuate(arena, keyspace.dict, handle);
   }
 }

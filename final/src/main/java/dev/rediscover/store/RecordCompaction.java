@@ -16,8 +16,6 @@ import org.jspecify.annotations.NullMarked;
 /// Steps are due while more than a third of the handles are free, so a removal causes at most two.
 /// A record stays in its bucket, so a move does not affect SCAN.
 ///
-/// A learner's [Dict] or [Keyspace] from version 1 has no superclass and is not compacted.
-///
 /// Thread: engine.
 @NullMarked
 public final class RecordCompaction {
@@ -54,7 +52,7 @@ public final class RecordCompaction {
 
   /// As [#surplusBytes(Dict)], for the table of a keyspace.
   public static long surplusBytes(Keyspace keyspace) {
-    return (Object) keyspace instanceof AbstractKeyspace keys ? surplusBytes(keys.dict) : 0;
+    return surplusBytes(keyspace.dict);
   }
 
   private static int surplus(Records records) {
@@ -63,15 +61,13 @@ public final class RecordCompaction {
 
   /// Returns whether a step is due.
   public static boolean isDue(Dict table) {
-    return surplus(table.records()) > FREE_RECORDS_MIN && (Object) table instanceof AbstractDict;
+    return surplus(table.records()) > FREE_RECORDS_MIN;
   }
 
   /// Returns whether a step is due in a keyspace and can be taken now. None is taken during a
   /// snapshot, which would have to copy each long string that moves.
   public static boolean isDue(Keyspace keyspace) {
-    return (Object) keyspace instanceof AbstractKeyspace keys
-        && isDue(keys.dict)
-        && !keyspace.isGuarded();
+    return isDue(keyspace.dict) && !keyspace.isGuarded();
   }
 
   /// Takes all steps that are due in a collection's table. A running snapshot sees a move as a
@@ -90,43 +86,41 @@ public final class RecordCompaction {
     if (!isDue(keyspace)) {
       return false;
     }
-    AbstractKeyspace keys = (AbstractKeyspace) (Object) keyspace;
     MoveListener withObject =
         (from, to) -> {
-          Value object = keys.objects.get(from);
+          Value object = keyspace.objects.get(from);
           if (object != null) {
-            keys.objects.set(to, object);
-            keys.countObject(to, object.bytes());
-            keys.detachObject(from);
+            keyspace.objects.set(to, object);
+            keyspace.countObject(to, object.bytes());
+            keyspace.detachObject(from);
           }
           listener.moved(from, to);
         };
-    for (int step = 0; step < steps && isDue(keys.dict); step++) {
-      step(keys.dict, withObject);
+    for (int step = 0; step < steps && isDue(keyspace.dict); step++) {
+      step(keyspace.dict, withObject);
     }
-    return isDue(keys.dict);
+    return isDue(keyspace.dict);
   }
 
   private static void step(Dict table, MoveListener listener) {
-    AbstractDict base = (AbstractDict) (Object) table;
-    Records records = base.records;
+    Records records = table.records;
     int from = records.highest();
     if (table.isLive(from)) {
-      base.guard.changing(from);
+      table.guard.changing(from);
       int to = records.duplicate(from);
-      relink(base, from, to);
-      base.guard.added(to);
+      relink(table, from, to);
+      table.guard.added(to);
       listener.moved(from, to);
       records.free(from);
     }
     records.dropHighest();
-    if (!base.isExpecting()) {
+    if (!table.isExpecting()) {
       table.rehash(REHASH_STEPS);
     }
   }
 
   /// Puts `to` in the place of `from` in its chain.
-  private static void relink(AbstractDict table, int from, int to) {
+  private static void relink(Dict table, int from, int to) {
     Records records = table.records;
     int hash = records.get(from, HASH);
     int[] buckets = table.bucketArrayHolding(hash);

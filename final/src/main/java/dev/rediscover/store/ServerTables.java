@@ -6,9 +6,8 @@ import org.jspecify.annotations.NullMarked;
 /// Creates the server's hash tables.
 ///
 /// They are instances of `PagedDict`, unless the server is built on a learner's week 1. The build
-/// then leaves that class out, so that the learner's code handles tables of every size, and because
-/// the [Dict] of an earlier release cannot be extended. `./course serve` sets the system property
-/// `rediscover.plainDict` for the same reasons.
+/// then leaves that class out, so that the learner's code handles tables of every size.
+/// `./course serve` sets the system property `rediscover.plainDict` for the same reason.
 ///
 /// Thread: any.
 @NullMarked

@@ -2,8 +2,7 @@ package dev.rediscover.bytes;
 
 import org.jspecify.annotations.NullMarked;
 
-/// Detaches a long-lived [Slice] from its array. This is not a method of `Slice`, because a
-/// learner's older copy of that class would lack it.
+/// Detaches a long-lived [Slice] from its array.
 @NullMarked
 public final class ReusedSlices {
   private static final byte[] NO_BYTES = new byte[0];

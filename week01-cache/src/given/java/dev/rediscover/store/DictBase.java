@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// grows and shrinks bit by bit: while it does there are two bucket arrays, each change moves the
 /// records of a bucket from the old to the new one, and no single change moves them all.
 ///
-/// Earlier versions of `Dict.java` declare these members themselves and extend [AbstractDict], so
-/// the two base classes cannot be merged.
-///
 /// Thread: engine. [Dict#find(Slice)] and the other questions change nothing, so many threads may
 /// ask at once while none changes.
 /// Invariant: a record is in exactly one chain: that of its hash in the new buckets, or in the old

@@ -126,11 +126,8 @@ final class CheckedSteps {
   }
 
   /// A wrong `tableOf` makes a correct write or rehash step look broken.
-  ///
-  /// @param table an `Object`, because a `Dict` of version 1.0 or 1.1 has no base class
-  private static void explainTableOf(Object table) {
-    if (table instanceof AbstractDict dict
-        && StarterField.read(dict, "oldBuckets") instanceof int[] old
+  private static void explainTableOf(Dict dict) {
+    if (StarterField.read(dict, "oldBuckets") instanceof int[] old
         && StarterField.read(dict, "moved") instanceof Integer moved) {
       for (int hash = -old.length; hash < 2 * old.length; hash++) {
         int bucket = Math.floorMod(hash, old.length);

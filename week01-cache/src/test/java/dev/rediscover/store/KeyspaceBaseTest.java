@@ -84,11 +84,8 @@ class KeyspaceBaseTest extends KeyspaceFixture {
 
   @Test
   void write_overAKeyWithATtl_leavesTheTtlAndTheListenerToItsCaller() {
-    // The cast compiles with every released Keyspace.java.
-    var base = (KeyspaceBase) (Object) keyspace;
-    base.writeStringRecord(putWithDeadline(), slice("a"), slice("8"));
-    var check =
-        rule("write stores the value, but neither touches the TTL nor calls listener.changed");
+    keyspace.writeStringRecord(putWithDeadline(), slice("a"), slice("8"));
+    var check = rule("writeStringRecord neither touches the TTL nor calls listener.changed");
     check.did("a is 7, deadline 100", "write 8 to its entry");
     check.expect("8, deadline 100").got(state());
     check.expect(List.of(), "no notifications").got(journal.take());

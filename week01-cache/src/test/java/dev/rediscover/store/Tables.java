@@ -41,10 +41,9 @@ final class Tables {
 
   /// Makes this the table that a failure screen draws.
   static void draw(Dict dict) {
+    DictBase base = dict;
     FailureDrawing.show(
-        dict,
-        DictBase.class,
-        base -> new DictDrawing(base, base.buckets, base.oldBuckets, base.moved).draw());
+        () -> new DictDrawing(base, base.buckets, base.oldBuckets, base.moved).draw());
   }
 
   /// The value of a key, or null if there is none.

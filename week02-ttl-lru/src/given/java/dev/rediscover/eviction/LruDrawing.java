@@ -3,6 +3,7 @@ package dev.rediscover.eviction;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.ChainDrawing;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.store.SpareInts;
 import java.util.ArrayList;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,21 +13,20 @@ final class LruDrawing {
   /// An end of the list, and the link that points toward it.
   private record End(String name, int handle, String linkName, int link) {}
 
-  private final AbstractExactLru lru;
+  private final SpareInts records;
   private final ChainDrawing chains;
 
-  private LruDrawing(AbstractExactLru lru) {
-    this.lru = lru;
-    Keyspace keys = lru.keyspace;
+  private LruDrawing(Keyspace keys) {
+    records = Stamps.of(keys);
     chains =
         new ChainDrawing(
             keys.highestRecord(), at -> keys.isRecord(at), at -> keys.key(at, new Slice()));
   }
 
-  static String of(AbstractExactLru lru) {
-    var drawing = new LruDrawing(lru);
-    var newest = new End("newest", lru.newest, "newer", Stamps.NEWER);
-    var oldest = new End("oldest", lru.oldest, "older", Stamps.OLDER);
+  static String of(Keyspace keys, int head, int tail) {
+    var drawing = new LruDrawing(keys);
+    var newest = new End("newest", head, "newer", Stamps.NEWER);
+    var oldest = new End("oldest", tail, "older", Stamps.OLDER);
     var rows = new ArrayList<String>();
     rows.add(drawing.row(newest, oldest));
     rows.add(drawing.row(oldest, newest));
@@ -37,18 +37,18 @@ final class LruDrawing {
   private String row(End from, End to) {
     ChainDrawing.Rule rule =
         (before, handle) -> {
-          int back = lru.records.get(handle, from.link());
+          int back = records.get(handle, from.link());
           if (back != before) {
             return "its " + from.linkName() + " is " + name(back);
           }
-          boolean isLast = lru.records.get(handle, to.link()) == Keyspace.NONE;
+          boolean isLast = records.get(handle, to.link()) == Keyspace.NONE;
           return isLast && handle != to.handle()
               ? "but " + to.name() + " is " + name(to.handle())
               : "";
         };
     return chains.row(
         to.linkName() + " links: " + from.name(),
-        chains.follow(from.handle(), at -> lru.records.get(at, to.link()), rule));
+        chains.follow(from.handle(), at -> records.get(at, to.link()), rule));
   }
 
   private static String name(int handle) {

@@ -51,7 +51,8 @@ final class Cache implements KeyspaceListener {
 
   /// Installs an exact LRU list, which a failure screen then draws.
   void plugIn(ExactLru lru) {
-    FailureDrawing.show(lru, AbstractExactLru.class, LruDrawing::of);
+    ExactLruBase base = lru;
+    FailureDrawing.show(() -> LruDrawing.of(base.keyspace, base.newest, base.oldest));
     keyspace.plugIn(lru);
   }
 

@@ -54,10 +54,9 @@ final class MortalKeys implements KeyspaceListener {
 
   /// Makes these the deadlines that a failure screen draws.
   void draw() {
+    DeadlinesBase base = deadlines;
     FailureDrawing.show(
-        deadlines,
-        DeadlinesBase.class,
-        base -> new DeadlinesDrawing(base.list, base.size, base.positions, base.deadlines).draw());
+        () -> new DeadlinesDrawing(base.list, base.size, base.positions, base.deadlines).draw());
   }
 
   /// SET.

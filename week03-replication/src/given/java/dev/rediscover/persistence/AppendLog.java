@@ -27,7 +27,7 @@ import java.io.IOException;
 ///
 /// Thread: engine.
 /// Invariant: `durable <= written <= appended`.
-public final class AppendLog extends AbstractAppendLog implements WriteLog {
+public final class AppendLog implements WriteLog {
   /// How often [FsyncPolicy#EVERYSEC] waits for the disk.
   static final long SYNC_MILLIS = GroupCommitter.FSYNC_INTERVAL_MILLIS;
 
@@ -36,6 +36,9 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
 
   /// How long after a failure the disk is asked again.
   static final long RETRY_MILLIS = GroupCommitter.RETRY_DELAY_MILLIS;
+
+  /// So long ago that a difference to it is large and does not overflow.
+  static final long NEVER = Long.MIN_VALUE / 2;
 
   private static final long UNWRITTEN_BYTES_MAX = 64L << 20;
   private static final long SUM_BYTES = 64 << 10;
@@ -53,9 +56,16 @@ public final class AppendLog extends AbstractAppendLog implements WriteLog {
   private long unsummed;
   private long unsummedSinceMillis = NEVER;
 
+  final DiskWork work = new DiskWork();
+  final AofBuffer buffer = new AofBuffer(work.bytes());
+  final GroupCommitter committer;
+
+  /// When the oldest entry that is not durable was appended, or [#NEVER].
+  long unsafeSinceMillis = NEVER;
+
   /// A log that goes on at the end of a file.
   public AppendLog(LogFile file, FsyncPolicy policy) {
-    super(policy);
+    committer = new GroupCommitter(buffer, policy);
     this.file = file;
   }
 

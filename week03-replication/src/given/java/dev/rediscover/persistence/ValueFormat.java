@@ -13,11 +13,6 @@ public interface ValueFormat {
   ValueFormat NONE =
       new ValueFormat() {
         @Override
-        public boolean handles(Value value) {
-          return false;
-        }
-
-        @Override
         public int typeByte(Value value) {
           throw new IllegalArgumentException("no format for " + value.type());
         }
@@ -42,9 +37,6 @@ public interface ValueFormat {
   default int version(Databases databases) {
     return RdbType.VERSION;
   }
-
-  /// Whether it can write this value.
-  boolean handles(Value value);
 
   /// The byte that says which of its forms [#write(Value, RdbWriter)] will write.
   int typeByte(Value value);

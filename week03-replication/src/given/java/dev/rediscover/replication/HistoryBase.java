@@ -18,7 +18,7 @@ public abstract class HistoryBase {
   /// Stands for a missing replication ID.
   public static final String NO_ID = "0".repeat(40);
 
-  /// Assigned by the constructor of `History`, as in every release.
+  /// Assigned by the constructor of `History`.
   String id;
 
   String secondId = NO_ID;

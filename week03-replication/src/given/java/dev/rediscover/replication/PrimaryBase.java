@@ -27,8 +27,7 @@ import org.jspecify.annotations.NullMarked;
 /// server takes from [Primary#next(int, Slice)] as much as the socket accepts. A hundred replicas
 /// therefore need no more memory than one.
 ///
-/// The constructor of `Primary` assigns the fields, as it does in every release. The abstract
-/// methods lead to its private ones.
+/// The constructor of `Primary` assigns the fields. The abstract methods lead to its private ones.
 ///
 /// Thread: engine.
 /// Invariant: the backlog keeps what each replica that [Replica#reads()] has not been sent.
@@ -68,7 +67,7 @@ public abstract class PrimaryBase {
   /// Runs `maybeBeginSnapshot` of exercise 4.2 for the replicas in state WAITS.
   abstract void startSnapshotIfDue(long nowMillis);
 
-  /// For solutions of exercise 4.8 from release 1.4.0, which check the history themselves.
+  /// Accepts a partial resync, for an `onPsync` that has checked the history itself.
   void acceptPartialResync(long nowMillis, Replica replica, long firstByte) {
     tryPartialResync(nowMillis, replica, stream.history().id(), firstByte);
   }

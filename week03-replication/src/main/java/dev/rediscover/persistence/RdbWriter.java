@@ -97,13 +97,6 @@ public final class RdbWriter {
     chunk[end++] = (byte) value;
   }
 
-  /// Writes a number in 4 bytes.
-  public void int32(int value) {
-    reserve(Integer.BYTES);
-    INT.set(chunk, end, value);
-    end += Integer.BYTES;
-  }
-
   /// Writes a number in 8 bytes.
   public void int64(long value) {
     reserve(Long.BYTES);

@@ -19,24 +19,21 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstLogTest {
   private static final String ENTRY = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n";
 
-  private final List<NodeLog> opened = new ArrayList<>();
+  private final List<FirstLog> opened = new ArrayList<>();
 
   @TempDir Path folder;
 
   /// The log stays open until the test ends, because closing it would flush a buffer.
   private NodeLog open(Path path) throws IOException {
-    NodeLog log = new FirstLog(path);
+    FirstLog log = new FirstLog(path);
     opened.add(log);
     return log;
   }
 
   @AfterEach
   void closeLogs() throws Exception {
-    for (NodeLog log : opened) {
-      // The FirstLog of release 1.1.0 has no close().
-      if (log instanceof AutoCloseable closeable) {
-        closeable.close();
-      }
+    for (FirstLog log : opened) {
+      log.close();
     }
   }
 

@@ -431,8 +431,8 @@ class GroupCommitterTest {
     }
   }
 
-  /// A solution for release 1.3.0 returns `appended` unless the policy is ALWAYS. It stays valid,
-  /// because [AppendLog] lowers that offset to `written`.
+  /// A solution may also return `appended` unless the policy is ALWAYS, because [AppendLog]
+  /// lowers that offset to `written`.
   private long acknowledged() {
     long offset = committer.acknowledged();
     boolean isLowered = committer.policy != ALWAYS && offset == committer.buffer.appended;

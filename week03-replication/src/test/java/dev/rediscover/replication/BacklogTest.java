@@ -36,7 +36,7 @@ class BacklogTest {
 
   /// Appends so many bytes, each the one of its offset: a window on an array that holds others, too.
   private static void write(Backlog backlog, int bytes) {
-    FailureDrawing.show(backlog, BacklogBase.class, BacklogTest::draw);
+    FailureDrawing.show(() -> draw(backlog));
     byte[] made = new byte[AROUND + bytes + AROUND];
     for (int i = 0; i < bytes; i++) {
       made[AROUND + i] = at(backlog.end() + i);

@@ -26,7 +26,7 @@ final class LinkFixture {
 
   LinkFixture(LinkSettings settings, boolean hasHistory) {
     stream.restart(id('b'), 700);
-    link = StandIns.requireProtocol(new ReplicaLink(stream, settings, wire, hasHistory));
+    link = new ReplicaLink(stream, settings, wire, hasHistory);
   }
 
   /// Delivers bytes from the primary at time t, and returns the effects.

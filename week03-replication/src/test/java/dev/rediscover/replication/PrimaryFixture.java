@@ -20,7 +20,7 @@ final class PrimaryFixture {
 
   PrimaryFixture(PrimarySettings settings, long offset) {
     stream.restart(id('a'), offset);
-    primary = StandIns.requireProtocol(new Primary(stream, settings, wire, wire::newMark));
+    primary = new Primary(stream, settings, wire, wire::newMark);
     primary.tick(T);
   }
 

@@ -27,7 +27,7 @@ class PrimaryPsyncTest {
   private final Primary primary = new Primary(stream, withDelay(5000), wire, wire::newMark);
 
   PrimaryPsyncTest() {
-    StandIns.forTimers(StandIns.requireProtocol(primary));
+    StandIns.forTimers(primary);
     stream.restart(id('a'), START);
     write(500);
   }

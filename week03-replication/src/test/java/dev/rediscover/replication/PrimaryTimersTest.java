@@ -36,7 +36,7 @@ class PrimaryTimersTest {
     stream = new WriteStream(id('a'), 1000);
     stream.restart(id('a'), START);
     var defaults = PrimarySettings.DEFAULT;
-    primary = StandIns.requireProtocol(new Primary(stream, defaults, wire, wire::newMark));
+    primary = new Primary(stream, defaults, wire, wire::newMark);
     primary.tick(T);
     primary.settings(new PrimarySettings(pingMillis, 30_000, NEVER / 2, unsentBytesMax));
     ticks = new Ticks(this::tick);

@@ -7,13 +7,13 @@ enum Timers {
 
   void install(Primary primary) {
     if (this == REFERENCE) {
-      StandIns.replace(primary, PrimaryProtocol.class, ReferenceTimers::addTo);
+      primary.protocol = ReferenceTimers.addTo(primary.protocol);
     }
   }
 
   void install(ReplicaLink link) {
     if (this == REFERENCE) {
-      StandIns.replace(link, ReplicaProtocol.class, ReferenceTimers::addTo);
+      link.protocol = ReferenceTimers.addTo(link.protocol);
     }
   }
 }

@@ -7,11 +7,9 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.Slots;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /// Who has failed, who gets a vote, whose slot it is.
 @Exercise(value = "6.6", points = 5)
@@ -36,14 +34,8 @@ class ClusterRulesTest {
     cluster.node('b').set(Flags.FAILED, true);
   }
 
-  /// Calls the private method, because a `Detector` of an earlier release has no `hasQuorum`.
   private boolean isFailure() {
-    try {
-      Method method = Detector.class.getDeclaredMethod("isFailure", ClusterNode.class);
-      return (boolean) ReflectionSupport.invokeMethod(method, detector, cluster.node('b'));
-    } catch (NoSuchMethodException renamed) {
-      throw new AssertionError("Detector must declare isFailure(ClusterNode)", renamed);
-    }
+    return detector.hasQuorum(cluster.node('b'));
   }
 
   /// Whether all three checks pass for `r`.

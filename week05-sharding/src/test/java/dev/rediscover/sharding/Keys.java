@@ -1,12 +1,9 @@
 package dev.rediscover.sharding;
 
 import dev.rediscover.lessons.Cohort;
-import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /// Keys and nodes for the tests of this week.
 final class Keys {
@@ -34,12 +31,7 @@ final class Keys {
 
   /// A ring on which all nodes have the same number of tokens, so that it needs nothing from 5.4.
   static Ring unweighted(int places, List<RingNode> nodes) {
-    ToIntFunction<RingNode> tokens = _ -> places;
-    // A Ring of release 1.1.0 or earlier lacks this overload.
-    return ReflectionSupport.findMethod(
-            Ring.class, "of", int.class, Collection.class, ToIntFunction.class)
-        .map(of -> (Ring) ReflectionSupport.invokeMethod(of, null, places, nodes, tokens))
-        .orElseGet(() -> Ring.of(places, nodes));
+    return Ring.of(places, nodes, _ -> places);
   }
 
   /// A circle with so many places for each node.

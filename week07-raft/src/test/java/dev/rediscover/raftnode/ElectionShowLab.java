@@ -19,16 +19,11 @@ final class ElectionShowLab {
     LabArguments.run(
         words,
         "election-show [votes | leader | follower]",
-        "votes|(leader|follower)( politely)?",
+        "votes|leader|follower",
         ElectionShowLab::run);
   }
 
   private static void run(LabArguments arguments) {
-    if (arguments.words().contains("politely")) {
-      // The released spelling of the lab of 7.6.
-      PrevoteShow.main(new String[] {arguments.words().getFirst()});
-      return;
-    }
     switch (arguments.word(0, "leader")) {
       case "votes" -> showVotes();
       case "leader" -> new ElectionShowLab().partition(Role.LEADER);

@@ -2,7 +2,6 @@ package dev.rediscover.lessons;
 
 import java.lang.ref.SoftReference;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +23,6 @@ public final class FailureDrawing {
   /// call the learner's code, which may include `toString`.
   public static void show(Supplier<String> drawing) {
     current = new SoftReference<>(drawing);
-  }
-
-  /// Draws a structure only if it extends `base`, because a file of an earlier release may not.
-  public static <T> void show(Object structure, Class<T> base, Function<T, String> drawing) {
-    if (base.isInstance(structure)) {
-      show(() -> drawing.apply(base.cast(structure)));
-    }
   }
 
   /// Draws nothing, because the following checks concern something else.

@@ -8,8 +8,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Keeps a node's shard ID in the text of `nodes.conf`.
 ///
-/// The ID is written as five 32-bit numbers in the `vars` line, because Redis 7.0 and version 1 of
-/// this server skip unknown numeric variables but misread the `shard-id=` field of Redis 7.2.
+/// The ID is written as five 32-bit numbers in the `vars` line, because Redis 7.0 skips unknown
+/// numeric variables but misreads the `shard-id=` field of Redis 7.2.
 @NullMarked
 final class StoredShardId {
   private static final int PARTS = 5;

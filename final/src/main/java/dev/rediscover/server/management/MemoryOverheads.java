@@ -5,7 +5,6 @@ import dev.rediscover.server.cluster.ClusterBus;
 import dev.rediscover.server.core.ServerCore;
 import dev.rediscover.server.scripting.ScriptingSubsystem;
 import dev.rediscover.store.Keyspace;
-import dev.rediscover.store.Rehashing;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -29,7 +28,7 @@ record MemoryOverheads(
     List<Keyspace> resizing =
         IntStream.range(0, databases.count())
             .mapToObj(databases::get)
-            .filter(Rehashing::isRunning)
+            .filter(Keyspace::isRehashing)
             .toList();
     return new MemoryOverheads(
         core.io().limits().memory().bytes(),
@@ -37,7 +36,7 @@ record MemoryOverheads(
         core.persistence().aof().figures().bufferedBytes(),
         scripting.scripts().bytes(),
         scripting.functions().bytes(),
-        resizing.stream().mapToLong(Rehashing::bytes).sum(),
+        resizing.stream().mapToLong(Keyspace::rehashingBytes).sum(),
         resizing.size());
   }
 }

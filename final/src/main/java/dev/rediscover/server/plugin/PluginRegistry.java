@@ -3,7 +3,6 @@ package dev.rediscover.server.plugin;
 import dev.rediscover.acl.User;
 import dev.rediscover.acl.Users;
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.command.RemovableCommands;
 import dev.rediscover.config.ModuleDirective;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.notification.KeyEventObserver;
@@ -123,12 +122,9 @@ final class PluginRegistry {
       throw new IOException(
           "the ACL rules of user '" + user.name() + "' name its commands or categories");
     }
-    if (!((Object) engine.table() instanceof RemovableCommands table)) {
-      throw new IOException("this build's CommandTable cannot remove commands");
-    }
     for (String command : commands) {
       statistics.forget(engine.table().find(command).command());
-      table.remove(command);
+      engine.table().remove(command);
     }
     plugins.remove(name);
     changed();

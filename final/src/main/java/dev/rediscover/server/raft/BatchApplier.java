@@ -84,7 +84,7 @@ final class BatchApplier {
     reply.clear();
   }
 
-  /// Release 1 could log `XGROUP SETID key group id ENTRIESREAD n` with a counter that had
+  /// A stored log may hold `XGROUP SETID key group id ENTRIESREAD n` with a counter that has
   /// overflowed. Without the option, the counter becomes unknown.
   private static Words withoutOverflow(Words words) {
     boolean hasOverflowed =

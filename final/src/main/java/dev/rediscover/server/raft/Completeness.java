@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread: engine.
 @NullMarked
 final class Completeness {
-  /// The markers are arguments of ECHO, which a member of an earlier release runs without effect.
+  /// The markers are arguments of ECHO, which changes no data.
   private static final String ECHO = "ECHO";
 
   private static final String BEGIN = "restore-begins";

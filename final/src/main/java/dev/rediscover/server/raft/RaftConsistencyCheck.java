@@ -33,7 +33,7 @@ final class RaftConsistencyCheck {
   /// @param errors why the other members gave none
   record CheckResult(long index, Map<Member, String> digests, Map<Member, String> errors) {}
 
-  /// The marker is `PING <id>`, which a member of an earlier version executes without effect.
+  /// The marker is `PING <id>`, which changes no data.
   static final String MARKER = "PING";
 
   private static final int DIGESTS_KEPT = 16;

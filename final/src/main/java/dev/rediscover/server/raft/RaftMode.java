@@ -47,6 +47,9 @@ import org.slf4j.LoggerFactory;
 public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftMode.class);
 
+  /// The Raft log holds a write in a batch, in an entry and in the messages to the followers.
+  private static final int WRITE_COPIES = 3;
+
   /// The delay between attempts to reopen the log, for example while the disk is full.
   private static final long REOPEN_MILLIS = 1_000;
 
@@ -143,6 +146,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
                 session().onWrite(database, resp);
               }
             },
+            WRITE_COPIES,
             () -> driver == null ? 0 : session().bufferedBytes());
     if (shards.count() > 1) {
       routes.start(self);

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// and incremental freeing.
 ///
 /// It is a superclass and not a delegate, so a table remains one object and a lookup follows no
-/// extra pointer. It does not refer to [Dict], so it also compiles next to a learner's `Dict.java`
-/// from release 1, which does not extend it.
+/// extra pointer.
 @NullMarked
 public abstract class AbstractDict {
   /// The maximum number of keys in one call to [#touch(Slice[], int)].

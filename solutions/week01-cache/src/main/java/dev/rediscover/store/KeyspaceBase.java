@@ -34,6 +34,16 @@ public abstract class KeyspaceBase extends AbstractKeyspace {
     return dict.size();
   }
 
+  /// Returns whether the table is being resized.
+  public boolean isRehashing() {
+    return dict.isRehashing();
+  }
+
+  /// Returns the size of the table's old buckets that have not been moved yet.
+  public long rehashingBytes() {
+    return (long) Integer.BYTES * dict.bucketsLeft();
+  }
+
   /// Looks up a key like [#peek(Slice)], and reports a hit to the eviction policy as
   /// an access.
   ///

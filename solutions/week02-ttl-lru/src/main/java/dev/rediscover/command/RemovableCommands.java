@@ -2,8 +2,7 @@ package dev.rediscover.command;
 
 import org.jspecify.annotations.NullMarked;
 
-/// A command table from which MODULE UNLOAD can remove commands. The server tests for this
-/// interface, so that it also compiles against a learner's copy of the table that lacks it.
+/// A command table from which MODULE UNLOAD can remove commands.
 ///
 /// You may skip this file: no exercise asks for it.
 ///

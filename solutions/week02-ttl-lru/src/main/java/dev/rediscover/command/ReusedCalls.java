@@ -3,7 +3,7 @@ package dev.rediscover.command;
 import dev.rediscover.bytes.ReusedSlices;
 import org.jspecify.annotations.NullMarked;
 
-/// Detaches a [Call] from its last command. It is separate for the same reason as [ReusedSlices].
+/// Detaches a [Call] from its last command.
 @NullMarked
 public final class ReusedCalls {
   private ReusedCalls() {}

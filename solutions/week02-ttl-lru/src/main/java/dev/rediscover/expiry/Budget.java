@@ -28,11 +28,6 @@ public final class Budget {
     return this;
   }
 
-  /// When it was started, on its clock.
-  public long startNanos() {
-    return startNanos;
-  }
-
   /// Whether the time is over.
   public boolean isSpent() {
     return nanoTime.getAsLong() - startNanos >= limitNanos;

@@ -5,8 +5,10 @@ import dev.rediscover.bytes.Slice;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// The given part of [RespReader]: the ownership of its buffer, and the loop over its commands.
+/// The given part of [RespReader]: the ownership of its buffer, the loop over its commands, and the
+/// memory statistics of CLIENT LIST.
 ///
 /// ```java
 /// reader.feed(buffer, 0, read);          // lends the bytes of one read
@@ -38,7 +40,8 @@ import org.jspecify.annotations.NullMarked;
 /// Invariant: `start <= at <= end`; `wordsLeft > 0` only inside a command; no bytes lent between
 /// `release()` and `feed()`.
 @NullMarked
-public abstract class RespReaderBase extends AbstractRespReader {
+public abstract class RespReaderBase {
+  static final byte[] NO_BYTES = new byte[0];
   static final int KEPT_BYTES_MIN = 64;
 
   /// The end of the line has not come yet.
@@ -51,6 +54,27 @@ public abstract class RespReaderBase extends AbstractRespReader {
   static final long NO_NUMBER = Long.MAX_VALUE;
 
   RespLimits limits;
+
+  /// The input.
+  byte[] array = NO_BYTES;
+
+  /// Whether `array` is the caller's buffer.
+  boolean lent;
+
+  /// The index at which the current command begins.
+  int start;
+
+  /// The index of the first byte that has not been parsed.
+  int at;
+
+  /// The index after the last byte of input.
+  int end;
+
+  /// The arguments of a partial command, or null if there are none.
+  @Nullable Words unfinished;
+
+  /// Whether a protocol error has disabled the reader.
+  boolean dead;
 
   /// A reader that keeps to `limits` until told otherwise.
   RespReaderBase(RespLimits limits) {
@@ -73,7 +97,6 @@ public abstract class RespReaderBase extends AbstractRespReader {
   /// Lends the bytes `from .. to`. Until [#release()] they must not change.
   ///
   /// @throws IllegalStateException if bytes are lent already
-  @Override
   public void feed(byte[] bytes, int from, int to) {
     Objects.checkFromToIndex(from, to, bytes.length);
     if (dead) {
@@ -139,7 +162,6 @@ public abstract class RespReaderBase extends AbstractRespReader {
   }
 
   /// How many bytes of an unfinished command there are.
-  @Override
   public int pendingBytes() {
     return end - start;
   }
@@ -197,5 +219,48 @@ public abstract class RespReaderBase extends AbstractRespReader {
     end = 0;
     unfinished = null;
     return reason;
+  }
+
+  /// Returns the size of the reader's own array, or 0 while it borrows one.
+  final int keptBytes() {
+    return lent ? 0 : array.length;
+  }
+
+  /// Like [#feed(byte[], int, int)], for a caller that has left room for [#pendingBytes()] before
+  /// `from`. A partial command is copied there, so no array has to be allocated.
+  ///
+  /// @throws IndexOutOfBoundsException if there is less room
+  public final void feedBehindRest(byte[] bytes, int from, int to) {
+    int rest = pendingBytes();
+    if (dead || lent || rest == 0) {
+      feed(bytes, from, to);
+      return;
+    }
+    System.arraycopy(array, start, bytes, from - rest, rest);
+    array = bytes;
+    at += from - rest - start;
+    start = from - rest;
+    end = to;
+    lent = true;
+  }
+
+  /// Returns how many pending bytes have not been parsed.
+  public final int uncutBytes() {
+    return end - at;
+  }
+
+  /// Returns the total length of the parsed arguments of a partial command.
+  public final long cutBytes() {
+    return unfinished == null ? 0 : unfinished.wordBytes();
+  }
+
+  /// Estimates the memory that a partial command takes, without borrowed bytes.
+  public final long heldBytes() {
+    return (lent ? 0 : pendingBytes()) + (unfinished == null ? 0 : unfinished.bytes());
+  }
+
+  /// Returns how many more bytes fit in the reader's own array.
+  public final int freeBytes() {
+    return Math.max(0, keptBytes() - pendingBytes());
   }
 }

@@ -29,10 +29,13 @@ import org.jspecify.annotations.Nullable;
 /// An array, map, set or push is a head with a count; the elements are the replies that follow, so
 /// nesting costs nothing.
 ///
+/// A server can pass full buffers to an [Overflow], so that the array stays small even for replies
+/// of hundreds of megabytes.
+///
 /// Thread: any one at a time.
 /// Invariant: `0 <= size <= array.length`; between commands the bytes are whole replies.
 @NullMarked
-public abstract class RespWriterBase extends AbstractRespWriter {
+public abstract class RespWriterBase {
   /// A buffer larger than this is given back by [#clear()], unless the maker says otherwise.
   public static final int KEPT_BYTES_MAX = 64 << 10;
 
@@ -42,6 +45,7 @@ public abstract class RespWriterBase extends AbstractRespWriter {
   /// Room for any head: a type, the longest number, CRLF.
   static final int HEAD_BYTES_MAX = 1 + Numbers.MAX_DIGITS + 2;
 
+  static final byte[] NO_BYTES = new byte[0];
   static final byte[] OK = ascii("+OK\r\n");
   static final byte[] NIL_2 = ascii("$-1\r\n");
   static final byte[] NIL_ARRAY_2 = ascii("*-1\r\n");
@@ -51,14 +55,31 @@ public abstract class RespWriterBase extends AbstractRespWriter {
 
   int protocol = 2;
 
+  /// The largest array that is kept for reuse. With an overflow, the array is emptied at half this.
+  final int keptBytesMax;
+
+  /// The buffer, of which the first `size` bytes are in use.
+  byte[] array = NO_BYTES;
+
+  int size;
+
+  /// How many bytes are in the overflow. They precede those in the array.
+  long overflowed;
+
+  private final @Nullable Overflow overflow;
+
   /// An empty writer of protocol 2 whose array stays small if it has an overflow.
   ///
   /// @param keptBytesMax the largest buffer that [#clear()] keeps; at half of it the array
   ///     overflows
   /// @param overflow where the replies go that have no room in the array
   RespWriterBase(int keptBytesMax, @Nullable Overflow overflow) {
-    super(keptBytesMax, overflow);
+    this.keptBytesMax = keptBytesMax;
+    this.overflow = overflow;
   }
+
+  /// Enlarges the array so that `more` bytes fit after the first `size`.
+  abstract void growArrayForWrite(long more);
 
   /// Writes a type byte, a decimal number and `\r\n`.
   abstract void writeHeadOfReply(char type, long number);
@@ -213,8 +234,8 @@ public abstract class RespWriterBase extends AbstractRespWriter {
     clear();
   }
 
-  // These helpers take a CharSequence, so that a solution may still declare a private version with
-  // a String, as the starters up to 1.4.0 did.
+  // These helpers take a CharSequence, so that a solution may declare a private method of the same
+  // name that takes a String.
 
   final void scalar(char type, CharSequence text) {
     if (protocol == 2) {
@@ -242,5 +263,84 @@ public abstract class RespWriterBase extends AbstractRespWriter {
 
   static byte[] ascii(CharSequence text) {
     return text.toString().getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /// Appends bytes that are already encoded.
+  public final void raw(byte[] bytes, int from, int to) {
+    int length = to - from;
+    if (length > array.length - size && goesToOverflow(bytes, from, to)) {
+      return;
+    }
+    System.arraycopy(bytes, from, array, size, length);
+    size += length;
+  }
+
+  /// Returns the number of pending bytes, which is a position for [RespWriter#rollback(long)].
+  public final long mark() {
+    return overflowed + size;
+  }
+
+  /// Converts a mark to an array index. If the mark is in the overflow, truncates that to the mark.
+  final int inArray(long mark) {
+    if (mark < overflowed) {
+      long kept = Objects.checkIndex(mark, overflowed);
+      Objects.requireNonNull(overflow).truncate(kept);
+      overflowed = mark;
+      size = 0;
+    }
+    return Math.toIntExact(mark - overflowed);
+  }
+
+  /// Ensures that `more` bytes fit after the first `size`. May change both `array` and `size`.
+  ///
+  /// @throws RespError if no array can hold them
+  final void room(long more) {
+    if (more > array.length - size) {
+      makeRoom(more);
+    }
+  }
+
+  final void makeRoom(long more) {
+    if (isAboveHalf(size + more)) {
+      empty();
+    }
+    if (more > array.length - size) {
+      growArrayForWrite(more);
+    }
+  }
+
+  /// Makes room for the bytes, or passes them straight to the overflow if they are too many.
+  ///
+  /// @return whether they were passed on
+  private boolean goesToOverflow(byte[] bytes, int from, int to) {
+    int length = to - from;
+    boolean isLong = isAboveHalf(length);
+    if (isLong) {
+      empty();
+      Objects.requireNonNull(overflow).take(bytes, from, to);
+      overflowed += length;
+    } else {
+      makeRoom(length);
+    }
+    return isLong;
+  }
+
+  /// The threshold is half of `keptBytesMax`, because the array may double while it grows.
+  private boolean isAboveHalf(long bytes) {
+    return overflow != null && bytes > keptBytesMax / 2;
+  }
+
+  private void empty() {
+    Objects.requireNonNull(overflow).take(array, 0, size);
+    overflowed += size;
+    size = 0;
+  }
+
+  /// The last 200 bytes in the buffer.
+  @Override
+  public String toString() {
+    int shown = Math.min(size, 200);
+    String text = Slice.of(array, size - shown, shown).toString().replace("\r\n", "\\r\\n");
+    return "RespWriter[" + (shown < size ? "..." : "") + text + "]";
   }
 }

@@ -15,7 +15,6 @@ public final class DiskWork {
   private boolean isLast;
 
   private final BatchWriter writer = new BatchWriter();
-  private final AofOutput output = new CurrentFile();
   private IOException failure;
   private long writeNanos;
   private long syncNanos;
@@ -50,7 +49,7 @@ public final class DiskWork {
       if (isSummed) {
         file.writeSum();
       }
-      writer.flush(output, bytes, isSynced);
+      writer.flush(file, bytes, isSynced);
       if (isLast) {
         file.end();
       }
@@ -103,18 +102,5 @@ public final class DiskWork {
 
   boolean isSummed() {
     return isSummed;
-  }
-
-  /// An adapter, because a learner's own [LogFile] from an earlier release is not an [AofOutput].
-  private final class CurrentFile implements AofOutput {
-    @Override
-    public void write(byte[] batch, int length) throws IOException {
-      file.write(batch, length);
-    }
-
-    @Override
-    public void sync() throws IOException {
-      file.sync();
-    }
   }
 }

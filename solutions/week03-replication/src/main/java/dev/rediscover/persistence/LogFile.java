@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
 /// Thread: disk; [#size()] any.
 /// Invariant: after each call the file holds `size` bytes, or a cut is owed and comes before the next
 /// write.
-public final class LogFile {
+public final class LogFile implements AofOutput {
   private final String name;
   private final DataFile file;
   private final CRC32C sum = new CRC32C();
@@ -43,7 +43,8 @@ public final class LogFile {
   }
 
   /// Adds a batch.
-  void write(byte[] bytes, int length) throws IOException {
+  @Override
+  public void write(byte[] bytes, int length) throws IOException {
     BatchWriter.append(file, size, bytes, length);
     sum.update(bytes, 0, length);
     size += length;
@@ -59,7 +60,8 @@ public final class LogFile {
     summedTo = before + line.length;
   }
 
-  void sync() throws IOException {
+  @Override
+  public void sync() throws IOException {
     long start = System.nanoTime();
     try {
       file.sync();

@@ -48,7 +48,7 @@ public abstract class BacklogBase {
 
   BacklogBase() {}
 
-  /// Calls `forget`, which is private in every released `Backlog`.
+  /// Runs `forget` of exercise 4.1.
   abstract void forgetAfterLimitChange();
 
   /// The number of recent bytes that are always kept.

@@ -22,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
 /// Like a primary, a link is a pure state machine: it receives events with their time, and acts
 /// through [LinkEffects].
 ///
-/// The constructor of `ReplicaLink` assigns the fields, as it does in every release. The abstract
-/// methods lead to its private ones.
+/// The constructor of `ReplicaLink` assigns the fields. The abstract methods lead to its private
+/// ones.
 ///
 /// Thread: engine.
 /// Invariant: `stream.offset()` counts the primary's bytes that this node has applied.

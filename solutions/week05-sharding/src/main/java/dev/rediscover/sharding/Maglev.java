@@ -1,6 +1,5 @@
 package dev.rediscover.sharding;
 
-import java.util.Arrays;
 import java.util.List;
 
 /// Maglev's table (Eisenbud and others, 2016): nodes take turns in choosing free cells, each in an order of
@@ -51,11 +50,6 @@ public final class Maglev implements Placement {
   /// How far it is to the next cell that it wants: 1 to `cells - 1`.
   static int skip(String node, int cells) {
     return (int) Long.remainderUnsigned(KeyHash.of(node + "#skip"), cells - 1) + 1;
-  }
-
-  /// What is in the cells.
-  List<String> table() {
-    return Arrays.asList(table);
   }
 
   @Override

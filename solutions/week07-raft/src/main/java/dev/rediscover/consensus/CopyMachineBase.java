@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The given half of [CopyMachine]: its fields, its lifecycle and the leadership notifications.
-/// The constructor of `CopyMachine` assigns `copy` and `leadership`, as it does in every release.
+/// The constructor of `CopyMachine` assigns `copy` and `leadership`.
 ///
 /// Thread: Ratis', one call at a time, except that any thread may finish a snapshot.
 @NullMarked

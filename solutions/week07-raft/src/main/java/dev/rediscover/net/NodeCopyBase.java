@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// The given half of [NodeCopy]: its fields, its clock, and the reading and writing of RDB files.
-/// The constructor of `NodeCopy` assigns `clock` and `node`, as it does in every release.
+/// The constructor of `NodeCopy` assigns `clock` and `node`.
 ///
 /// Between entries, expired keys are hidden but not removed, because a read must not make this
 /// replica differ from the others.

@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,10 +107,6 @@ public final class ClassSet {
 
   public Optional<ClassModel> type(String name) {
     return Optional.ofNullable(models.get(name));
-  }
-
-  Optional<String> superclassOf(String name) {
-    return type(name).flatMap(ClassModel::superclass).map(ClassEntry::asInternalName);
   }
 
   public Optional<MethodModel> method(MemberId id) {

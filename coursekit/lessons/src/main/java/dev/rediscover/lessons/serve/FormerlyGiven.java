@@ -13,19 +13,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// The exercises whose code release 1.3.0 gave to the learner. A server that is built on the
-/// learner's weeks gets the reference in place of each of their methods that is a placeholder.
+/// The exercises that a server built on the learner's weeks does not require. It gets the reference
+/// in place of each of their methods that is a placeholder.
 @NullMarked
 public final class FormerlyGiven {
   private static final List<String> EXERCISES = List.of("4.8", "4.9", "6.7");
 
   private FormerlyGiven() {}
-
-  /// Whether a class that lacks a method of an exercise may have its code as that release gave it.
-  static boolean isStillGivenIn(ClassModel type, String id) {
-    return EXERCISES.contains(id)
-        && type.methods().stream().allMatch(method -> PlaceholderText.in(method, id).isEmpty());
-  }
 
   /// Completes the learner's weeks in the built server.
   public static void completeServer(Path root, Consumer<String> out) throws IOException {

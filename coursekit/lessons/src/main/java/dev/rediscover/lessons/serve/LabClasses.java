@@ -73,14 +73,6 @@ public final class LabClasses {
             graft.replace(method);
           }
         });
-    for (String owner : starter.classesWithOnly(notStarted::contains)) {
-      if (mine.superclassOf(owner).equals(reference.superclassOf(owner))) {
-        graft.restoreGiven(owner);
-      } else {
-        // The file predates its base class, so it may have placeholders for what is now given.
-        mine.addWithNested(owner, reference);
-      }
-    }
     completed.addAll(mine);
   }
 

@@ -101,9 +101,7 @@ public final class LearnerClasses {
         ownMethods.put(method, id);
       } else if (mine.method(method).isPresent()) {
         graft.replace(method);
-      } else if (mine.type(method.owner())
-              .filter(type -> !FormerlyGiven.isStillGivenIn(type, id))
-              .isPresent()
+      } else if (mine.type(method.owner()).isPresent()
           && activeParts().stream().anyMatch(part -> part.runs(method, id))) {
         throw new ServerError(
             "The reference cannot replace "
@@ -114,7 +112,6 @@ public final class LearnerClasses {
                 + ".");
       }
     }
-    starter.classesWithOnly(id -> !isFinished(id)).forEach(graft::restoreGiven);
     classes.addAll(mine);
   }
 

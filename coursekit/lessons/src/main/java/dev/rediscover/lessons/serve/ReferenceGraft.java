@@ -70,8 +70,7 @@ final class ReferenceGraft {
   }
 
   /// Lets code that was compiled against the reference link to the learner's classes. They get
-  /// bridges for changed signatures, and the given methods that a file of an older release lacks,
-  /// unless it also lacks the base class that those methods need.
+  /// bridges for changed signatures, and the given methods that the learner has removed.
   void addMissingMethods() {
     mine.addBridgesTo(reference);
     for (MemberId id : starter.given()) {
@@ -80,37 +79,10 @@ final class ReferenceGraft {
               .method(id)
               .filter(m -> !m.flags().has(AccessFlag.PRIVATE))
               .flatMap(MethodModel::code)
-              .isPresent()
-          && mine.superclassOf(id.owner()).equals(reference.superclassOf(id.owner()))) {
+              .isPresent()) {
         replace(id);
       }
     }
-  }
-
-  /// Restores the given methods of a class `X extends XBase`. Some of them were exercises in an
-  /// earlier release, so an updated file may still have the learner's unfinished versions.
-  void restoreGiven(String owner) {
-    String base = owner + "Base";
-    ClassModel type = mine.type(owner).orElse(null);
-    if (type == null || type.superclass().filter(s -> s.name().equalsString(base)).isEmpty()) {
-      return;
-    }
-    ClassTransform withoutOverrides =
-        ClassTransform.dropping(
-            member -> member instanceof MethodModel method && isMovedTo(base, method));
-    mine.add(WRITER.transformClass(type, withoutOverrides));
-    type.methods().stream()
-        .map(MemberId::of)
-        .filter(starter.given()::contains)
-        .forEach(this::replace);
-  }
-
-  private boolean isMovedTo(String base, MethodModel method) {
-    MemberId id = MemberId.of(method);
-    var inherited = new MemberId(base, id.name(), method.methodType().stringValue());
-    return !id.name().startsWith("<")
-        && reference.method(id).isEmpty()
-        && reference.method(inherited).filter(m -> !m.flags().has(AccessFlag.PRIVATE)).isPresent();
   }
 
   private void copy(MethodModel method, String name, ClassBuilder into) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -40,18 +39,6 @@ public record StarterMethods(Map<MemberId, String> exercises, Set<MemberId> give
     }
     methods.exercises.values().removeIf(ExerciseId::isQuestion);
     return methods;
-  }
-
-  /// The classes in which every exercise meets a condition.
-  Set<String> classesWithOnly(Predicate<String> condition) {
-    var owners = new HashSet<String>();
-    exercises.keySet().forEach(method -> owners.add(method.owner()));
-    exercises.forEach((method, id) -> {
-      if (!condition.test(id)) {
-        owners.remove(method.owner());
-      }
-    });
-    return owners;
   }
 
   private void add(String text, List<Region> regions, ClassSet reference) {

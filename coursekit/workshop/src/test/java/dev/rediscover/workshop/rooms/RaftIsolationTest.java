@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMember;
 import dev.rediscover.workshop.format.Repository;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -24,10 +23,6 @@ class RaftIsolationTest {
   private static final Pattern RAFT_NAME =
       Pattern.compile(
           "Raft|Ratis|(?<![a-zA-Z])(raft|ratis|RAFT|RATIS)|^dev\\.rediscover\\.consensus\\.");
-
-  /// `engine` keeps its public methods, and this is what `addMandatory(WriteLog)` assumes.
-  private static final Set<String> EXCEPTIONS =
-      Set.of("dev.rediscover.engine.WriteLogs.RAFT_COPIES");
 
   @Test
   @Timeout(120)
@@ -53,7 +48,7 @@ class RaftIsolationTest {
           .filter(access -> isRaft(access.getName()))
           .forEach(access -> found.add(access.getDescription()));
     }
-    assertThat(found).as("uses of Raft outside `server.raft`").isEqualTo(new TreeSet<>(EXCEPTIONS));
+    assertThat(found).as("uses of Raft outside `server.raft`").isEmpty();
   }
 
   private static boolean isRaft(String name) {

@@ -169,17 +169,12 @@ class LearnerClassesTest {
         .hasMessageContaining("uses LineReader.searched");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "public Keyspace\\(, public int peek(Slice key) { return NONE; } $0, 1.1, :1",
-    "public Keyspace\\(, public int peek(Slice key) { return NONE; } $0, 1.4, :0",
-    "return writeStringRecord.*, return NONE;, 1.1, :1"
-  })
-  void ownVersionOfAGivenMethod_runsOnlyIfItsExerciseIsFinished(
-      String regex, String code, String solved, String reply) throws Exception {
-    var copy = new LearnerCopy(root, 1, solved::equals);
-    copy.edit("store/Keyspace", regex, code);
-    assertThat(ask(copy, "SET k 1", "EXISTS k")).endsWith(reply);
+  @Test
+  void ownVersionOfAGivenMethod_runs() throws Exception {
+    var copy = new LearnerCopy(root, 1, "1.4"::equals);
+    String peek = "public int peek(Slice key) { return NONE; } $0";
+    copy.edit("store/Keyspace", "public Keyspace\\(", peek);
+    assertThat(ask(copy, "SET k 1", "EXISTS k")).endsWith(":0");
   }
 
   @Test

@@ -21,7 +21,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs a [FirstElection] on a Ratis node. Its question is an ordinary PreVote request, which
-/// changes no term, passes through all guards, and is understood by older versions.
+/// changes no term and passes through all guards.
 ///
 /// Thread: any.
 @NullMarked

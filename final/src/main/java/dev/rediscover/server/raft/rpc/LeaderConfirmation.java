@@ -113,7 +113,7 @@ final class LeaderConfirmation {
       LOG.warn(
           "Reads use ReadIndex instead of a lease: raft-election-timeout is {} here, but {} on {}",
           electionTimeout,
-          theirs == null ? "unknown (an older version)" : theirs,
+          theirs,
           follower.getClientAddress());
     }
     settle();

@@ -34,7 +34,7 @@ import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.NullMarked;
 
 /// Ratis' gRPC transport plus authentication, leadership confirmation and vote restrictions. The
-/// additions travel in gRPC headers, which members of older versions ignore.
+/// additions travel in gRPC headers.
 ///
 /// Thread: any.
 @NullMarked

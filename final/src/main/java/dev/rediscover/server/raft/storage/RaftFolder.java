@@ -2,12 +2,10 @@ package dev.rediscover.server.raft.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.rediscover.config.WholeFile;
 import dev.rediscover.storage.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,16 +39,10 @@ public final class RaftFolder implements AutoCloseable {
     Path folder = Files.createDirectories(path).toRealPath();
     LockFile lock = LockFile.tryAcquire(folder.resolve("lock"));
     if (lock == null) {
-      throw inUse(folder);
+      throw new IOException(
+          "another server is using " + folder + ". Give each member its own 'dir'");
     }
-    RaftFolder locked = new RaftFolder(folder, lock);
-    try {
-      locked.refuseOlderVersion();
-      return locked;
-    } catch (IOException | RuntimeException failed) {
-      locked.close();
-      throw failed;
-    }
+    return new RaftFolder(folder, lock);
   }
 
   /// Whether a server's `dir` holds the log or a snapshot of a group. This does not need Ratis.
@@ -64,25 +56,6 @@ public final class RaftFolder implements AutoCloseable {
       }
     }
     return false;
-  }
-
-  /// A server of an older version holds only Ratis' lock.
-  private void refuseOlderVersion() throws IOException {
-    for (Path group : groups(folder)) {
-      Path ratisLock = group.resolve("in_use.lock");
-      if (Files.exists(ratisLock)) {
-        try (FileChannel probe = FileChannel.open(ratisLock, WRITE)) {
-          if (probe.tryLock() == null) {
-            throw inUse(folder);
-          }
-        }
-      }
-    }
-  }
-
-  private static IOException inUse(Path folder) {
-    return new IOException(
-        "another server is using " + folder + ". Give each member its own 'dir'");
   }
 
   /// Ratis names a group's directory by its UUID.
