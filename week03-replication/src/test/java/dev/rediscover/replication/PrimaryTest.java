@@ -544,7 +544,7 @@ class PrimaryTest {
     final long begun = small.offset();
     write(small, 1000);
 
-    rule("when a snapshot begins, keepWhatIsNeeded() pins the backlog at its offset")
+    rule("when a snapshot begins, pinBacklog() pins the backlog at its offset")
         .did(
             "a backlog of 1,000 bytes",
             "replica 8 waits, and its snapshot begins at offset " + begun,
@@ -556,7 +556,7 @@ class PrimaryTest {
     for (int block = 0; block < 100 && !busy.next(8, new Slice()).isEmpty(); block++) {
       busy.sent(8, busy.next(8, new Slice()).length());
     }
-    rule("after sent(), keepWhatIsNeeded() lets the backlog drop what every replica has been sent")
+    rule("after sent(), pinBacklog() lets the backlog drop what every replica has been sent")
         .did("replica 8 comes online and is sent the entire stream")
         .expectThat(
             "at most the capacity plus one block", Long.class, n -> n <= 1000 + Backlog.BLOCK_BYTES)

@@ -175,7 +175,7 @@ class ReplicaLinkTest {
     shakeHands();
     says(FULLRESYNC);
 
-    rule("the reply to PSYNC goes to answeredPsync(), which enters FRAME on +FULLRESYNC")
+    rule("the reply to PSYNC goes to dispatchPsyncReply(), which enters FRAME on +FULLRESYNC")
         .did("PSYNC ? -1", DID_FULLRESYNC)
         .expect(ReplicaLink.State.FRAME)
         .got(link.state());
@@ -453,8 +453,8 @@ class ReplicaLinkTest {
     says(SET_A + SET_B + SET_A);
 
     var check =
-        rule("an exception from apply() leaves takeStream(), and only the applied commands count")
-            .did("one read: SET a 1, SET b 2, SET a 1", "apply() throws for SET b 2");
+        rule("an exception from execute() leaves takeStream(), and only the applied commands count")
+            .did("one read: SET a 1, SET b 2, SET a 1", "execute() throws for SET b 2");
     check.expect(List.of("apply [SET a 1]", "close()")).got(wire.wanted());
     check.expect(START + SET_A.length(), "the offset").got(stream.offset());
   }
@@ -526,7 +526,7 @@ class ReplicaLinkTest {
       shakeHands();
       says(text);
 
-      rule("the reply to PSYNC goes to answeredPsync(), which fails the link if it is invalid")
+      rule("the reply to PSYNC goes to dispatchPsyncReply(), which fails the link if it is invalid")
           .did("PSYNC ? -1", "the reply " + text.substring(0, Math.min(20, text.length())).strip())
           .expect(List.of("close()"))
           .got(wire.wanted());
@@ -570,7 +570,7 @@ class ReplicaLinkTest {
       reacts(error, "close()", "every error in reply to AUTH fails the link", "AUTH secret");
       newLink("");
       shakeHands();
-      reacts(error, "close()", "every reply to PSYNC goes to answeredPsync()", "PSYNC ? -1");
+      reacts(error, "close()", "every reply to PSYNC goes to dispatchPsyncReply()", "PSYNC ? -1");
       retriesAfterASecond();
     }
   }
