@@ -5,6 +5,7 @@ import dev.rediscover.lessons.desk.SourceMerge;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// Merges a version of the course, and resolves every conflict. In the learner's sources their
 /// code wins, method by method. In every other file the course wins, and their version is [Kept].
@@ -31,7 +32,7 @@ final class CourseMerge {
   void mergeAndVerify(String course) {
     String learner = clone.must("rev-parse", "HEAD");
     merge(course);
-    dropped.restore(clone.must("rev-parse", "HEAD"));
+    dropped.restore(clone.must("rev-parse", "HEAD"), Set.of());
     UpdateCheck.verify(clone, learner, course);
   }
 
@@ -56,9 +57,6 @@ final class CourseMerge {
       }
     }
     moved.forEach(file -> dropped.carry(file, "HEAD", newest));
-    dropped
-        .withChangedImports("--cached", "HEAD")
-        .forEach(path -> dropped.restoreImports(path, "HEAD"));
     reportReplacements(newest);
     restoreTests(newest);
     clone.commit(SUBJECT);

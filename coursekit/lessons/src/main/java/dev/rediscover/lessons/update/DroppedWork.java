@@ -8,13 +8,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /// Restores what a merge drops from the learner's work: edits to files that the course has moved,
 /// and the imports and private methods that their code still uses.
 final class DroppedWork {
   static final String SUBJECT = "Restore my changes after the update";
 
-  private static final String JDK_IMPORT = "import java.";
+  /// Its group is the name of the top-level class.
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^import (?:static )?([a-z0-9_.]+\\.[A-Z]\\w*).*");
 
   private final Path root;
   private final Git git;
@@ -29,21 +34,25 @@ final class DroppedWork {
   }
 
   /// Commits the learner's changes that a merge has dropped, and returns whether there were any.
-  boolean restore(String merge) {
+  ///
+  /// @param retired the paths that [RetiredWork] takes care of
+  boolean restore(String merge, Set<String> retired) {
     var restored = new ArrayList<String>();
     for (MovedSource file : MovedSource.between(git, merge + "^1", merge + "^2")) {
       String given = MovedSource.given(file.path());
-      if (clone.isUntouchedSince(merge, file.path()) && clone.isUntouchedSince(merge, given)) {
+      if (!retired.contains(file.path())
+          && clone.isUntouchedSince(merge, file.path())
+          && clone.isUntouchedSince(merge, given)) {
         carry(file, merge + "^1", merge + "^2").ifPresent(restored::add);
       }
     }
+    List<String> differing = clone.modified(merge + "^2", merge);
     for (String path : clone.modified(merge + "^1", merge)) {
-      if (path.matches(LearnerWork.OWN_SOURCES) && restoreHelpers(path, merge)) {
-        restored.add(path);
-      }
-    }
-    for (String path : withChangedImports(merge + "^1", merge)) {
-      if (clone.isUntouchedSince(merge, path) && restoreImports(path, merge + "^1")) {
+      if (path.matches(LearnerWork.OWN_SOURCES)
+          && differing.contains(path)
+          && !retired.contains(path)
+          && clone.isUntouchedSince(merge, path)
+          && restoreMembers(path, merge)) {
         restored.add(path);
       }
     }
@@ -54,36 +63,33 @@ final class DroppedWork {
     return !restored.isEmpty();
   }
 
-  /// The learner's files whose JDK imports differ between two arguments of `git diff`.
-  List<String> withChangedImports(String from, String to) {
-    String imports = "-G^" + JDK_IMPORT;
-    return clone
-        .must("diff", "--name-only", "--no-renames", "--diff-filter=M", imports, from, to)
-        .lines()
-        .filter(path -> path.matches(LearnerWork.OWN_SOURCES))
-        .toList();
-  }
-
   /// Git sees no conflict when the course removes an import that the learner's code still uses.
-  boolean restoreImports(String path, String learner) {
+  /// The import stays removed if the course has also moved or deleted its class.
+  private boolean restoreImports(String path, String learner) {
+    List<String> before = clone.list("ls-tree", "-r", "-z", "--name-only", learner);
+    List<String> after = clone.list("ls-files", "-z");
     List<String> imports =
-        clone
-            .show(learner + ":" + path)
-            .lines()
-            .filter(line -> line.startsWith(JDK_IMPORT))
+        IMPORT
+            .matcher(clone.show(learner + ":" + path))
+            .results()
+            .filter(line -> hasClass(after, line.group(1)) || !hasClass(before, line.group(1)))
+            .map(MatchResult::group)
             .toList();
     String text = Graft.of(clone.read(path), String.join("\n", imports), List.of());
     return stageIfChanged(path, text, "the imports that your code uses");
   }
 
-  private boolean restoreHelpers(String path, String merge) {
-    String base = MovedSource.given(path).replace(".java", "Base.java");
-    if (!clone.has(base) || !clone.isUntouchedSince(merge, path)) {
-      return false;
-    }
-    String text =
-        MovedHelpers.restore(clone.read(path), clone.show(merge + "^1:" + path), clone.read(base));
-    return stageIfChanged(path, text, "the private methods that your code calls");
+  private static boolean hasClass(List<String> paths, String name) {
+    String file = "/" + name.replace('.', '/') + ".java";
+    return paths.stream().anyMatch(path -> path.endsWith(file));
+  }
+
+  private boolean restoreMembers(String path, String merge) {
+    String mine = clone.show(merge + "^1:" + path);
+    String starter = clone.find(merge + "^2:" + path).orElse("");
+    String text = MovedHelpers.restore(clone.read(path), mine, starter);
+    boolean hasHelpers = stageIfChanged(path, text, "the private methods that your code calls");
+    return restoreImports(path, merge + "^1") || hasHelpers;
   }
 
   private boolean stageIfChanged(String path, String text, String restored) {

@@ -6,42 +6,41 @@ import dev.rediscover.lessons.source.SourceMembers.Member;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Restores the private methods that the course has moved from a starter `X` to `XBase`, if the
-/// learner's code still calls them. A given method calls them once it has a debug print, because
-/// the merge then keeps it.
+/// Restores the private methods that the course has removed from a starter, if the learner's code
+/// still calls them.
 final class MovedHelpers {
-  private static final Pattern PRIVATE_METHOD = Pattern.compile("private [^=;(]* (\\w+)\\(");
+  private static final Pattern PRIVATE = Pattern.compile("[^{]*\\bprivate\\s");
 
   private MovedHelpers() {}
 
-  /// @param merged the starter after the update
-  /// @param mine the learner's version before it
-  /// @param base the given class `XBase`
-  static String restore(String merged, String mine, String base) {
-    List<String> declared = privateMethods(merged);
-    List<String> missing =
-        privateMethods(base).stream()
-            .filter(name -> !declared.contains(name) && isCalled(name, merged))
-            .filter(privateMethods(mine)::contains)
+  /// @param merged the learner's file after the update
+  /// @param mine the same before it
+  /// @param starter the course's version. If it has a method of the same name, the signature has
+  ///     changed, and the old overload could capture the calls of the new one.
+  static String restore(String merged, String mine, String starter) {
+    List<Member> present = SourceMembers.of(merged);
+    List<String> given = methods(starter).stream().map(Member::title).toList();
+    List<Member> missing =
+        methods(mine).stream()
+            .filter(method -> PRIVATE.matcher(mine).region(method.from(), method.to()).lookingAt())
+            .filter(method -> present.stream().noneMatch(method::isSame))
+            .filter(method -> !given.contains(method.title()) && isCalled(method, merged))
             .toList();
-    if (missing.isEmpty()) {
-      return merged;
-    }
-    List<Member> helpers =
-        SourceMembers.of(mine).stream()
-            .filter(one -> one.kind() == SourceMembers.Kind.METHOD && missing.contains(one.name()))
-            .toList();
-    String text = Graft.of(merged, mine, helpers);
+    String text = missing.isEmpty() ? merged : Graft.of(merged, mine, missing);
     // A restored method may call another.
-    return text.equals(merged) ? text : restore(text, mine, base);
+    return text.equals(merged) ? text : restore(text, mine, starter);
   }
 
-  private static List<String> privateMethods(String source) {
-    return PRIVATE_METHOD.matcher(source).results().map(match -> match.group(1)).toList();
+  private static List<Member> methods(String source) {
+    return SourceMembers.of(source).stream()
+        .filter(member -> member.kind() == SourceMembers.Kind.METHOD)
+        .toList();
   }
 
-  private static boolean isCalled(String name, String source) {
-    return Pattern.compile("(?<![\\w.])" + name + "\\(|this(\\.|::)" + name + "\\b")
+  private static boolean isCalled(Member method, String source) {
+    String name = Pattern.quote(method.name());
+    String receiver = "\\b(this|" + Pattern.quote(method.type()) + ")(\\.|::)";
+    return Pattern.compile("(?<![\\w.])" + name + "\\s*\\(|" + receiver + name + "\\b")
         .matcher(source)
         .find();
   }

@@ -29,9 +29,7 @@ public record MovedSource(String path, String base, boolean isOwn) {
             changed(git, "M", base, learner)
                 .filter(moved::contains)
                 .map(path -> new MovedSource(path, base, false)),
-            changed(git, "A", base, learner)
-                .filter(path -> path.contains(MAIN))
-                .map(path -> new MovedSource(path, base, true)))
+            changed(git, "A", base, learner).map(path -> new MovedSource(path, base, true)))
         .toList();
   }
 

@@ -61,6 +61,7 @@ public final class Update {
     }
   }
 
+  /// This runs again whenever the tools are rebuilt, so each step must be idempotent.
   private List<String> finish() {
     Git.Answer last = git.run("rev-list", "-1", "--merges", "-E", "--grep=" + MERGES, "HEAD");
     String merge = last.text().strip();
@@ -72,10 +73,16 @@ public final class Update {
       return List.of();
     }
     var all = new ArrayList<String>();
+    var retired = new RetiredWork(root, merge);
+    if (retired.setAside()) {
+      all.addAll(RetiredWork.note());
+    }
     var report = new UpdateReport(kept);
-    if (new DroppedWork(root, report).restore(merge)) {
+    if (new DroppedWork(root, report).restore(merge, retired.paths())) {
       all.add("Restored and committed the changes of yours that the last update had dropped:");
       all.addAll(report.lines());
+    }
+    if (!all.isEmpty()) {
       all.addAll(UpdateReport.compileErrors(root));
     }
     return all;

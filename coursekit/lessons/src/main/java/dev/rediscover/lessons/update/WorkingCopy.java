@@ -76,9 +76,11 @@ public final class WorkingCopy implements GitPipe {
     return git.run("merge-base", "--is-ancestor", version, "HEAD").isGood();
   }
 
-  /// What the learner has done with a file since the update takes precedence.
+  /// What the learner has done with a file since the update takes precedence. A commit in which an
+  /// updater has restored dropped work is not the learner's.
   public boolean isUntouchedSince(String merge, String path) {
-    return must("rev-list", "-1", merge + "..HEAD", "--", path).isEmpty()
+    String restores = "--grep=^" + DroppedWork.SUBJECT + "$";
+    return must("rev-list", "-1", "--invert-grep", restores, merge + "..HEAD", "--", path).isEmpty()
         && list("ls-files", "-z", "--others", "--", path).isEmpty()
         && git.run("diff", "--quiet", "HEAD", "--", path).isGood();
   }
@@ -133,6 +135,24 @@ public final class WorkingCopy implements GitPipe {
   /// Stages a file, even if one of the learner's ignore rules matches it.
   void stage(String path) {
     must("update-index", "--add", "--", path);
+  }
+
+  /// Moves a file and stages the move. The target gets a number if a file has its name.
+  ///
+  /// @return the new path
+  String moveToFreeName(String path, String target) {
+    String free = target;
+    for (int number = 2; has(free); number++) {
+      free = target + "." + number;
+    }
+    try {
+      Files.createDirectories(root.resolve(free).resolveSibling(""));
+      Files.move(root.resolve(path), root.resolve(free));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    must("update-index", "--add", "--remove", "--", path, free);
+    return free;
   }
 
   /// Commits these files, or everything that is staged if there are none.
