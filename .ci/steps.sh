@@ -202,16 +202,10 @@ step wrong-servers mutants
   paths "${paths_of[project]}"
   tests WrongSolutionsTest DebugToolTest
 
-step released-programs compatibility
+step upgrades compatibility
   paths "${tools_on_releases[@]}" {final,plugin-api,benchmark}/src/main '*/workshop/serve'
   in_checkout
-  tests Released{Link,Programs}Test
-
-step upgrades compatibility
-  paths "${tools_on_releases[@]}" coursekit/lessons/src/test
-  in_checkout
-  tests {Clone,Unfinished}UpdateTest RebuiltExerciseTest Released{Clone,Handout}Test
-  tests SplitStarterTest AllReleasesGradingTest ReleasedFilesTest
+  tests Released{Clone,Handout,Link}Test
 
 step platforms compatibility
   paths "${accepted[@]}" START-HERE.md docs/{install,containers,embedding}.md

@@ -76,7 +76,7 @@ class CiStepsTest {
   @CsvSource({
     "final/src/main/java/Server.java, ReleasedLinkTest",
     "week05-sharding/src/test/java/Keys.java, ReleasedLinkTest",
-    "week05-sharding/src/test/java/Keys.java, AllReleasesGradingTest",
+    "week05-sharding/src/test/java/Keys.java, ReleasedCloneTest",
     "week03-replication/week4/wrap-up.md, CorePathTest",
     "START-HERE.md, StartHereTest",
     "docs/limits.md, HandoutTest",

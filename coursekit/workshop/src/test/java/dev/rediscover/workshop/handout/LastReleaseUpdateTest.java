@@ -2,28 +2,35 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Progress;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The part of [ReleasedCloneTest] that a default run of CI has: one release and one week.
+/// A clone of the last release runs its own `./course update`. The updater compiles all weeks, but
+/// only [ReleasedCloneTest] runs the tests of the later ones.
 @Timeout(1800)
 class LastReleaseUpdateTest {
   private static final String MODULE = "week01-cache";
+  private static final String TEST = "./course test 1.0 1.1 1.2 1.3 1.4";
 
   @Test
-  void firstWeekKeepsItsPoints(@TempDir Path folder) throws Exception {
+  void cloneKeepsItsCodeAndProgress(@TempDir Path folder) throws Exception {
     var clone = new SolvedClone(folder, ReleasedWork.LAST);
-    List<String> solved = ReleasedWork.exercises(ReleasedWork.LAST, MODULE);
+    var work = new MixedWork(clone);
+    clone.learner().succeed(TEST);
+    int points = clone.progress(MODULE).points();
 
-    clone.update();
+    String output = clone.update();
 
-    clone.learner().succeed("./course test " + String.join(" ", solved));
-    var results = Progress.read(clone.learner().folder().resolve(MODULE)).results();
-    assertThat(solved).isNotEmpty().allMatch(id -> results.get(id).done());
+    // The learner has edited or reindented these two given methods.
+    assertThat(output.lines().filter(line -> line.contains(" ! ")))
+        .allMatch(line -> line.matches(" *! (RespWriter\\.crlf has|ReplicaLink\\.answered was) .*"));
+    work.assertKept();
+    assertThat(clone.progress(MODULE).points()).isPositive().isEqualTo(points);
+    assertThat(clone.learner().succeed(TEST)).doesNotContain("last update");
+    assertThat(clone.progress(MODULE).points()).isEqualTo(points);
+    assertThat(clone.learner().git("status", "--porcelain")).isEqualTo("?? notes.md");
   }
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import static dev.rediscover.workshop.handout.SolvedClone.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Progress;
@@ -8,40 +9,181 @@ import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A learner's clone of a release updates to this repository's HEAD, and every exercise that
-/// it has solved still passes and keeps its points.
-///
-/// Exercises that are added later do not run, because the clone has not solved them.
+/// Solved clones of releases run their own `./course update`, which takes them to HEAD.
 @Timeout(1800)
 class ReleasedCloneTest {
+  /// Release 1.2.0, whose exercises 3.1, 3.2 and 7.x have been replaced.
+  private static final String OLD = "5f4f62519a600a747c8ee08ad11740e4fb9ee687";
+
+  private static final String WEEK_1 = "week01-cache";
+  private static final String WEEK_3 = "week03-replication";
+  private static final String WEEK_7 = "week07-raft";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\"exercise ([\\w.-]+):");
+
+  @TempDir private Path folder;
+
+  /// The grader receives such files from a student who has not updated.
   @Test
-  void solvedExercisesPassAfterTheUpdate(@TempDir Path folder) throws Exception {
+  void solvedFilesOfTheLastRelease_passWithoutBeingUpdated() throws Exception {
     var clone = new SolvedClone(folder, ReleasedWork.LAST);
     TestShell learner = clone.learner();
+    String solved = learner.git("rev-parse", "HEAD");
+    learner.git("fetch", "--quiet");
+    learner.git("reset", "--quiet", "--hard", "origin/course");
+    List<String> modules =
+        Course.at(learner.folder()).taught().stream().map(CourseModule::name).toList();
+    modules.forEach(module -> learner.git("checkout", solved, "--", module + "/src/main/java"));
 
-    clone.update();
-
-    for (CourseModule module : Course.at(learner.folder()).taught()) {
-      String ids = String.join(" ", ReleasedWork.exercises(ReleasedWork.LAST, module.name()));
-      learner.succeed("./course test --layers mine " + ids);
+    for (String module : modules) {
+      assertPass(clone, module, ReleasedWork.exercises(ReleasedWork.LAST, module));
     }
-    checkMissingResultsAreRebuilt(learner);
+    checkMissingResultsAreRebuilt(clone);
   }
 
   /// As on a second computer, but for two exercises only, one of which is now wrong.
-  private static void checkMissingResultsAreRebuilt(TestShell learner) throws Exception {
-    Path week = learner.folder().resolve("week01-cache");
-    Path results = Progress.file(week, Map.of());
+  private static void checkMissingResultsAreRebuilt(SolvedClone clone) throws Exception {
+    Path results = Progress.file(clone.file(WEEK_1), Map.of());
     Files.writeString(results, Files.readString(results).replaceAll("(?m)^1\\.[03] .*\\R", ""));
-    Path store = week.resolve("src/main/java/dev/rediscover/store/FirstStore.java");
-    Files.writeString(store, Files.readString(store).replace(".put(", ".putIfAbsent("));
+    clone.edit(source(WEEK_1, "store/FirstStore"), text -> text.replace(".put(", ".putIfAbsent("));
 
-    assertThat(learner.succeed("./course board week1"))
+    assertThat(clone.learner().succeed("./course board week1"))
         .contains("no recorded result: 1.0, 1.3", "[ ] 1.0 ", "[x] 1.3 ");
+  }
+
+  /// The other test of the last release covers the files that its update leaves as they are.
+  @Test
+  void cloneOfTheLastRelease_passesItsMergedFiles_andSetsRetiredWorkAside() throws Exception {
+    var clone = new SolvedClone(folder, ReleasedWork.LAST);
+    TestShell learner = clone.learner();
+    var work = new MixedWork(clone);
+    var retired = new TreeMap<String, String>();
+    String solutions = "coursekit/retired/week*/src/solution/*";
+    for (String path : learner.git("ls-files", solutions).lines().toList()) {
+      String own = path.replaceAll("^coursekit/retired/|\\.txt$", "");
+      retired.put(own.replace("/solution/", "/main/"), clone.read(path));
+    }
+    // The learner has done the new 3.1, and has copied one of its given files to edit it.
+    retired.keySet().removeIf(path -> path.matches(".*/(AppendLog|CommitQueue|DiskWork|LogFile).*"));
+    retired.forEach(clone::write);
+    String copy = source(WEEK_3, "persistence/CommitQueue");
+    clone.write(copy, clone.read(copy.replace("/main/", "/given/")));
+    clone.addMember(copy, "int mine;");
+    learner.git("checkout", ReleasedWork.LAST, "--", source(WEEK_7, "raftnode/*"));
+    learner.succeed("./course test 7.0");
+    int points = clone.progress(WEEK_7).points();
+
+    String output = clone.update();
+
+    assertThat(output).contains("committed in retired/").doesNotContain("does not compile");
+    assertThat(retired).hasSize(12);
+    assertSetAside(clone, retired);
+    assertThat(clone.file(copy)).content().contains("int mine;");
+    work.finish();
+    String before = learner.git("rev-list", "-1", "--merges", "HEAD") + "^1";
+    for (CourseModule module : Course.at(learner.folder()).taught()) {
+      List<String> merged =
+          learner
+              .git("diff", "--name-only", "--no-renames", "--diff-filter=M", before, "--", module.name() + "/src/main")
+              .lines()
+              .filter(path -> !path.contains("/raftnode/"))
+              .map(path -> learner.git("show", ReleasedWork.LAST + ":" + path))
+              .flatMap(starter -> PLACEHOLDER.matcher(starter).results())
+              .map(placeholder -> placeholder.group(1))
+              .distinct()
+              .toList();
+      if (!merged.isEmpty()) {
+        assertPass(clone, module.name(), merged);
+      }
+    }
+    assertPass(clone, WEEK_7, List.of("7.21"));
+    assertThat(clone.progress(WEEK_7).isDone("7.0")).isTrue();
+    assertThat(clone.progress(WEEK_7).points()).isGreaterThan(points);
+  }
+
+  @Test
+  void cloneWithRetiredExercises_losesNoFileAndNoPass_andBuilds() throws Exception {
+    var clone = new SolvedClone(folder, OLD);
+    TestShell learner = clone.learner();
+    clone.unsolveHalf(source(WEEK_3, "persistence/LogScan"));
+    clone.unsolveHalf(source(WEEK_7, "raft/Sessions"));
+    clone.write(
+        source(WEEK_7, "raft/OwnTest").replace("/main/", "/test/"),
+        "package dev.rediscover.raft;\n\nclass OwnTest {\n  RaftNode node;\n}\n");
+    // These files have moved to src/given, and the course has changed Records.
+    clone.addMember(source(WEEK_1, "bytes/Slice"), "public static int mine;");
+    String records = source(WEEK_1, "store/Records");
+    clone.addMember(records, "public static int mine;");
+    clone.edit(records, text -> text.replace("set(handle, 0, 0);", "set(handle, 0, 0); mine++;"));
+    clone.write(
+        source(WEEK_1, "bytes/Own"),
+        """
+        package dev.rediscover.bytes;
+
+        class Own {
+          int sum = Slice.mine + dev.rediscover.store.Records.mine;
+        }
+        """);
+    learner.commitAll("My work");
+    var written = new TreeMap<String, String>();
+    learner.git("diff", "--name-only", OLD).lines().forEach(p -> written.put(p, clone.read(p)));
+    learner.succeed("./course test 1.0 3.1 7.0 7.21");
+    var passes = new TreeMap<String, List<String>>();
+    for (String module : List.of(WEEK_1, WEEK_3, WEEK_7)) {
+      passes.put(module, clone.read(module + "/target/progress.txt").lines().toList());
+    }
+
+    clone.update();
+    String output = learner.succeed("./course test --layers mine 2.0 3.0 5.0 8.0 skip-list");
+
+    assertThat(output)
+        .contains("committed in retired/", "! Records.allocate was changed by both")
+        .doesNotContain("does not compile");
+    var retired = new TreeMap<>(written);
+    String replaced =
+        ".*/(raft/.*|Raft(Hunts|Predictions)|AppendLog|CommitQueue|DiskWork|Log(File|Reader|Scan))";
+    retired.keySet().removeIf(path -> !path.matches(replaced + "\\.java"));
+    assertThat(retired).hasSize(18);
+    assertSetAside(clone, retired);
+    written.keySet().removeAll(retired.keySet());
+    assertThat(written.keySet())
+        .allMatch(path ->
+            Files.exists(clone.file(path))
+                || clone.read(path.replace("/main/", "/given/")).contains("static int mine;"));
+    assertThat(learner.git("status", "--porcelain")).isEmpty();
+    passes.forEach((module, lines) -> {
+      Progress progress = clone.progress(module);
+      List<String[]> results = lines.stream().map(line -> line.split(" ", -1)).toList();
+      assertThat(results).isNotEmpty().allMatch(words -> progress.isDone(words[0]));
+      assertThat(progress.points())
+          .isGreaterThanOrEqualTo(
+              results.stream().mapToInt(words -> Integer.parseInt(words[2])).sum());
+    });
+  }
+
+  /// The files are committed in `retired`, and the build has the course's versions or none.
+  private static void assertSetAside(SolvedClone clone, Map<String, String> files) {
+    TestShell learner = clone.learner();
+    assertThat(learner.git("ls-tree", "-r", "--name-only", "HEAD:retired").lines())
+        .hasSameElementsAs(files.keySet());
+    List<String> own =
+        learner.git("diff", "--name-only", "--no-renames", "origin/course").lines().toList();
+    files.forEach((path, text) -> {
+      assertThat(clone.file("retired/" + path)).hasContent(text);
+      assertThat(own).doesNotContain(path, path.replace("/main/", "/given/"));
+    });
+  }
+
+  private static void assertPass(SolvedClone clone, String module, List<String> ids)
+      throws Exception {
+    clone.learner().succeed("./course test --layers mine " + String.join(" ", ids));
+    assertThat(ids).isNotEmpty().allMatch(clone.progress(module)::isDone);
   }
 }

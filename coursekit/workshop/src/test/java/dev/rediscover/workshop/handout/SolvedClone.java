@@ -3,32 +3,36 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.Progress;
 import dev.rediscover.lessons.build.Git;
+import dev.rediscover.lessons.source.Graft;
+import dev.rediscover.lessons.source.SourceMembers;
+import dev.rediscover.lessons.source.SourceMembers.Member;
+import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /// A learner's solved clone of a release, whose origin has moved on to this repository's HEAD.
 final class SolvedClone {
-  /// What every released updater says about the starters whose given code has moved to a base
-  /// class.
-  private static final String SPLIT_STARTER =
-      " *! ((Keyspace\\.\\w+|ReadWriteStore\\.\\w+|RespReader\\.release) has a new signature"
-          + "|Keyspace\\.write was changed by both).*";
-
+  private final String release;
   private final String head;
   private final TestShell learner;
 
-  SolvedClone(Path folder, String commit) throws Exception {
+  SolvedClone(Path folder, String release) throws Exception {
+    this.release = release;
     TestShell.require("git");
     TestShell.require("mvn");
     assumeTrue(
-        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", commit + "^{commit}").isGood(),
+        new Git(CourseCopy.ORIGINAL).run("cat-file", "-e", release + "^{commit}").isGood(),
         "the repository's history is not available");
     head = new TestShell(CourseCopy.ORIGINAL).git("rev-parse", "HEAD");
     var shell = new TestShell(folder);
     shell.git("clone", "--quiet", "--shared", "--bare", CourseCopy.ORIGINAL.toString(), "origin");
     // HEAD may be detached here, so the origin gets a branch of its own.
-    shell.git("-C", "origin", "update-ref", "refs/heads/course", commit);
+    shell.git("-C", "origin", "update-ref", "refs/heads/course", release);
     shell.git("clone", "--quiet", "--shared", "--branch", "course", "origin", "learner");
     shell.git("-C", "origin", "update-ref", "refs/heads/course", head);
     shell.git("-C", "origin", "symbolic-ref", "HEAD", "refs/heads/course");
@@ -36,17 +40,62 @@ final class SolvedClone {
     ReleasedWork.commitSolutions(learner);
   }
 
+  /// The path of a learner's class, such as `store/Dict`.
+  static String source(String module, String name) {
+    return module + "/src/main/java/dev/rediscover/" + name + ".java";
+  }
+
   TestShell learner() {
     return learner;
   }
 
-  /// Runs the release's own updater, which must reach HEAD and warn only of [#SPLIT_STARTER].
-  void update() throws Exception {
+  Path file(String path) {
+    return learner.folder().resolve(path);
+  }
+
+  String read(String path) {
+    return Texts.read(file(path));
+  }
+
+  void write(String path, String text) {
+    Texts.write(file(path), text);
+  }
+
+  void edit(String path, UnaryOperator<String> change) {
+    String text = change.apply(read(path));
+    assertThat(text).as(path).isNotEqualTo(read(path));
+    write(path, text);
+  }
+
+  void addMember(String path, String member) {
+    edit(path, text -> text.substring(0, text.lastIndexOf('}')) + "\n  " + member + "\n}\n");
+  }
+
+  /// Gives every second method of an exercise file its placeholder back.
+  void unsolveHalf(String path) {
+    String starter = learner.git("show", release + ":" + path) + "\n";
+    List<Member> all = unsolved(starter);
+    List<Member> half =
+        IntStream.iterate(0, i -> i < all.size(), i -> i + 2).mapToObj(all::get).toList();
+    edit(path, text -> Graft.of(text, starter, half));
+  }
+
+  static List<Member> unsolved(String source) {
+    return SourceMembers.of(source).stream()
+        .filter(member -> source.substring(member.from(), member.to()).contains("\"exercise "))
+        .toList();
+  }
+
+  Progress progress(String module) {
+    return Progress.read(file(module));
+  }
+
+  /// Runs the release's own updater, which must reach HEAD, and returns its output.
+  String update() throws Exception {
     String output = learner.succeed("./course update");
 
     assertThat(output).contains("Updated to the version");
-    assertThat(output.lines().filter(line -> line.contains(" ! ")))
-        .allMatch(line -> line.matches(SPLIT_STARTER));
     assertThat(learner.git("merge-base", "HEAD", head)).isEqualTo(head);
+    return output;
   }
 }
