@@ -5,8 +5,9 @@ import dev.rediscover.lessons.history.Tree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -24,7 +25,9 @@ final class RetiredWork {
   ///     row applies only to that update, so the learner may reuse the names later.
   /// @param files a pattern for the paths of the files, which move if the learner has edited them
   /// @param isOld holds for the text of at least one of them if they are work on the old exercise
-  private record Row(String removed, String files, Predicate<String> isOld) {}
+  /// @param passes a pattern for the IDs whose recorded passes these files earned, unless the
+  ///     fingerprints already tell `RetiredPasses` so
+  private record Row(String removed, String files, Predicate<String> isOld, String passes) {}
 
   private static final String OLD_RAFT =
       "\\bRaftNode\\b|\\b(class|record) (Election|Followers|Members|Position|RaftLog"
@@ -38,29 +41,31 @@ final class RetiredWork {
           aof("LogFile", "BatchWriter"),
           aof("LogReader", "AofParser"),
           aof("LogScan", "CrashRecovery"),
-          raft("raft/.*", OLD_RAFT),
-          raft("hunt/RaftHunts.java", ""),
-          raft("prediction/RaftPredictions.java", "\\bdev\\.rediscover\\.raft\\."));
+          raft("raft/.*", OLD_RAFT, ""),
+          raft("hunt/RaftHunts.java", "", ""),
+          raft("prediction/RaftPredictions.java", "\\bdev\\.rediscover\\.raft\\.", "7\\.2[123]"));
 
   /// The class is given code that delegates to an exercise, and so does a deliberate copy of it.
   private static Row aof(String name, String delegate) {
     return new Row(
         "/dev/rediscover/persistence/LogScan.java",
         "week03-replication/src/main/java/dev/rediscover/persistence/" + name + ".java",
-        text -> !text.contains(delegate));
+        text -> !text.contains(delegate),
+        "");
   }
 
-  private static Row raft(String files, String oldCode) {
+  private static Row raft(String files, String oldCode, String passes) {
     return new Row(
         "/dev/rediscover/raft/RaftNode.java",
         "week07-raft/src/(main|test)/java/dev/rediscover/" + files,
-        Pattern.compile(oldCode).asPredicate());
+        Pattern.compile(oldCode).asPredicate(),
+        passes);
   }
 
   private final WorkingCopy clone;
   private final String merge;
   private final List<String> edited;
-  private final Set<String> paths = new TreeSet<>();
+  private final Map<String, Row> rowByPath = new TreeMap<>();
 
   /// @param merge the update's commit, whose parents are the learner's and the course's
   RetiredWork(Path root, String merge) {
@@ -74,26 +79,26 @@ final class RetiredWork {
       List<String> files = edited.stream().filter(path -> path.matches(row.files)).toList();
       if (deleted.stream().anyMatch(path -> path.endsWith(row.removed))
           && files.stream().anyMatch(path -> row.isOld.test(clone.show(merge + "^1:" + path)))) {
-        paths.addAll(files);
+        files.forEach(path -> rowByPath.put(path, row));
       }
     }
   }
 
   /// The paths that the retired files had before the update.
   Set<String> paths() {
-    return paths;
+    return rowByPath.keySet();
   }
 
   /// Moves and commits the files, unless that has been done, and returns whether it moved any.
   boolean setAside() {
-    if (paths.isEmpty()
+    if (rowByPath.isEmpty()
         || !clone.must("rev-list", "--grep=^" + SUBJECT + "$", merge + "..HEAD").isEmpty()) {
       return false;
     }
     Tree head = Tree.of(clone, "HEAD");
     Tree course = Tree.of(clone, merge + "^2");
     var changed = new ArrayList<String>();
-    for (String path : paths) {
+    for (String path : paths()) {
       // The merge may have dropped the file, or mixed it with a new starter.
       if (clone.isUntouchedSince(merge, path)) {
         checkOut(merge + "^1", path);
@@ -117,6 +122,8 @@ final class RetiredWork {
     }
     if (!changed.isEmpty()) {
       clone.commit(SUBJECT, changed.toArray(String[]::new));
+      rowByPath.forEach(
+          (path, row) -> freeze(path.substring(0, path.indexOf("/src/")), row.passes));
     }
     return !changed.isEmpty();
   }
@@ -126,6 +133,18 @@ final class RetiredWork {
     return List.of(
         "The course has replaced exercises that you worked on. Your files for them are",
         "committed in " + FOLDER + ", outside the build. Your passes keep their points.");
+  }
+
+  /// Marks passes so that they keep their points without the code, but never pass a new exercise.
+  private void freeze(String module, String ids) {
+    for (String file :
+        List.of(module + "/.progress/progress.txt", module + "/target/progress.txt")) {
+      String results = clone.read(file);
+      String frozen = results.replaceAll("(?m)^(" + ids + ") done \\d+ (?!retired:)", "$0retired:");
+      if (!frozen.equals(results)) {
+        clone.write(file, frozen);
+      }
+    }
   }
 
   private void checkOut(String commit, String path) {

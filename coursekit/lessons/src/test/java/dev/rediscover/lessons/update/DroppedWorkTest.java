@@ -40,7 +40,9 @@ class DroppedWorkTest {
 
   @BeforeEach
   void createTheCourse() {
-    toy = new ToyUpdate(root, Map.of(LINK, STARTER, WORDS, "package toy.resp; public class Words {}"));
+    toy =
+        new ToyUpdate(
+            root, Map.of(LINK, STARTER, WORDS, "package toy.resp; public class Words {}"));
   }
 
   private void solve(String code) {

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Updates that remove exercises, with the real paths and made-up contents.
 class RetiredWorkTest {
@@ -34,10 +36,14 @@ class RetiredWorkTest {
     return new ToyUpdate(
         root,
         Map.of(
-            SCAN, "class LogScan {}",
-            QUEUE, OLD_QUEUE,
-            NODE, "class RaftNode {}",
-            PREDICTIONS, NO_ANSWERS));
+            SCAN,
+            "class LogScan {}",
+            QUEUE,
+            OLD_QUEUE,
+            NODE,
+            "class RaftNode {}",
+            PREDICTIONS,
+            NO_ANSWERS));
   }
 
   private static void retire(ToyUpdate toy) {
@@ -51,7 +57,8 @@ class RetiredWorkTest {
   private ToyUpdate updateLaterClone(Map<String, String> work) {
     String scan = "coursekit/retired/" + SCAN;
     String node = "coursekit/retired/" + NODE;
-    var toy = new ToyUpdate(root, Map.of(scan, "a", node, "b", MovedSource.given(SCAN), GIVEN_SCAN));
+    var toy =
+        new ToyUpdate(root, Map.of(scan, "a", node, "b", MovedSource.given(SCAN), GIVEN_SCAN));
     toy.commit("Solve", work);
     toy.merge(Map.of(scan, "", node, ""));
     return toy;
@@ -65,12 +72,18 @@ class RetiredWorkTest {
   void workThatTheMergeDroppedKeptOrCarriedAlong_movesOnce() {
     Map<String, String> work =
         Map.of(
-            SCAN, "class LogScan { int mine; }",
-            QUEUE, OLD_QUEUE.replace("int a", "int mine"),
-            NODE, SOLVED_NODE,
-            OWN, "class Quorum {}",
-            OWN.replace("main", "test").replace("Quorum", "Own"), "class Own {}",
-            PREDICTIONS, "import dev.rediscover.raft.RaftNode;\n" + NO_ANSWERS);
+            SCAN,
+            "class LogScan { int mine; }",
+            QUEUE,
+            OLD_QUEUE.replace("int a", "int mine"),
+            NODE,
+            SOLVED_NODE,
+            OWN,
+            "class Quorum {}",
+            OWN.replace("main", "test").replace("Quorum", "Own"),
+            "class Own {}",
+            PREDICTIONS,
+            "import dev.rediscover.raft.RaftNode;\n" + NO_ANSWERS);
     ToyUpdate toy = oldClone();
     toy.commit("Solve", work);
     retire(toy);
@@ -89,6 +102,20 @@ class RetiredWorkTest {
 
     toy.commit("Delete my old work", Map.of("retired/" + NODE, ""));
     assertThat(Update.finish(root)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".progress", "target"})
+  void passesThatMovedFilesEarned_areFrozen(String folder) {
+    ToyUpdate toy = oldClone();
+    toy.commit("Solve", Map.of(PREDICTIONS, "import dev.rediscover.raft.*;\n" + NO_ANSWERS));
+    Path results = root.resolve("week07-raft/" + folder + "/progress.txt");
+    ToyRepository.write(results, "7.21 done 1 a:b\n7.22 open 0 a:b\n8.0 done 1 a:b\n");
+    retire(toy);
+
+    assertThat(Update.finish(root)).isNotEmpty();
+
+    assertThat(results).hasContent("7.21 done 1 retired:a:b\n7.22 open 0 a:b\n8.0 done 1 a:b\n");
   }
 
   @Test

@@ -26,7 +26,8 @@ class LastReleaseUpdateTest {
 
     // The learner has edited or reindented these two given methods.
     assertThat(output.lines().filter(line -> line.contains(" ! ")))
-        .allMatch(line -> line.matches(" *! (RespWriter\\.crlf has|ReplicaLink\\.answered was) .*"));
+        .allMatch(
+            line -> line.matches(" *! (RespWriter\\.crlf has|ReplicaLink\\.answered was) .*"));
     work.assertKept();
     assertThat(clone.progress(MODULE).points()).isPositive().isEqualTo(points);
     assertThat(clone.learner().succeed(TEST)).doesNotContain("last update");

@@ -71,7 +71,9 @@ class ReleasedCloneTest {
       retired.put(own.replace("/solution/", "/main/"), clone.read(path));
     }
     // The learner has done the new 3.1, and has copied one of its given files to edit it.
-    retired.keySet().removeIf(path -> path.matches(".*/(AppendLog|CommitQueue|DiskWork|LogFile).*"));
+    retired
+        .keySet()
+        .removeIf(path -> path.matches(".*/(AppendLog|CommitQueue|DiskWork|LogFile).*"));
     retired.forEach(clone::write);
     String copy = source(WEEK_3, "persistence/CommitQueue");
     clone.write(copy, clone.read(copy.replace("/main/", "/given/")));
@@ -91,7 +93,14 @@ class ReleasedCloneTest {
     for (CourseModule module : Course.at(learner.folder()).taught()) {
       List<String> merged =
           learner
-              .git("diff", "--name-only", "--no-renames", "--diff-filter=M", before, "--", module.name() + "/src/main")
+              .git(
+                  "diff",
+                  "--name-only",
+                  "--no-renames",
+                  "--diff-filter=M",
+                  before,
+                  "--",
+                  module.name() + "/src/main")
               .lines()
               .filter(path -> !path.contains("/raftnode/"))
               .map(path -> learner.git("show", ReleasedWork.LAST + ":" + path))
@@ -103,7 +112,7 @@ class ReleasedCloneTest {
         assertPass(clone, module.name(), merged);
       }
     }
-    assertPass(clone, WEEK_7, List.of("7.21"));
+    assertPass(clone, WEEK_7, List.of("8.0"));
     assertThat(clone.progress(WEEK_7).isDone("7.0")).isTrue();
     assertThat(clone.progress(WEEK_7).points()).isGreaterThan(points);
   }
@@ -112,8 +121,7 @@ class ReleasedCloneTest {
   void cloneWithRetiredExercises_losesNoFileAndNoPass_andBuilds() throws Exception {
     var clone = new SolvedClone(folder, OLD);
     TestShell learner = clone.learner();
-    clone.unsolveHalf(source(WEEK_3, "persistence/LogScan"));
-    clone.unsolveHalf(source(WEEK_7, "raft/Sessions"));
+    clone.unsolveHalf(source(WEEK_7, "raft/RaftLog"));
     clone.write(
         source(WEEK_7, "raft/OwnTest").replace("/main/", "/test/"),
         "package dev.rediscover.raft;\n\nclass OwnTest {\n  RaftNode node;\n}\n");
