@@ -3,6 +3,7 @@ package dev.rediscover.workshop.handout;
 import static dev.rediscover.workshop.handout.SolvedClone.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Progress;
 import dev.rediscover.workshop.course.Course;
 import dev.rediscover.workshop.course.CourseModule;
@@ -168,7 +169,12 @@ class ReleasedCloneTest {
     assertThat(learner.git("status", "--porcelain")).isEmpty();
     passes.forEach((module, lines) -> {
       Progress progress = clone.progress(module);
-      List<String[]> results = lines.stream().map(line -> line.split(" ", -1)).toList();
+      // Steps earn no points, and a new exercise has other steps than the retired one.
+      List<String[]> results =
+          lines.stream()
+              .map(line -> line.split(" ", -1))
+              .filter(words -> !ExerciseId.isStep(words[0]))
+              .toList();
       assertThat(results).isNotEmpty().allMatch(words -> progress.isDone(words[0]));
       assertThat(progress.points())
           .isGreaterThanOrEqualTo(
