@@ -54,12 +54,8 @@ public final class LabClasses {
     StarterMethods starter = StarterMethods.read(root, week, reference);
     exercises.putAll(starter.exercises());
     ExerciseSources code = ExerciseSources.of(week);
-    String marked =
-        ReferenceSources.of(root, week).values().stream()
-            .map(StateFile::text)
-            .collect(Collectors.joining());
     for (String id : Set.copyOf(starter.exercises().values())) {
-      if (code.isUntouched(id) || isOlderStarter(id, mine, marked)) {
+      if (code.isUntouched(id)) {
         notStarted.add(id);
       }
     }
@@ -74,23 +70,6 @@ public final class LabClasses {
           }
         });
     completed.addAll(mine);
-  }
-
-  /// Whether each method of an exercise still has a placeholder, in an older release's wording.
-  /// Such a file differs from the current starter although the learner has not edited it.
-  ///
-  /// @param marked the week's marked sources, which have the current wording
-  private boolean isOlderStarter(String id, ClassSet mine, String marked) {
-    List<List<String>> messages =
-        exercises.keySet().stream()
-            .filter(method -> id.equals(exercises.get(method)))
-            .flatMap(method -> mine.method(method).stream())
-            .map(method -> PlaceholderText.in(method, id))
-            .toList();
-    return messages.stream().noneMatch(List::isEmpty)
-        && messages.stream()
-            .flatMap(List::stream)
-            .anyMatch(message -> !marked.contains(message.replaceFirst(":", " begin:")));
   }
 
   public ClassSet classes() {

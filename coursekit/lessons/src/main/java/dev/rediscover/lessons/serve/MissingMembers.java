@@ -38,7 +38,6 @@ final class MissingMembers {
       users.addAll(server.weeks("week"));
     }
     users.addAll(mine);
-    // A file of an older release does not use the classes that were split from it later.
     users.retain(UsedClasses.from(roots, users, List.of()));
     Optional<MemberId> needed =
         users

@@ -21,14 +21,12 @@ final class DroppedWork {
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^import (?:static )?([a-z0-9_.]+\\.[A-Z]\\w*).*");
 
-  private final Path root;
   private final Git git;
   private final WorkingCopy clone;
   private final UpdateReport report;
 
   DroppedWork(Path root, UpdateReport report) {
     this.report = report;
-    this.root = root;
     git = new Git(root);
     clone = new WorkingCopy(root);
   }

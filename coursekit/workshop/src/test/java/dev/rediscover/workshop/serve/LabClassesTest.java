@@ -52,14 +52,6 @@ class LabClassesTest {
   }
 
   @Test
-  void placeholderInTheWordsOfAnOlderRelease_isNotStarted() throws Exception {
-    var copy = new LearnerCopy(root, 1, _ -> false);
-    copy.edit("store/Keyspace", "\"exercise 1.4: ", "$0please ");
-
-    assertThat(run(copy, SET_KEYS, 0)).startsWith("Your code: none yet").endsWith("key7 is 2");
-  }
-
-  @Test
   void earlierWeekOfTheLearner_isCompletedToo() throws Exception {
     assertThat(run(new LearnerCopy(root, 2, _ -> false), SET_KEYS, 0)).endsWith("key7 is 2");
   }
