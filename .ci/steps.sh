@@ -205,7 +205,7 @@ step wrong-servers mutants
 step upgrades compatibility
   paths "${tools_on_releases[@]}" {final,plugin-api,benchmark}/src/main '*/workshop/serve'
   in_checkout
-  tests Released{Clone,Handout,Link}Test
+  tests Released{Clone,Handout,Link}Test LastReleaseGradingTest
 
 step platforms compatibility
   paths "${accepted[@]}" START-HERE.md docs/{install,containers,embedding}.md

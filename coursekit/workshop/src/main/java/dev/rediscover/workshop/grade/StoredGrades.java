@@ -55,7 +55,7 @@ final class StoredGrades {
     lines.addAll(List.of("", "Pages and exports in " + report + ":"));
     Stream.concat(files.stream(), Stream.of("learners/NAME/, with each student's page and exports"))
         .forEach(name -> lines.add("  " + name));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static List<String> grades(Path report, String name) {
@@ -83,7 +83,7 @@ final class StoredGrades {
     var lines = new ArrayList<String>();
     weeks.forEach((key, own) ->
         lines.add(line(key.getFirst(), sum(own, "points"), sum(own, "points max"), key.getLast())));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /// A submission that was not graded has only blank cells, and so has no sum.
