@@ -15,7 +15,6 @@ public final class Databases {
   private final Keyspace[] keyspaces;
   private SwapListener swapListener = (one, other) -> {};
   private Emptying emptying = Databases::empty;
-  private Runnable flushListener = () -> {};
   private MissListener missListener = (database, key) -> {};
   private boolean sharded;
   private List<Slice> libraries = List.of();
@@ -99,7 +98,6 @@ public final class Databases {
     for (int i = 0; i < keyspaces.length; i++) {
       clear(i);
     }
-    flushListener.run();
   }
 
   /// Exchanges two databases: every connection that works in one sees the other's keys at once.
@@ -134,11 +132,6 @@ public final class Databases {
   /// Plugs in who empties a database.
   public void plugIn(Emptying other) {
     emptying = other;
-  }
-
-  /// Plugs in who hears that somebody has removed all keys.
-  public void whenFlushed(Runnable hearer) {
-    flushListener = hearer;
   }
 
   /// Plugs in who hears of exchanges.

@@ -28,9 +28,6 @@ import java.io.IOException;
 /// Thread: engine.
 /// Invariant: `durable <= written <= appended`.
 public final class AppendLog implements WriteLog {
-  /// How often [FsyncPolicy#EVERYSEC] waits for the disk.
-  static final long SYNC_MILLIS = GroupCommitter.FSYNC_INTERVAL_MILLIS;
-
   /// For how long entries may stay unsafe with [FsyncPolicy#EVERYSEC] before clients must wait.
   static final long UNSAFE_MILLIS_MAX = 2000;
 

@@ -77,7 +77,7 @@ public final class GradedCode {
     if (!comparable(id).isEmpty()) {
       return true;
     }
-    // A solution of an earlier release may declare its methods differently.
+    // A solution may declare its methods differently.
     return files.keySet().stream().anyMatch(file -> exercisesIn(file).contains(id))
         && submitted.stream().noneMatch(one -> one.placeholders().contains(id));
   }
