@@ -32,7 +32,7 @@ class CourseTest {
     assertThat(run(2, "1.2")).contains("course test 1.2?");
     assertThat(run(2, "test 1.1 --sed 3")).contains("--seed");
     assertThat(run(2, "test 1.1 --seed x")).contains("'x' is not a long");
-    assertThat(run(1, "grade week01 --report out")).contains("--submissions and --report");
+    assertThat(run(1, "grade week01 --submissions in")).contains("--submissions and --report");
   }
 
   @Test
