@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.judge;
 
 import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.worker.JavaCommand;
 import dev.rediscover.lessons.worker.TestRun;
 import dev.rediscover.project.raft.ConsensusModule;
@@ -101,14 +102,17 @@ public final class Kit implements AutoCloseable {
 
   /// Whether an entry of the class path is the module with the given Raft types and the host.
   public static boolean isGivenRaft(Path entry) {
+    return contains(entry, ConsensusModule.class);
+  }
+
+  private static boolean contains(Path entry, Class<?> type) {
     return Files.exists(entry)
-        && Unchecked.get(
-            () -> Files.isSameFile(entry, JavaCommand.locationOf(ConsensusModule.class)));
+        && Unchecked.get(() -> Files.isSameFile(entry, JavaCommand.locationOf(type)));
   }
 
   private Path copy(Path path, int number) {
     Path jar = folder.resolve(number + "-" + path.getFileName() + (isJar(path) ? "" : ".jar"));
-    if (isJar(path) && !path.equals(JavaCommand.locationOf(TestRun.class))) {
+    if (isJar(path) && !contains(path, HuntPack.class)) {
       return Unchecked.get(() -> Files.copy(path, jar));
     }
     Jars.packFiles(file -> !isProject || !file.startsWith(HUNTS), jar, path);
