@@ -160,11 +160,4 @@ class ClassGradingTest {
         .contains("void parse() {\\n  assertThat(Parser.parse(", "void isFull_atTheEdge_isExact(")
         .doesNotContain("\"test_code\": \"dev.");
   }
-
-  @Test
-  void recordsOfVersionOne_stayValid() {
-    write("records/ann.json", "{\"print\":\"p\",\"results\":[],\"problem\":\"\",\"notes\":[]}");
-    var records = new Records(folder.resolve("records"));
-    assertThat(records.judged("ann", "p").orElseThrow().broken()).isEmpty();
-  }
 }

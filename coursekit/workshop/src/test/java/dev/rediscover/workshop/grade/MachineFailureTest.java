@@ -11,9 +11,7 @@ import dev.rediscover.workshop.score.ExerciseGrade;
 import dev.rediscover.workshop.score.ExerciseGrade.State;
 import dev.rediscover.workshop.submission.Submission;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Grades while the machine fails. The toy's test of 1.0 reads the current fault from a file.
+/// Grades while the machine fails. The toy's test of 1.0 reads the current fault from a resource,
+/// which the sandbox shows but the records' fingerprints omit.
 @EnabledOnOs(OS.LINUX)
 @Timeout(1800)
 class MachineFailureTest {
@@ -37,19 +36,17 @@ class MachineFailureTest {
   @BeforeAll
   @Timeout(1800)
   static void layOut() throws IOException {
-    fault = root.resolve("fault");
-    Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
     toy = new ToyCourse(root.resolve("course"));
+    fault = toy.course().taught().getFirst().home().resolve("src/test/resources/fault");
     String test =
         """
         package dev.rediscover.toy;
         import java.net.*;
-        import java.nio.file.*;
         class CounterTest {
           @org.junit.jupiter.api.Test
           @dev.rediscover.lessons.Exercise("1.0")
           void reset() throws Exception {
-            String fault = Files.readString(Path.of("FAULT"));
+            String fault = new String(getClass().getResourceAsStream("/fault").readAllBytes());
             if (fault.equals("killed")) Runtime.getRuntime().halt(137);
             if (fault.equals("busy")) throw new dev.rediscover.lessons.NotJudged(fault);
             if (fault.equals("slow")) throw new java.util.concurrent.TimeoutException(fault);
@@ -61,7 +58,7 @@ class MachineFailureTest {
           }
         }
         """;
-    toy.write(ToyCourse.TESTS, test.replace("FAULT", fault.toString()));
+    toy.write(ToyCourse.TESTS, test);
     TemporaryFiles.delete(toy.course().taught().getFirst().testClasses());
     toy.build();
   }
