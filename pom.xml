@@ -41,6 +41,7 @@
     <!-- After the server, because it runs its stages against the server's jar. -->
     <module>solutions/project</module>
     <module>benchmark</module>
+    <module>coursekit/grader</module>
     <module>coursekit/workshop</module>
   </modules>
 
@@ -64,7 +65,7 @@
          gives a folder to only one module, so its profiles point this at a folder that does not exist. -->
     <shared.tests>../..</shared.tests>
 
-    <!-- Which tests a build of all modules runs: fast, slow or full. coursekit/slow-tests.txt and
+    <!-- Which tests a build of all modules runs: fast, slow or full. coursekit/testkit/slow-tests.txt and
          the tools' smoke-tests.txt divide them. -->
     <tier>fast</tier>
     <surefire.includes>**/*Test.java,**/*Properties.java</surefire.includes>
@@ -182,6 +183,11 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>2.14.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.7</version>
       </dependency>
       <dependency>
         <groupId>dev.rediscover</groupId>

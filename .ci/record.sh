@@ -32,7 +32,7 @@ list_tree() {
 hash_step() {
   list_tree --name-only "$2" >"$scratch/files"
   list_tree "$2" | select_inputs "$1" >"$scratch/inputs"
-  slow_tests "$scratch/files" <(git show "$2:coursekit/slow-tests.txt") | assign_tests |
+  slow_tests "$scratch/files" <(git show "$2:coursekit/testkit/slow-tests.txt") | assign_tests |
     sed -n "s/^$1 //p" >"$scratch/tests"
   key=$({
     printf '%s\n' "$1" "$machine" "${proofs_of[$1]:-}" "${runs_of[$1]:-}"

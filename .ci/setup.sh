@@ -12,7 +12,7 @@ has() {
 
 here=$PWD
 # shellcheck source=/dev/null
-. .mvn/find-jdk25.sh
+. coursekit/launcher/find-jdk25.sh
 
 packages=()
 has mvn || packages+=(maven)

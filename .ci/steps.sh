@@ -11,22 +11,25 @@
 #   runs         functions of stages.sh, which run before its tests
 
 fingerprints=coursekit/testkit/src/main/resources/dev/rediscover/lessons
-lessons=coursekit/lessons/src/main/java/dev/rediscover/lessons
+lessons=coursekit/lessons/src/main/java/dev/rediscover/tools
+grader=coursekit/grader/src/main/java/dev/rediscover/grader
 workshop=coursekit/workshop/src/main/java/dev/rediscover/workshop
 mutants=coursekit/workshop/src/main/resources/mutants
+slow_list=coursekit/testkit/slow-tests.txt
 
 # The build, the test kit and the weeks' reference solutions.
 base=(
   '*pom.xml' .mvn .ci/run '.ci/*.sh' '!.ci/steps.sh' .gitattributes .gitignore LICENSE
+  coursekit/launcher
   coursekit/{testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
   'solutions/week*' coursekit/class-points.txt
 )
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
-# The course proof is the part of the workshop that does not grade.
+# The course proof, with the parts of the grader that it uses.
 prover=(
-  "${base[@]}" "$lessons/"{worker,source,history,build/Git.java,Labs.java}
+  "${base[@]}" "$lessons/"{worker,source,history,build/Git.java,cli/Labs.java}
   coursekit/workshop/src/main/resources/logback.xml
-  "$workshop/"{course,hunt,lesson,mutant,proof,starter}
+  "$grader/"{course,mutant,workbench} "$workshop/"{hunt,lesson,proof,starter}
 )
 # Everything that a learner works on, and its solutions.
 course=(
@@ -38,14 +41,14 @@ course=(
 # known not to be one. Each step adds its own tests and the pages that they read.
 shipped=(
   '*' '!'{README,START-HERE,CHANGELOG,GLOSSARY,AGENTS}.md '!'{docs,book,.github,acceptance/src}
-  '!.ci/'{steps.sh,soak,lint,linters} "!$mutants" '!coursekit/'{slow-tests.txt,survivors.md}
-  '!coursekit/'{testkit,lessons,raft,simulator,workshop}/src/test '!'{final,embedded,plugin-api,benchmark}/src/test
+  '!.ci/'{steps.sh,soak,lint,linters} "!$mutants" "!$slow_list" '!*/survivors.md'
+  '!coursekit/'{testkit,lessons,raft,simulator,grader,workshop}/src/test '!'{final,embedded,plugin-api,benchmark}/src/test
 )
 no_packages=('!'{distribution,deploy,python,examples,Dockerfile})
 # The learner's and the instructor's tools, with the tests of earlier releases.
 tools_on_releases=(
   "${shipped[@]}" "${no_packages[@]}" '!'{final,embedded,plugin-api,benchmark}/src
-  coursekit/workshop/src/test/{resources,'*/workshop/'{grade,handout,starter}}
+  coursekit/{grader,workshop}/src/test/{resources,'*/grader/grade','*/workshop/'{handout,starter}}
 )
 accepted=("${shipped[@]}" acceptance/src)
 
@@ -70,22 +73,22 @@ step server server
 
 step learner-tools course
   paths "${course[@]}" coursekit/{testkit,lessons,raft,simulator}
-  paths '!week*/src/test' "!$fingerprints/tests/week*"
+  paths '!week*/src/test' "!$fingerprints/tests/week*" "!$slow_list"
   tests coursekit/{testkit,lessons,raft,simulator}
 
 # Also those tests of the learner's tools that read the weeks' tests or need the server.
-authoring=(ci course format hunt lesson mutant pit proof serve starter variant)
+authoring=(workshop/{ci,format,hunt,lesson,mutant,pit,proof,serve,starter,variant} grader/{course,mutant})
 step authoring course
-  paths "${server[@]}" "${course[@]}" coursekit/{testkit,lessons,simulator,survivors.md}
-  paths 'coursekit/workshop/src/*/resources' .ci .github/workflows
-  paths "${authoring[@]/#/*/workshop/}" '*/TestShell.java' '!*/TrackHoursTest.java'
-  tests "${authoring[@]/#/workshop/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
+  paths "${server[@]}" "${course[@]}" coursekit/{testkit,lessons,simulator} "!$slow_list"
+  paths coursekit/workshop/{'src/*/resources',survivors.md} .ci .github/workflows
+  paths "${authoring[@]/#/*/rediscover/}" '*/TestShell.java' '!*/TrackHoursTest.java'
+  tests "${authoring[@]/#/rediscover/}" CourseTestsTest GivenCodeFilterTest LabListTest TestCommandTest
 
 # The design labs do not compile without the server.
 step grader course
-  paths "${course[@]}" coursekit/{workshop,alike,quiz,grading.yaml}
+  paths "${course[@]}" coursekit/{grader,workshop,alike,quiz}
   paths '!'{exercises,solutions}/system-design/src '!*/workshop/compatibility'
-  tests coursekit/workshop
+  tests coursekit/{grader,workshop}
 
 step last-release journeys
   paths "${tools_on_releases[@]}"
@@ -167,7 +170,7 @@ step archives acceptance
   tests acceptance/src
 
 step instructor-tools grading
-  paths "${shipped[@]}" "${no_packages[@]}" coursekit/workshop/src/test
+  paths "${shipped[@]}" "${no_packages[@]}" coursekit/{grader,workshop}/src/test
   in_checkout
   tests {Autograder,Cheating,DebuggingHabits,EndlessLoop,MachineFailure,Court,GermanGrader,Orphans}Test
   tests Sandbox{,Grading}Test
@@ -213,7 +216,7 @@ step platforms compatibility
   tests acceptance/{containers,ide,maven} {ReproducibleBuild,BundledRuntime,SystemdUnit}Test
 
 step hosted-book publishing
-  paths "${book[@]}" distribution/release/{build-book,common.sh} "$workshop/"{mutant,proof}
+  paths "${book[@]}" distribution/release/{build-book,common.sh} "$grader/"{mutant,workbench} "$workshop/proof"
   in_checkout
   runs dry_run_book
 

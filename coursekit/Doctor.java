@@ -196,7 +196,7 @@ public final class Doctor {
     boolean isNew = Runtime.version().feature() >= 25 && hasCompiler(Paths.get(home));
     jdk = isNew ? home : otherJdk();
     if (jdk.isEmpty()) {
-      String text = read(root.resolve(".mvn/no-jdk25.txt"));
+      String text = read(root.resolve("coursekit/launcher/no-jdk25.txt"));
       problem("JDK", "no JDK 25 was found; `java` is " + version, text.split("\n"));
     } else if (isNew) {
       fine("JDK", version + " in " + jdk);
@@ -213,10 +213,11 @@ public final class Doctor {
   /// The home of a JDK 25 or later as the build finds it, or nothing.
   private String otherJdk() throws IOException {
     if (!isWindows()) {
-      String search = "here=$1; . \"$here/.mvn/find-jdk25.sh\" && find_jdk25 && echo \"$jdk\"";
+      String search =
+          "here=$1; . \"$here/coursekit/launcher/find-jdk25.sh\" && find_jdk25 && echo \"$jdk\"";
       return run("sh", "-c", search, "sh", root.toString()).strip();
     }
-    String search = root.resolve(".mvn/find-jdk25.cmd").toString();
+    String search = root.resolve("coursekit/launcher/find-jdk25.cmd").toString();
     return run("cmd", "/c", "call", search, "--print").strip();
   }
 
@@ -403,7 +404,7 @@ public final class Doctor {
       // Maven on an older JDK runs the tests on the launchers' JDK.
       if (version.find() && Integer.parseInt(version.group(1)) >= 25) {
         String java = Paths.get(home, "bin", "java").toString();
-        String check = "dev.rediscover.lessons.JdkSupport";
+        String check = "dev.rediscover.lessons.fixture.JdkSupport";
         ProcessBuilder program =
             new ProcessBuilder(java, "-cp", build.getProperty("test.path"), check);
         Result result = execute(program, MAVEN_MINUTES);

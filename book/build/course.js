@@ -115,7 +115,7 @@ export function sidebar(generated) {
     ...group('Server manual', items(manual)),
     ...group('Internals', items(internals)),
     ...group('Teaching', items(teaching)),
-    ...group('Mutation testing', [...generated.mutants, ...items(existing('coursekit/survivors.md'))]),
+    ...group('Mutation testing', [...generated.mutants, ...items(existing('coursekit/workshop/survivors.md'))]),
   ];
   const listed = new Set(linksOf(groups));
   return [...groups, ...group('More', items(pages.filter(page => !listed.has(link(page)))))];

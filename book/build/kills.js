@@ -102,7 +102,7 @@ ${rows.join('\n')}
 
 Some mutants are also run in a simulated cluster. Their **seeds to kill** figure is the average number of seeded runs until one violates an invariant. A dash means that none of 300 runs did, so the mutant needs a dedicated test.
 
-\`mvn verify -Pcourse\` fails if a listed mutant survives its test. Mutants that no test kills are explained in [Surviving mutants](../coursekit/survivors.md).
+\`mvn verify -Pcourse\` fails if a listed mutant survives its test. Mutants that no test kills are explained in [Surviving mutants](../coursekit/workshop/survivors.md).
 `};
 }
 

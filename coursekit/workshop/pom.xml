@@ -51,16 +51,13 @@
   <dependencies>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>final</artifactId>
+      <artifactId>coursekit-grader</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Nothing here stands on the drills; this builds them before they are proved. -->
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>solution-exercises</artifactId>
+      <artifactId>final</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
     </dependency>
     <!-- This builds the benchmark, which a handout contains because it records the AOT cache. -->
     <dependency>
@@ -69,20 +66,6 @@
       <version>${project.version}</version>
       <type>pom</type>
       <scope>provided</scope>
-    </dependency>
-    <!-- This builds the project track's reference, on which the grader tries the stages first. -->
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>solution-project</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
@@ -94,23 +77,6 @@
       <artifactId>forbiddenapis</artifactId>
       <version>3.11</version>
       <scope>provided</scope>
-    </dependency>
-    <!-- The grader's reports and records. -->
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-    </dependency>
-    <!-- The grader's rosters and gradebooks. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-      <version>1.14.1</version>
-    </dependency>
-    <!-- Submissions in tar archives. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <version>1.28.0</version>
     </dependency>
     <!-- Changes the solutions in many small ways: -Ppit. -->
     <dependency>
@@ -141,35 +107,6 @@
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-lessons</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>rediscover-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-simulator</artifactId>
-    </dependency>
-    <!-- What tests of the weeks are compiled with. -->
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jetbrains.lincheck</groupId>
-      <artifactId>lincheck</artifactId>
     </dependency>
     <!-- What only tests of weeks and of the server need: the proof's workers run them. -->
     <dependency>
@@ -668,7 +605,7 @@
                     <argument>-Dfrom=${from}</argument>
                     <argument>-Dworkers=${workers}</argument>
                     <argument>-Dmaven.home=${maven.home}</argument>
-                    <argument>dev.rediscover.workshop.grade.Grade</argument>
+                    <argument>dev.rediscover.grader.grade.Grade</argument>
                   </arguments>
                   <successCodes>0,3</successCodes>
                 </configuration>
@@ -705,7 +642,7 @@
                     <argument>-Dtrack=${track}</argument>
                     <argument>-Dstage=${stage}</argument>
                     <argument>-Dfrom=${from}</argument>
-                    <argument>dev.rediscover.workshop.grade.AutograderPackage</argument>
+                    <argument>dev.rediscover.grader.grade.AutograderPackage</argument>
                   </arguments>
                   <successCodes>0,3</successCodes>
                 </configuration>

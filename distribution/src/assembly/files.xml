@@ -44,7 +44,7 @@
     </copy>
     <copy file="../final/jvm-flags" todir="${archive.stage}/conf"/>
     <copy todir="${archive.stage}/libexec">
-      <fileset dir="../.mvn" includes="collector.sh,collector.cmd,hide-secrets.sh"/>
+      <fileset dir="../coursekit/launcher" includes="collector.sh,collector.cmd,hide-secrets.sh"/>
     </copy>
     <copy todir="${archive.stage}/licenses" includeEmptyDirs="false">
       <fileset dir="${target}/unpacked"/>

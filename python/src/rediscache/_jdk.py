@@ -1,4 +1,4 @@
-"""Finds a JDK without starting one, in the same order as `.mvn/find-jdk25.sh`."""
+"""Finds a JDK without starting one, in the same order as `coursekit/launcher/find-jdk25.sh`."""
 
 import glob
 import os

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/// Records an AOT cache for `.mvn/record-cache.sh`, one process at a time. `.mvn/aot-cache.sh`
+/// Records an AOT cache for `record-cache.sh`, one process at a time. `aot-cache.sh`
 /// describes the files.
 @NullMarked
 public final class CacheRecording {

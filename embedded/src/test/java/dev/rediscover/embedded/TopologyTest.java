@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static redis.clients.jedis.params.SetParams.setParams;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

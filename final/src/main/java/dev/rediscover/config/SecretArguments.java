@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Keeps secrets out of a process' arguments, which every user of the machine can read. The parent
 /// moves each secret to an environment variable, and leaves the variable's name in its place:
-/// `--requirepass <REDISCOVER_SECRET_2>`. `.mvn/hide-secrets.sh` does this for the shell scripts.
+/// `--requirepass <REDISCOVER_SECRET_2>`. `hide-secrets.sh` does this for the shell scripts.
 ///
 /// Thread: any.
 @NullMarked

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
-/// A server of the AOT cache's training run, as `.mvn/record-cache.sh` starts it. A recorder that
+/// A server of the AOT cache's training run, as `record-cache.sh` starts it. A recorder that
 /// is killed cannot clean up, so this server does when its standard input, a pipe from the
 /// recorder, ends.
 @NullMarked

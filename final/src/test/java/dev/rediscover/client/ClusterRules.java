@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealCluster;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealCluster;
 import dev.rediscover.resp.RespValue;
 import dev.rediscover.sharding.Slots;
 import java.time.Duration;

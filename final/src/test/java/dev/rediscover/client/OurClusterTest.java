@@ -1,6 +1,6 @@
 package dev.rediscover.client;
 
-import dev.rediscover.lessons.RealCluster;
+import dev.rediscover.lessons.fixture.RealCluster;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.Arrays;
 import java.util.stream.Stream;

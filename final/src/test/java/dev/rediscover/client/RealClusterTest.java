@@ -3,8 +3,8 @@ package dev.rediscover.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.RealCluster;
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealCluster;
+import dev.rediscover.lessons.fixture.RealRedis;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URL;

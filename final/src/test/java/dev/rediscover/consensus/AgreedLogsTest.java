@@ -3,7 +3,7 @@ package dev.rediscover.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

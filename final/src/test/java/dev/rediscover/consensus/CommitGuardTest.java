@@ -3,7 +3,7 @@ package dev.rediscover.consensus;
 import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.net.AgreedNode;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftHosts;

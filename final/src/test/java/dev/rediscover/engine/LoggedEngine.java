@@ -14,7 +14,7 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.Outcome;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.config.Config;
-import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.notification.Notifications;
 import dev.rediscover.pubsub.Channels;
 import dev.rediscover.rdb.CollectionFormats;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ProcessSignals;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `.mvn/BuildServer.java` calls Maven only when it must. A script stands in for Maven.
+/// `BuildServer.java` calls Maven only when it must. A script stands in for Maven.
 @Timeout(120)
 final class BuildServerTest {
   private static final String BUILD = "-q -Dmaven.test.skip=true package -pl final -Pno-tests";
@@ -42,7 +42,12 @@ final class BuildServerTest {
   @BeforeAll
   static void compile() {
     String[] arguments = {
-      "-proc:none", "-sourcepath", "../.mvn", "-d", classes.toString(), "../.mvn/BuildServer.java"
+      "-proc:none",
+      "-sourcepath",
+      "../coursekit/launcher",
+      "-d",
+      classes.toString(),
+      "../coursekit/launcher/BuildServer.java"
     };
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
   }
@@ -119,7 +124,6 @@ final class BuildServerTest {
   @Test
   void benchmarkIsBuiltOnlyOnRequest_andItsSourcesDoNotOutdateTheServer() throws IOException {
     installMaven(0);
-    Files.createDirectories(root.resolve(".mvn"));
     Path sources = Files.createDirectories(root.resolve("benchmark/src/main"));
     assertThat(build("", 0)).doesNotContain("benchmark");
     assertThat(build("", 0, "benchmark")).contains("-pl benchmark").doesNotContain("-pl final");
@@ -190,7 +194,6 @@ final class BuildServerTest {
   @Test
   void sourceFromTheFutureCausesOneBuild() throws IOException {
     installMaven(0);
-    Files.createDirectories(root.resolve(".mvn"));
     FileTime ahead = FileTime.from(Instant.now().plus(Duration.ofHours(8)));
     Files.setLastModifiedTime(root.resolve(SOURCE), ahead);
     Files.setLastModifiedTime(root.resolve(SOURCE).getParent(), ahead);
@@ -201,10 +204,12 @@ final class BuildServerTest {
   /// `./serve` has the same check as a shell function.
   private void assertOld(String options, boolean isOld) throws IOException {
     if (!OS.WINDOWS.isCurrentOs()) {
+      Path launcher = Files.createDirectories(root.resolve("coursekit/launcher"));
       for (String name : List.of("build-server.sh", "collector.sh")) {
-        Files.copy(Path.of("../.mvn", name), root.resolve(".mvn/" + name), REPLACE_EXISTING);
+        Files.copy(
+            Path.of("../coursekit/launcher", name), launcher.resolve(name), REPLACE_EXISTING);
       }
-      String script = "here=$0; . \"$here/.mvn/build-server.sh\"; build_is_old";
+      String script = "here=$0; . \"$here/coursekit/launcher/build-server.sh\"; build_is_old";
       var shell = new ProcessBuilder("sh", "-c", script, root.toString());
       shell.environment().put("REDISCOVER_BUILD", options);
       assertThat(shell.start().onExit().join().exitValue()).isEqualTo(isOld ? 0 : 1);

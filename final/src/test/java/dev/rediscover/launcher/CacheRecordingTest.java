@@ -50,7 +50,7 @@ final class CacheRecordingTest {
   void serverStartsAtOnce_andIsToldToRecordUntilTheCacheExists() throws IOException {
     assertThat(run("sh serve")).contains(IN_BACKGROUND).doesNotContain(WAITED, USED);
     assertThat(run("sh serve")).contains(IN_BACKGROUND);
-    run("sh .mvn/record-cache.sh server background");
+    run("sh coursekit/launcher/record-cache.sh server background");
     assertThat(run("sh serve")).contains(USED).doesNotContain(IN_BACKGROUND);
     assertThat(run("sh serve --raft 3")).contains("recorder.cache=raft").doesNotContain(USED);
   }
@@ -58,9 +58,9 @@ final class CacheRecordingTest {
   @Test
   void waitRecordsFirst_andAPreparedRaftServerUsesEitherCache() throws IOException {
     assertThat(run("REDISCOVER_AOT=wait sh serve")).contains(WAITED, USED);
-    assertThat(run("sh .mvn/record-cache.sh server wait")).isEmpty();
+    assertThat(run("sh coursekit/launcher/record-cache.sh server wait")).isEmpty();
     assertThat(run("REDISCOVER_PREPARED=yes sh serve --raft 3")).contains("/rediscover.aot");
-    assertThat(run("sh .mvn/record-cache.sh raft wait")).contains(WAITED);
+    assertThat(run("sh coursekit/launcher/record-cache.sh raft wait")).contains(WAITED);
     assertThat(run("REDISCOVER_PREPARED=yes sh serve --raft 3")).contains("/rediscover-raft.aot");
   }
 

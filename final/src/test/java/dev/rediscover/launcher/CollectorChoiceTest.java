@@ -37,16 +37,16 @@ final class CollectorChoiceTest {
   @BeforeEach
   void copyTheScripts() throws IOException {
     ScriptCopy.into(root);
-    try (Stream<Path> files = Files.list(REPOSITORY.resolve(".mvn"))) {
+    try (Stream<Path> files = Files.list(REPOSITORY.resolve("coursekit/launcher"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         for (String folder : List.of("libexec/", "grader/")) {
-          copy(".mvn/" + file.getFileName(), folder + file.getFileName());
+          copy("coursekit/launcher/" + file.getFileName(), folder + file.getFileName());
         }
       }
     }
     copy("distribution/src/archive/bin/rediscover", "bin/rediscover");
     copy("final/jvm-flags", "conf/jvm-flags");
-    copy("coursekit/workshop/src/main/resources/gradescope/grader.sh", "grader/grader.sh");
+    copy("coursekit/grader/src/main/resources/gradescope/grader.sh", "grader/grader.sh");
     Files.writeString(root.resolve("grader/classpath.txt"), "grader.jar");
     ScriptCopy.fakeJdk(root.resolve("jdk"), JAVA);
   }

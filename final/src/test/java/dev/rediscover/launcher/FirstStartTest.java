@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.engine.admission.JvmMemoryLimits;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
@@ -119,7 +119,8 @@ final class FirstStartTest {
   @ParameterizedTest
   @CsvSource({"server, KILL, 1", "raft, TERM, 2", "raft, KILL, 0"})
   void killedRecorderLeavesNothing(String cache, String signal, int servers) {
-    try (ServerProcess recorder = script(List.of(), ".mvn/record-cache.sh", cache, "background")) {
+    try (ServerProcess recorder =
+        script(List.of(), "coursekit/launcher/record-cache.sh", cache, "background")) {
       await(
           "the training has got that far",
           () -> servers == 0 ? isCacheBeingWritten() : children(SERVER).count() > servers);

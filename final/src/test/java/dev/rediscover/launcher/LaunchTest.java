@@ -2,7 +2,7 @@ package dev.rediscover.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Path;

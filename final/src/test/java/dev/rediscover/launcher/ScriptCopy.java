@@ -18,7 +18,9 @@ final class ScriptCopy {
     for (String file : new String[] {"serve", "course", "compare", "final/jvm-flags"}) {
       Files.copy(REPOSITORY.resolve(file), root.resolve(file));
     }
-    FileTrees.copy(REPOSITORY.resolve(".mvn"), Files.createDirectories(root.resolve(".mvn")));
+    FileTrees.copy(
+        REPOSITORY.resolve("coursekit/launcher"),
+        Files.createDirectories(root.resolve("coursekit/launcher")));
   }
 
   /// Makes `jdk` a JDK whose programs are the given script.

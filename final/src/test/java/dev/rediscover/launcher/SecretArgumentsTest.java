@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.SecretArguments;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
@@ -51,7 +51,8 @@ final class SecretArgumentsTest {
   @BeforeEach
   void copyTheScripts() throws IOException {
     ScriptCopy.into(root);
-    FileTrees.copy(root.resolve(".mvn"), Files.createDirectory(root.resolve("libexec")));
+    FileTrees.copy(
+        root.resolve("coursekit/launcher"), Files.createDirectory(root.resolve("libexec")));
     Files.copy(
         REPOSITORY.resolve("distribution/src/archive/bin/rediscover"),
         Files.createDirectory(root.resolve("bin")).resolve("rediscover"));
@@ -163,7 +164,9 @@ final class SecretArgumentsTest {
 
     Path script = root.resolve("print");
     Files.writeString(
-        script, ". \"${0%/*}/.mvn/hide-secrets.sh\"; hide_secrets \"$@\"; printf '%s\\n' \"$@\"");
+        script,
+        ". \"${0%/*}/coursekit/launcher/hide-secrets.sh\";"
+            + " hide_secrets \"$@\"; printf '%s\\n' \"$@\"");
     arguments.addAll(0, List.of("sh", script.toString()));
     try (ServerProcess shell = ServerProcess.begin(arguments)) {
       assertThat(shell.exitCode()).isZero();

@@ -3,8 +3,8 @@ package dev.rediscover.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ReservedPorts;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.ReservedPorts;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.BindException;

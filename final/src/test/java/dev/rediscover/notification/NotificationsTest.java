@@ -1,6 +1,6 @@
 package dev.rediscover.notification;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,8 +10,8 @@ import dev.rediscover.command.StringCommands;
 import dev.rediscover.engine.CallObserver;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.LoggedSession;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.pubsub.Channels;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;

@@ -3,7 +3,7 @@ package dev.rediscover.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.web.NodeClient.Credentials;

@@ -3,8 +3,8 @@ package dev.rediscover.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.LoggedEngine;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.Crc64;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.List;

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.RealRedis.Release;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis.Release;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.DataDirectories;
 import dev.rediscover.server.testing.RespValues;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.Databases;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbType;
 import dev.rediscover.store.Keyspace;

@@ -3,7 +3,7 @@ package dev.rediscover.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.admission.JvmMemoryLimits;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.scripting.lua.ScriptMemory;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.AfterEach;

@@ -2,9 +2,9 @@ package dev.rediscover.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.RealRedis.Release;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis.Release;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.SameReplies;
 import org.junit.jupiter.api.Test;

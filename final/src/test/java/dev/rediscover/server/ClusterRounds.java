@@ -2,7 +2,7 @@ package dev.rediscover.server;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.history.Anomaly;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.faults.Clients;
 import dev.rediscover.server.testing.faults.ClusterAudit;
 import dev.rediscover.server.testing.faults.ClusterProcesses;

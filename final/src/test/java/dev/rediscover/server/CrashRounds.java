@@ -1,7 +1,7 @@
 package dev.rediscover.server;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.faults.CountingClient;
 import java.time.Duration;
 import java.util.ArrayList;

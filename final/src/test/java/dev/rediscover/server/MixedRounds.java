@@ -1,9 +1,9 @@
 package dev.rediscover.server;
 
-import static dev.rediscover.lessons.RealRedis.freePort;
+import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ServerProcess;
 import dev.rediscover.server.testing.faults.MemberReader;
 import java.io.IOException;

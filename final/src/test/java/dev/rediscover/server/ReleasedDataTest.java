@@ -4,8 +4,8 @@ import static dev.rediscover.server.testing.RaftGroup.STABLE_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.process.CommandLineFlags;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.testing.FileTrees;

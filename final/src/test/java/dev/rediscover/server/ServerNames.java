@@ -1,7 +1,7 @@
 package dev.rediscover.server;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.playground.PlaygroundPage;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftGroup;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.ShutdownMode;
 import dev.rediscover.connection.Client;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.management.Shutdown;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;

@@ -3,7 +3,7 @@ package dev.rediscover.server;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.faults.ClusterAudit;
 import dev.rediscover.server.testing.faults.ClusterProcesses;

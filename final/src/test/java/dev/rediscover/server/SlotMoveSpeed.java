@@ -2,9 +2,9 @@ package dev.rediscover.server;
 
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;

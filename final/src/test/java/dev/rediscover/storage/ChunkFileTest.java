@@ -3,7 +3,7 @@ package dev.rediscover.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.admission.MemoryCeiling;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.persistence.RdbWriter;
 import java.io.IOException;
 import java.util.concurrent.ConcurrentLinkedQueue;

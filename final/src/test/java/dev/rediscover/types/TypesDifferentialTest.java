@@ -1,10 +1,10 @@
 package dev.rediscover.types;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Show;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.BitmapCommandMaker;

@@ -1,6 +1,6 @@
 package dev.rediscover.web;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.web.NodeClient.Credentials;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.rediscover.web;
 
-import dev.rediscover.lessons.NodeTests;
+import dev.rediscover.lessons.fixture.NodeTests;
 import dev.rediscover.playground.Main;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;

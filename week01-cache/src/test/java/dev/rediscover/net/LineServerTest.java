@@ -3,10 +3,10 @@ package dev.rediscover.net;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.rediscover.store;
 
-import dev.rediscover.lessons.JdkSupport;
+import dev.rediscover.lessons.fixture.JdkSupport;
 import java.time.Duration;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 

@@ -4,9 +4,9 @@ import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.rediscover.command;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

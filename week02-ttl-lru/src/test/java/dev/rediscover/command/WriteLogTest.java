@@ -3,9 +3,9 @@ package dev.rediscover.command;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
+import dev.rediscover.lessons.fixture.ManualClock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

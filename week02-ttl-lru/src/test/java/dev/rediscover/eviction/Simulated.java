@@ -2,7 +2,7 @@ package dev.rediscover.eviction;
 
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;

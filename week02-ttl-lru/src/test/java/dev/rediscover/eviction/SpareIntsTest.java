@@ -2,7 +2,7 @@ package dev.rediscover.eviction;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.store.Keyspace;
 import org.junit.jupiter.api.Test;
 

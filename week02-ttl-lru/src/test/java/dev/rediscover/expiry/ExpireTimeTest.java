@@ -3,10 +3,10 @@ package dev.rediscover.expiry;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.ManualClock;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.SmallTests;
 import dev.rediscover.lessons.Step;
+import dev.rediscover.lessons.fixture.ManualClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,7 +6,7 @@ import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.FailureDrawing;
-import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;

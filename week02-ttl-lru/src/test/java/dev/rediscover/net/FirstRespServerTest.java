@@ -2,7 +2,7 @@ package dev.rediscover.net;
 
 import static dev.rediscover.lessons.Check.rule;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;

@@ -4,8 +4,8 @@ import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.ManualClock;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.ManualClock;
+import dev.rediscover.lessons.fixture.Poll;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

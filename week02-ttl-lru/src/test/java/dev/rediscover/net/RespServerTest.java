@@ -4,8 +4,8 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.command.Databases;
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.ManualClock;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.ManualClock;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,8 +1,8 @@
 package dev.rediscover.net;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.Wire;
-import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.persistence.RdbBase;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;

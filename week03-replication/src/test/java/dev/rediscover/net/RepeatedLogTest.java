@@ -5,7 +5,7 @@ import static dev.rediscover.lessons.Check.rule;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.CommandBase;
 import dev.rediscover.persistence.FsyncPolicy;
 import java.io.IOException;

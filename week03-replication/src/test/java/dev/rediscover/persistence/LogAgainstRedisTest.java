@@ -3,10 +3,10 @@ package dev.rediscover.persistence;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

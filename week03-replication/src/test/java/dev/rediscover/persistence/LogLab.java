@@ -1,7 +1,7 @@
 package dev.rediscover.persistence;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.lessons.io.TemporaryFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

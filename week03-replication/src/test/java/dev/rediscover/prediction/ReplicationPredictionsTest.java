@@ -1,7 +1,7 @@
 package dev.rediscover.prediction;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.question.HuntLoader;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.question.Prediction;

@@ -1,7 +1,7 @@
 package dev.rediscover.client;
 
-import dev.rediscover.lessons.RealCluster;
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealCluster;
+import dev.rediscover.lessons.fixture.RealRedis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.rediscover.net;
 
 import dev.rediscover.client.ClientSettings;
 import dev.rediscover.client.ClusterClient;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.rediscover.sharding;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.simulator.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rediscover.consensus;
 
-import dev.rediscover.lessons.ReservedPorts;
+import dev.rediscover.lessons.fixture.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.rediscover.consensus;
 
 import static dev.rediscover.lessons.Check.rule;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.ReservedPorts;
 import dev.rediscover.lessons.StarterField;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.ReservedPorts;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -1,6 +1,6 @@
 package dev.rediscover.consensus;
 
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.File;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

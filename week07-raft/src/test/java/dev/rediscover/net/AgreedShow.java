@@ -3,7 +3,7 @@ package dev.rediscover.net;
 import dev.rediscover.client.ClientException;
 import dev.rediscover.client.GroupClient;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.ReservedPorts;
+import dev.rediscover.lessons.fixture.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,9 +4,9 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.consensus.Place;
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Poll;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.resp.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.rediscover.net;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.resp.RespValue;
 import java.io.PrintStream;
 import java.util.Locale;

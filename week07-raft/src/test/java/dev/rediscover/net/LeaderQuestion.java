@@ -1,6 +1,6 @@
 package dev.rediscover.net;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 
 /// Asks a node who leads.
 final class LeaderQuestion {

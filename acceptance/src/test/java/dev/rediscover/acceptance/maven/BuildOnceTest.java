@@ -113,7 +113,7 @@ final class BuildOnceTest {
   private void replaceHelp(String before, String after) throws IOException {
     Path source =
         clone.resolve(
-            "coursekit/lessons/src/main/java/dev/rediscover/lessons/cli/SetupCommands.java");
+            "coursekit/lessons/src/main/java/dev/rediscover/tools/cli/SetupCommands.java");
     Files.writeString(source, Files.readString(source).replace(before, after));
   }
 

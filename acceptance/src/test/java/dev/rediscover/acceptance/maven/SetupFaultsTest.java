@@ -88,7 +88,8 @@ final class SetupFaultsTest {
       mirror.writeSettings(home);
       shell("find ." + touch).succeed();
       Path compiled =
-          clone.resolve("coursekit/testkit/target/classes/dev/rediscover/lessons/Lesson.class");
+          clone.resolve(
+              "coursekit/testkit/target/classes/dev/rediscover/lessons/course/Lesson.class");
       shell("mvn compile -pl coursekit/testkit").succeed();
       FileTime first = Files.getLastModifiedTime(compiled);
       shell("mvn compile -pl coursekit/testkit").succeed();

@@ -2,7 +2,7 @@ package dev.rediscover.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;

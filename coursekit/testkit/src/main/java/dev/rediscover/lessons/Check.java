@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.io.Unchecked;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -80,14 +81,14 @@ public final class Check {
   }
 
   /// Forgets the last check: another test begins.
-  static void forgetLast() {
+  public static void forgetLast() {
     last = null;
     ADVICE.set(null);
     FailureDrawing.clear();
   }
 
   /// Keeps what the last check has told, for when `thrown` is told.
-  static void keepStory(Throwable thrown) {
+  public static void keepStory(Throwable thrown) {
     STORIES.put(thrown, lastStory());
   }
 

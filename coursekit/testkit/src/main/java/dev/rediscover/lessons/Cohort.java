@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.io.Fingerprint;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.course.CourseCommand;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,7 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.ProjectTrack;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

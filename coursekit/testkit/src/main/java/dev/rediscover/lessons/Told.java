@@ -7,7 +7,7 @@ public interface Told {
   /// The rows from top to bottom: did, expected, got, rule.
   List<CheckFailed.Row> rows();
 
-  /// The Maven options that replay it, each after a space: ` -Dseed=7`. [CourseCommand] translates
+  /// The Maven options that replay it, each after a space: ` -Dseed=7`. [dev.rediscover.lessons.course.CourseCommand] translates
   /// them for the `replay` row.
   default String flags() {
     return "";

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.quiz.Attempt.Detail;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rediscover.quiz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

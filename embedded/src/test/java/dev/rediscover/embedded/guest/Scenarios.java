@@ -8,7 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.rediscover.embedded.Rediscover;
 import dev.rediscover.embedded.RediscoverNode;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.Reference;

@@ -8,7 +8,7 @@ import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

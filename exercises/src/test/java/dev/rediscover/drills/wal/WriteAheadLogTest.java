@@ -8,7 +8,7 @@ import dev.rediscover.drills.cost.Operations;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

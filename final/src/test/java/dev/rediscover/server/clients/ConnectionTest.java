@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.connection.Client;
 import dev.rediscover.lessons.Check;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ConfigFile;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.Server;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.rediscover.command.KeySpec;
 import dev.rediscover.command.Rows;
 import dev.rediscover.connection.Client;
 import dev.rediscover.lessons.Check;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.resp.RespLimits;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;

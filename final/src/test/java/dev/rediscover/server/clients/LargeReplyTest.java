@@ -3,7 +3,7 @@ package dev.rediscover.server.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.connection.Client;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.server.testing.RunningServer;
 import io.netty.buffer.PooledByteBufAllocator;

@@ -2,7 +2,7 @@ package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

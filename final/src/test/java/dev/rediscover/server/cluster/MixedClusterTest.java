@@ -6,8 +6,8 @@ import static dev.rediscover.server.testing.ClusterFolder.id;
 import static dev.rediscover.server.testing.ClusterFolder.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

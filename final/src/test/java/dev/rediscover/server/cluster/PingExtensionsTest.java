@@ -1,11 +1,11 @@
 package dev.rediscover.server.cluster;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package dev.rediscover.server.cluster;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_0;
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
-import static dev.rediscover.lessons.RealRedis.freePort;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_0;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;
 import java.io.IOException;

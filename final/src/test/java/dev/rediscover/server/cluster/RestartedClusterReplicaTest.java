@@ -4,7 +4,7 @@ import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;

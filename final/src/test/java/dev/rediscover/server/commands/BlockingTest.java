@@ -3,8 +3,8 @@ package dev.rediscover.server.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.connection.Client;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;

@@ -1,12 +1,12 @@
 package dev.rediscover.server.commands;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_8;
-import static dev.rediscover.lessons.RealRedis.Release.VALKEY;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_8;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.VALKEY;
 import static dev.rediscover.server.testing.SameReplies.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;
 import java.util.List;

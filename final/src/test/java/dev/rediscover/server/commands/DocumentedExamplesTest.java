@@ -2,7 +2,7 @@ package dev.rediscover.server.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.ConfiguredServer;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rediscover.server.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RunningServer;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.LettuceFutures;

@@ -1,11 +1,11 @@
 package dev.rediscover.server.commands;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
 import dev.rediscover.lessons.Show;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.SameReplies;

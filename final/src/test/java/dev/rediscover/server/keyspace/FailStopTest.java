@@ -9,7 +9,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.Slots;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.eviction.ExactLru;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.store.Keyspace;
 import java.util.ArrayList;

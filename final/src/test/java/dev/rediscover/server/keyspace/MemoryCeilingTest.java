@@ -7,7 +7,7 @@ import dev.rediscover.command.CommandTable;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.admission.JvmMemoryLimits;
 import dev.rediscover.engine.admission.MemoryCeiling;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;

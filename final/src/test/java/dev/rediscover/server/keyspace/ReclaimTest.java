@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.admission.MemoryCeiling;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.ReplaySession;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;

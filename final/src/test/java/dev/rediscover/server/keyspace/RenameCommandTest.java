@@ -3,8 +3,8 @@ package dev.rediscover.server.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;

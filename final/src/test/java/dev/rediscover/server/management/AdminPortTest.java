@@ -1,11 +1,11 @@
 package dev.rediscover.server.management;
 
-import static dev.rediscover.lessons.RealRedis.freePort;
+import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.HttpAnswer;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rediscover.server.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.HttpAnswer;
 import dev.rediscover.server.testing.RunningServer;

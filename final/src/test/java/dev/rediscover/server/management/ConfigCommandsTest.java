@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.config.ConfigRewrite;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.process.CommandLineFlags;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.WireText;

@@ -2,8 +2,8 @@ package dev.rediscover.server.memory;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;

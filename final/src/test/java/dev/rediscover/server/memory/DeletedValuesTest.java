@@ -3,8 +3,8 @@ package dev.rediscover.server.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.rediscover.server.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ServerBuild;
 import java.nio.file.Path;
 import java.util.ArrayList;

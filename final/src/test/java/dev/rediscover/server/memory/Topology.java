@@ -2,7 +2,7 @@ package dev.rediscover.server.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;

@@ -5,8 +5,8 @@ import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
 import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.Engine;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RespValues;

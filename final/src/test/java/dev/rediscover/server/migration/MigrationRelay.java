@@ -2,8 +2,8 @@ package dev.rediscover.server.migration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import static dev.rediscover.server.migration.MigrationWorkload.SESSION_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.eviction.EvictionPolicy;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.migration.ModelClient.Pending;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static dev.rediscover.server.migration.MigrationCluster.MOVING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;

@@ -1,10 +1,10 @@
 package dev.rediscover.server.migration;
 
-import static dev.rediscover.lessons.RealRedis.freePort;
+import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

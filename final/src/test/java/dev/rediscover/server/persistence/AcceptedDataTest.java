@@ -9,8 +9,8 @@ import static dev.rediscover.server.testing.DataDirectories.startWithAof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;

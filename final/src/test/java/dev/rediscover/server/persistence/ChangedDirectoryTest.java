@@ -11,7 +11,7 @@ import static dev.rediscover.server.testing.DataDirectories.start;
 import static dev.rediscover.server.testing.DataDirectories.startWithAof;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;

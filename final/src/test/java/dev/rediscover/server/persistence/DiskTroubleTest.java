@@ -3,7 +3,7 @@ package dev.rediscover.server.persistence;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;

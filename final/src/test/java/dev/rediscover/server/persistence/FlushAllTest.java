@@ -7,7 +7,7 @@ import static dev.rediscover.server.testing.DataDirectories.start;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.admission.MemoryCeiling;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.FileDirectory;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.WindowsLikeFileSystem;

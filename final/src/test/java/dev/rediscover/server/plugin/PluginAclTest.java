@@ -4,7 +4,7 @@ import static dev.rediscover.server.plugin.PluginNode.OK;
 import static dev.rediscover.server.plugin.PluginNode.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RespValues;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.rediscover.server.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.plugin.Plugin;
 import dev.rediscover.server.plugin.fixture.NotesPlugin;
 import dev.rediscover.server.plugin.fixture.TextPlugin;

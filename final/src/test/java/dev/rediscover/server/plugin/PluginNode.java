@@ -3,8 +3,8 @@ package dev.rediscover.server.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.ConfigWords;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.plugin.fixture.NotesPlugin;
 import dev.rediscover.server.plugin.fixture.TextPlugin;
 import dev.rediscover.server.testing.ConfiguredServer;

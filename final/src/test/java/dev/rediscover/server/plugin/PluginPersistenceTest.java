@@ -4,7 +4,7 @@ import static dev.rediscover.server.plugin.PluginNode.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.ConfiguredServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static dev.rediscover.server.plugin.PluginNode.OK;
 import static dev.rediscover.server.plugin.PluginNode.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static dev.rediscover.server.plugin.PluginNode.OK;
 import static dev.rediscover.server.plugin.PluginNode.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.replication.Following;
 import dev.rediscover.server.replication.fullsync.PrimarySnapshot;
 import dev.rediscover.server.replication.fullsync.ReplicaSnapshots;

@@ -2,7 +2,7 @@ package dev.rediscover.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.Main;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rediscover.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.MemoryUse;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.config.Config;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.raft.shards.ShardFolders;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.CapturedLog;

@@ -10,7 +10,7 @@ import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.Place;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.raft.rpc.EvictionStop;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.RaftGroup;

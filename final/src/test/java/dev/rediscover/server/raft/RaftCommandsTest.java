@@ -2,9 +2,9 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.rediscover.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.ReplaySession;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.resp.Words;

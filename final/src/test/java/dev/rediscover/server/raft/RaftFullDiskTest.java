@@ -3,8 +3,8 @@ package dev.rediscover.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.faults.Disks;

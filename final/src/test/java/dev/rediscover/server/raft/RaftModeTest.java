@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;

@@ -3,7 +3,7 @@ package dev.rediscover.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.connection.Client;
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.cluster.ClusterClientState;
 import dev.rediscover.server.raft.gate.Forwarder;

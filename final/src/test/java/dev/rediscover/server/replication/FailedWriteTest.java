@@ -7,10 +7,10 @@ import static dev.rediscover.server.testing.FakePrimary.rdb;
 import static dev.rediscover.server.testing.FakePrimary.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.RealRedis.Release;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis.Release;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.FakePrimary;
 import dev.rediscover.server.testing.RunningServer;

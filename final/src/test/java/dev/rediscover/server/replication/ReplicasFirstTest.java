@@ -4,8 +4,8 @@ import static dev.rediscover.server.testing.DataDirectories.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.connection.Client;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
 import io.netty.buffer.ByteBuf;

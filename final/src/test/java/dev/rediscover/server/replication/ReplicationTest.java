@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.connection.Client;
 import dev.rediscover.connection.gate.Pause;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.replication.ReplicaLink;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.cluster.ClusterEffects;

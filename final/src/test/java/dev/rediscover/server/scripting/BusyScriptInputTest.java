@@ -3,8 +3,8 @@ package dev.rediscover.server.scripting;
 import static dev.rediscover.server.scripting.PipelineUser.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.Objects;
 import java.util.stream.Stream;

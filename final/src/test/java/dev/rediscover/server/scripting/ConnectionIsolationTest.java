@@ -2,8 +2,8 @@ package dev.rediscover.server.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;

@@ -2,9 +2,9 @@ package dev.rediscover.server.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.Test;

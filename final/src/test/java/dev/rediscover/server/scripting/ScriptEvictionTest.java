@@ -3,7 +3,7 @@ package dev.rediscover.server.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.admission.MemoryCeiling;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.rediscover.server.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.rediscover.server.testing;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.Server;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.process.CommandLineFlags;

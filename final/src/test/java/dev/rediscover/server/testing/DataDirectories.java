@@ -2,7 +2,7 @@ package dev.rediscover.server.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing;
 
-import dev.rediscover.lessons.ReservedPorts;
+import dev.rediscover.lessons.fixture.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,8 +1,8 @@
 package dev.rediscover.server.testing;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.rediscover.server.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.rediscover.server.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Show;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import java.util.ArrayList;
 import java.util.List;
 

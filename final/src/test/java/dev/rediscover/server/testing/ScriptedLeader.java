@@ -1,7 +1,7 @@
 package dev.rediscover.server.testing;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;

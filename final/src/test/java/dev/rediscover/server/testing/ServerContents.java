@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.ScoreText;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.resp.DoubleText;
 import java.net.URLEncoder;
 import java.util.ArrayList;

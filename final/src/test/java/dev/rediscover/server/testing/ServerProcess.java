@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.lessons.limits.ProcessCpu;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.persistence.DataFile;
 import dev.rediscover.persistence.Directory;
 import dev.rediscover.simulator.DiskFaults;

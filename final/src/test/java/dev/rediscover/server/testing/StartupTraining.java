@@ -1,7 +1,7 @@
 package dev.rediscover.server.testing;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.Main;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;

@@ -3,9 +3,9 @@ package dev.rediscover.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftGroup;

@@ -3,7 +3,7 @@ package dev.rediscover.server.transport;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.joining;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.net.ConnectException;

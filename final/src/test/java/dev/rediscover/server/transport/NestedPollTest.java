@@ -3,7 +3,7 @@ package dev.rediscover.server.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.testing.NettyWarnings;
 import io.netty.bootstrap.ServerBootstrap;

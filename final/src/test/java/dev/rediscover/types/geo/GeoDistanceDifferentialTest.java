@@ -1,9 +1,9 @@
 package dev.rediscover.types.geo;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.collection.HashValue;
 import dev.rediscover.engine.LoggedEngine;
-import dev.rediscover.lessons.ManualClock;
+import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.persistence.RdbLoad;
 import dev.rediscover.persistence.RdbReader;

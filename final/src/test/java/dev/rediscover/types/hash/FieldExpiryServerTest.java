@@ -3,8 +3,8 @@ package dev.rediscover.types.hash;
 import static dev.rediscover.server.testing.DataDirectories.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.raft.MemberDigest;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.DataDirectories;

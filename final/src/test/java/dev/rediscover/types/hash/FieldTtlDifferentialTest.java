@@ -2,9 +2,9 @@ package dev.rediscover.types.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.RealRedis.Release;
 import dev.rediscover.lessons.Show;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis.Release;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.FieldTtlCommandMaker;
 import dev.rediscover.types.testing.RepliesAndEvents;

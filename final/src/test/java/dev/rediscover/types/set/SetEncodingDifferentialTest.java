@@ -1,8 +1,8 @@
 package dev.rediscover.types.set;
 
-import static dev.rediscover.lessons.RealRedis.Release.REDIS_7_4;
+import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.SameReplies;
 import java.util.Random;

@@ -3,10 +3,10 @@ package dev.rediscover.types.stream;
 import static dev.rediscover.server.testing.SameReplies.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.RealRedis.Release;
 import dev.rediscover.lessons.Show;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis.Release;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.RepliesAndEvents;
 import dev.rediscover.types.testing.StreamDeleteCommandMaker;

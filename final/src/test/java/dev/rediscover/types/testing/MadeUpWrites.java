@@ -1,6 +1,6 @@
 package dev.rediscover.types.testing;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;

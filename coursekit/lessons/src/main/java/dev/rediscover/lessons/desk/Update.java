@@ -6,6 +6,6 @@ public final class Update {
   private Update() {}
 
   public static void main(String[] arguments) {
-    dev.rediscover.lessons.update.Update.main(arguments);
+    dev.rediscover.tools.update.Update.main(arguments);
   }
 }

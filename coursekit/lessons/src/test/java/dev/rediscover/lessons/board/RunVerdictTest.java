@@ -3,10 +3,10 @@ package dev.rediscover.lessons.board;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.TestSelection;
-import dev.rediscover.lessons.ToyLauncher;
-import dev.rediscover.lessons.workspace.ToyRepository;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.TestSelection;
+import dev.rediscover.tools.workspace.ToyLauncher;
+import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.rediscover.lessons.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.board.Progress;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
-import dev.rediscover.lessons.workspace.ToyRepository;
+import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

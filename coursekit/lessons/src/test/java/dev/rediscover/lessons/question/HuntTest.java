@@ -3,7 +3,7 @@ package dev.rediscover.lessons.question;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.toy.CounterHunts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.rediscover.simulator.run;
 
 import dev.rediscover.lessons.NotDone;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.simulator.Event;
 import dev.rediscover.simulator.Halted;
 import dev.rediscover.simulator.Invariant;

@@ -1,6 +1,6 @@
 package dev.rediscover.simulator.search;
 
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.limits.SignOfLife;
 import dev.rediscover.simulator.Report;
 import dev.rediscover.simulator.Scenario;

@@ -1,6 +1,6 @@
 package dev.rediscover.simulator.viewer;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.io.FileBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 

@@ -1,11 +1,11 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Outcome;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.Syllabus;
 import dev.rediscover.lessons.limits.Patience;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
+import dev.rediscover.lessons.course.Lesson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

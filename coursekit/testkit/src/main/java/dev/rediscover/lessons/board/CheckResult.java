@@ -2,11 +2,11 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
-import dev.rediscover.lessons.ClassPoints;
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.TestMarks;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.TestKind;
 import java.util.List;

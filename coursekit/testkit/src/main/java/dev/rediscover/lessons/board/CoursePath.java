@@ -1,12 +1,11 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ExercisePages;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.Syllabus;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.project.OptionalStages;

@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.NotDone;
 import dev.rediscover.lessons.Outcome;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.Progress;
 import java.util.List;
 import java.util.Locale;
 

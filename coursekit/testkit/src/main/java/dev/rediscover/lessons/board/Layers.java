@@ -1,11 +1,10 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.Syllabus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

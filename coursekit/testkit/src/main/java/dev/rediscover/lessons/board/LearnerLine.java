@@ -2,7 +2,7 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.Outcome;
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import java.util.ArrayList;
 import java.util.List;

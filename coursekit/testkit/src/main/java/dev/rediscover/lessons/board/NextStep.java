@@ -1,16 +1,14 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.EditTarget;
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Explanations;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.LearnerPosition;
-import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.NotDone;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.EditTarget;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.Syllabus;
 import dev.rediscover.lessons.progress.ExerciseSources;
+import dev.rediscover.lessons.question.Explanations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,10 +1,9 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.page.LessonPage;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,10 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.project.OptionalStages;

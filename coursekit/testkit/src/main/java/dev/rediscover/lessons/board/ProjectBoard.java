@@ -1,10 +1,10 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.ProjectTrack;
 import dev.rediscover.lessons.board.ExerciseResult.State;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.lessons.project.ProjectServer;

@@ -1,9 +1,9 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

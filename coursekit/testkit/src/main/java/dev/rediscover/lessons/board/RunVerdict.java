@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Syllabus;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

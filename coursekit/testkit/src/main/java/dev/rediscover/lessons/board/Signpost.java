@@ -1,11 +1,11 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Hints;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.Hints;
+import dev.rediscover.lessons.course.Lesson;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

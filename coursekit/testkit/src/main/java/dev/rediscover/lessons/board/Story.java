@@ -2,14 +2,14 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.EditTarget;
 import dev.rediscover.lessons.FailureDrawing;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Message;
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.EditTarget;
+import dev.rediscover.lessons.course.Lesson;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -303,7 +303,9 @@ public final class Story {
 
   private static boolean isOurs(StackTraceElement frame) {
     String name = frame.getClassName();
-    if (!name.startsWith("dev.rediscover.") || name.startsWith("dev.rediscover.lessons.")) {
+    if (!name.startsWith("dev.rediscover.")
+        || name.startsWith("dev.rediscover.lessons.")
+        || name.startsWith("dev.rediscover.tools.")) {
       return false;
     }
     String file = String.valueOf(frame.getFileName());

@@ -1,13 +1,11 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.CourseTests;
-import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.LearnerPosition;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.CourseTests;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.project.ProjectServer;

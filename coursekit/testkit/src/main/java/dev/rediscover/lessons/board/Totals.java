@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.Syllabus;
+import dev.rediscover.lessons.course.Syllabus;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ExerciseId;
 import dev.rediscover.lessons.TestMarks;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.NotDone;
+import dev.rediscover.lessons.course.CourseCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

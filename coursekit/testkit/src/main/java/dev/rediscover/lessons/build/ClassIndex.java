@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor;

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.SourcePaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

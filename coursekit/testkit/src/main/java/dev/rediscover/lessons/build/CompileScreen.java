@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.source.SourceEncoding;
 import java.io.BufferedReader;
 import java.io.File;

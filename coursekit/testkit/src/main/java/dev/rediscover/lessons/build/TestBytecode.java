@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.lang.classfile.AnnotationValue;
 import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;

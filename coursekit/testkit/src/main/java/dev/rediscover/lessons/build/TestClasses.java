@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.course.SourcePaths;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;

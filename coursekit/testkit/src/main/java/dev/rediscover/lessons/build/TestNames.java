@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.course.CourseCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class TestNames {
   private final List<String> tests;
 
-  TestNames(List<String> tests) {
+  public TestNames(List<String> tests) {
     this.tests = tests;
   }
 
@@ -32,7 +32,7 @@ public final class TestNames {
   }
 
   /// What to say of the first name that matches nothing; empty where all do.
-  List<String> wrong(String module, String pattern, String flags) {
+  public List<String> wrong(String module, String pattern, String flags) {
     for (String name : pattern.split(",")) {
       for (String one : parts(name.strip())) {
         if (tests.stream().noneMatch(test -> TestPattern.picks(one, test))) {

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.rediscover.lessons.inspection;
 
 import dev.rediscover.lessons.Cohort;
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.SharedRaft;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.SharedRaft;
+import dev.rediscover.lessons.course.SourcePaths;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;

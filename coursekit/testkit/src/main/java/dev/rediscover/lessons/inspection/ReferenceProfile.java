@@ -2,8 +2,8 @@ package dev.rediscover.lessons.inspection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;

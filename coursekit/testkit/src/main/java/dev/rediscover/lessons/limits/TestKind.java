@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.limits;
 
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.build.TestBytecode;
+import dev.rediscover.lessons.io.FileBytes;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;

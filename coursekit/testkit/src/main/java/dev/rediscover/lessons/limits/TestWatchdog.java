@@ -1,5 +1,7 @@
 package dev.rediscover.lessons.limits;
 
+import dev.rediscover.lessons.fixture.Debugger;
+import dev.rediscover.lessons.fixture.MachineLoad;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;

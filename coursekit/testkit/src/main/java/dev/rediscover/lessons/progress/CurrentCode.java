@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.progress.MemberTokens.MemberKey;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ExercisePages;
-import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.SourcePaths;
+import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.progress.MemberTokens.MemberKey;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.ReferenceSources;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 

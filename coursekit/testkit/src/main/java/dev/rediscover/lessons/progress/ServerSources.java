@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.lessons.project.ServerFiles;
 import dev.rediscover.lessons.project.ServerStarters;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.project;
 
-import dev.rediscover.lessons.ExercisePages;
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.course.ProjectTrack;
 import org.jspecify.annotations.NullMarked;
 
 /// The optional stages of the project track, whose IDs start with `p9.` because they belong to no

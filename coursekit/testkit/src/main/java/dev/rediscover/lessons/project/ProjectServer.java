@@ -1,8 +1,8 @@
 package dev.rediscover.lessons.project;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.project;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.io.FileBytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

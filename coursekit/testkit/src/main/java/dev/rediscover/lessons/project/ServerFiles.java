@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.project;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

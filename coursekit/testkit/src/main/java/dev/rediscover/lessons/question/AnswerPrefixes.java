@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.question;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package dev.rediscover.lessons.question;
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.NotDone;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import java.lang.reflect.InvocationTargetException;
 import java.security.SecureRandom;
 import java.util.HashMap;

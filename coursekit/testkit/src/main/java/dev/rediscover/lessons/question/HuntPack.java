@@ -1,9 +1,9 @@
 package dev.rediscover.lessons.question;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.lessons.ZipBytes;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.lessons.io.ZipBytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,7 @@
 package dev.rediscover.lessons.question;
 
 import dev.rediscover.lessons.Check;
-import dev.rediscover.lessons.Explanations;
-import dev.rediscover.lessons.Fingerprint;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

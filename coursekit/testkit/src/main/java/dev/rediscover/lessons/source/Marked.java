@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.source;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

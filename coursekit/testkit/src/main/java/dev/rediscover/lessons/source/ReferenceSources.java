@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.source;
 
-import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package dev.rediscover.lessons.source;
 
-import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.course.ModuleSources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

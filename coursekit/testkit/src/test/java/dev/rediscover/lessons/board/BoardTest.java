@@ -3,12 +3,11 @@ package dev.rediscover.lessons.board;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.rediscover.lessons.BoardListener;
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.Outcome;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.TestSelection;
+import dev.rediscover.lessons.junit.BoardListener;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.TimeLimits;
 import java.nio.file.Path;

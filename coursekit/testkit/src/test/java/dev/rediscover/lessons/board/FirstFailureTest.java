@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.rediscover.lessons.BoardListener;
+import dev.rediscover.lessons.junit.BoardListener;
 import dev.rediscover.lessons.limits.TestOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

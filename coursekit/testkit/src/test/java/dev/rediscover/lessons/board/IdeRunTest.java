@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Progress;
 import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.course.CourseCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

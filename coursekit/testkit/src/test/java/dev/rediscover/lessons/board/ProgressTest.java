@@ -2,7 +2,6 @@ package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.CourseTests;
-import dev.rediscover.lessons.Lesson;
 import dev.rediscover.lessons.NotJudged;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.CourseTests;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.lessons.limits.Patience;
 import java.io.IOException;
 import java.nio.file.Files;

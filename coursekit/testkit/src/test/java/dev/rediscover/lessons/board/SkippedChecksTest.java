@@ -2,9 +2,9 @@ package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

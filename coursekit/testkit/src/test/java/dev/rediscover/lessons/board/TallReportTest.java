@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CheckFailed.Row;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.rediscover.lessons.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.course.CourseCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

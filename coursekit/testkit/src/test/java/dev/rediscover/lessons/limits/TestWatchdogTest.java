@@ -3,6 +3,7 @@ package dev.rediscover.lessons.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.rediscover.lessons.fixture.Debugger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

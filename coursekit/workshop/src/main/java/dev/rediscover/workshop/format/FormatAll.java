@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.format;
 
+import dev.rediscover.grader.course.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

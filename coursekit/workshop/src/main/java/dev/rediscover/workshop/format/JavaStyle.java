@@ -6,7 +6,7 @@ import com.google.googlejavaformat.java.FormatterException;
 import com.google.googlejavaformat.java.ImportOrderer;
 import com.google.googlejavaformat.java.JavaFormatterOptions;
 import com.google.googlejavaformat.java.JavaFormatterOptions.Style;
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

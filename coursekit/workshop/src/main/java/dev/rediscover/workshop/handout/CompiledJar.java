@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.ZipBytes;
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.ZipBytes;
+import dev.rediscover.tools.source.MemoryCompiler;
 import java.io.File;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;

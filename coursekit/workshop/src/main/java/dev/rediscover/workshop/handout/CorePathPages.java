@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.ExercisePages;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.workshop.lesson.WeekLinks;
 import java.nio.file.Path;

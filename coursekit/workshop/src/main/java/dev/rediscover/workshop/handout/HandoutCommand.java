@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Refusal;
-import dev.rediscover.workshop.course.Release;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Refusal;
+import dev.rediscover.grader.course.Release;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.SharedRaft;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.project.OptionalStages;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +50,8 @@ final class HandoutFiles {
   private static final Map<String, String> FOLDERS =
       Map.of(
           ".devcontainer", "Dockerfile|devcontainer\\.json",
-          ".mvn", "[\\w-]+\\.(args|bsh|sh|cmd|config|java|txt)",
+          ".mvn", "[\\w-]+\\.(bsh|config)",
+          "coursekit/launcher", "[\\w-]+\\.(args|sh|cmd|java|txt)",
           "book/.vitepress", "(theme/)?[\\w-]+\\.(js|vue|css)",
           "book/build", "[\\w-]+\\.(js|css)",
           "book/demos", "[\\w-]+\\.(js|css|html)",

@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.workshop.course.CourseModule;
 import dev.rediscover.workshop.hunt.Hunts;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.util.HashSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.TextDecoder;
-import dev.rediscover.workshop.course.PointLists;
-import dev.rediscover.workshop.course.Refusal;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.PointLists;
+import dev.rediscover.grader.course.Refusal;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.lessons.build.Git;
-import dev.rediscover.lessons.source.TemporaryFiles;
+import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.tools.build.Git;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;

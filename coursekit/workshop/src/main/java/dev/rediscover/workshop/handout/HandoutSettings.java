@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.workshop.course.Release;
+import dev.rediscover.grader.course.Release;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.StringReader;
 import java.util.Locale;
 import java.util.Properties;

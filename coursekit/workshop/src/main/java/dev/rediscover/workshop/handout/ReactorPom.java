@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,12 +1,12 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,13 +1,13 @@
 package dev.rediscover.workshop.hunt;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.mutant.Mutant;
+import dev.rediscover.grader.mutant.MutantFile;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.mutant.Mutant;
-import dev.rediscover.workshop.mutant.MutantFile;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

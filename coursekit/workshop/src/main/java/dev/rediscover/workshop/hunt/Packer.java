@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.hunt;
 
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.mutant.Editor;
+import dev.rediscover.grader.mutant.Mutant;
+import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.mutant.Editor;
-import dev.rediscover.workshop.mutant.Mutant;
+import dev.rediscover.tools.source.MemoryCompiler;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.Labs;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.page.Markdown;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.tools.cli.Labs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.course.ExercisePages;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.grader.course.Problem;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

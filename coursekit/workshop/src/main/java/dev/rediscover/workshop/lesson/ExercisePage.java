@@ -1,9 +1,9 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 

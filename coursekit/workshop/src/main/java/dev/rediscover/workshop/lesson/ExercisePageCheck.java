@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.page.ToDoList;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

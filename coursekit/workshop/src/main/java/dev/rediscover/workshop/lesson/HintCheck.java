@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.Fold;
 import dev.rediscover.lessons.page.Markdown;
-import dev.rediscover.lessons.worker.Listed;
-import dev.rediscover.lessons.worker.TestResult;
-import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.tools.worker.Listed;
+import dev.rediscover.tools.worker.TestResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

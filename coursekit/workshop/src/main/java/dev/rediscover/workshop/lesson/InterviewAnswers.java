@@ -1,9 +1,9 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.page.Fold;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

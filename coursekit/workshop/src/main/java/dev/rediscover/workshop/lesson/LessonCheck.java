@@ -1,18 +1,18 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.page.ToDoList;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
-import dev.rediscover.lessons.source.SourceMembers;
-import dev.rediscover.lessons.worker.Listed;
-import dev.rediscover.lessons.worker.TestResult;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.tools.source.SourceMembers;
+import dev.rediscover.tools.worker.Listed;
+import dev.rediscover.tools.worker.TestResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.lesson;
 
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.page.Markdown;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.lesson;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.ExercisePages;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.rediscover.workshop.lint;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
-import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.tools.source.MemoryCompiler.JavaRelease;
 import dev.rediscover.workshop.format.JavaStyle;
-import dev.rediscover.workshop.format.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.lint;
 
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/// Which Java files are linted: all but those in `coursekit/lint-exempt.txt`.
+/// Which Java files are linted: all but those in `coursekit/workshop/lint-exempt.txt`.
 ///
 /// Thread: any.
 @NullMarked
@@ -17,7 +17,8 @@ final class LintScope {
 
   /// The exempt files, as paths from the repository's root with `/` as the separator.
   static List<String> exempt() throws IOException {
-    return Files.readAllLines(Repository.root().resolve("coursekit/lint-exempt.txt")).stream()
+    return Files.readAllLines(Repository.root().resolve("coursekit/workshop/lint-exempt.txt"))
+        .stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .toList();
   }

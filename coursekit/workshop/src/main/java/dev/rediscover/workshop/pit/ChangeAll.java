@@ -1,12 +1,12 @@
 package dev.rediscover.workshop.pit;
 
-import dev.rediscover.lessons.worker.Job;
-import dev.rediscover.lessons.worker.LincheckUse;
-import dev.rediscover.lessons.worker.WorkerPool;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.proof.Workbench;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.tools.worker.Job;
+import dev.rediscover.tools.worker.LincheckUse;
+import dev.rediscover.tools.worker.WorkerPool;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class ChangeAll {
         Course.at(Path.of(Options.text("course.root", ".")).toAbsolutePath().normalize());
     CourseModule module = course.only(Options.needed("week")).modules().getFirst();
     var lines = new ExerciseLines(module);
-    var tally = new Tally(lines, course.root().resolve("coursekit/survivors.md"), out);
+    var tally = new Tally(lines, course.root().resolve("coursekit/workshop/survivors.md"), out);
     Services services = with(List.of(lines, tally));
     Map<String, String> withoutRedis = Map.of("PATH", "", "CI", "");
     try (var bench = new Workbench(course, 1, 1)) {

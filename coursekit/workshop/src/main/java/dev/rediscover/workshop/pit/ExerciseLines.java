@@ -1,9 +1,9 @@
 package dev.rediscover.workshop.pit;
 
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.pit;
 
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Texts;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,14 +1,15 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.worker.Job;
-import dev.rediscover.lessons.worker.JobResult;
-import dev.rediscover.lessons.worker.TestResult;
-import dev.rediscover.lessons.worker.TestResult.Verdict;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.tools.worker.Job;
+import dev.rediscover.tools.worker.JobResult;
+import dev.rediscover.tools.worker.TestResult;
+import dev.rediscover.tools.worker.TestResult.Verdict;
 import dev.rediscover.workshop.lesson.LessonCheck;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,15 +1,16 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.lessons.course.SourcePaths;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.workshop.hunt.Hunts;
 import dev.rediscover.workshop.starter.GeneratedProfile;
-import dev.rediscover.workshop.starter.StarterTree;
 import dev.rediscover.workshop.starter.WriteStarters;
 import java.io.File;
 import java.nio.file.Path;

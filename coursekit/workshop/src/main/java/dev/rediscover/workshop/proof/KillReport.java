@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.worker.Job;
-import dev.rediscover.lessons.worker.JobResult;
-import dev.rediscover.lessons.worker.TestResult;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.mutant.Mutant;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.mutant.Mutant;
+import dev.rediscover.tools.worker.Job;
+import dev.rediscover.tools.worker.JobResult;
+import dev.rediscover.tools.worker.TestResult;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.Labs;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.lessons.course.DesignTrack;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.lessons.worker.JobResult;
-import dev.rediscover.lessons.worker.TestResult.Verdict;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.tools.cli.Labs;
+import dev.rediscover.tools.worker.JobResult;
+import dev.rediscover.tools.worker.TestResult.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

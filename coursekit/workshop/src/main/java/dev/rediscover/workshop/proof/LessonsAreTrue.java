@@ -1,8 +1,9 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.workbench.Workbench;
 import dev.rediscover.workshop.lesson.CommandCheck;
 import dev.rediscover.workshop.lesson.DesignPage;
 import dev.rediscover.workshop.lesson.GlossaryCheck;

@@ -1,15 +1,16 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.mutant.Mutant;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.source.Identifiers;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
-import dev.rediscover.lessons.source.SourceMembers;
-import dev.rediscover.lessons.source.SourceMembers.Member;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.tools.source.SourceMembers;
+import dev.rediscover.tools.source.SourceMembers.Member;
 import dev.rediscover.workshop.lesson.LessonCheck;
-import dev.rediscover.workshop.mutant.Mutant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.proof;
 
+import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.CourseModule;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.workbench.Workbench;
 import java.util.List;
 
 /// Something that the course promises, and the program that holds it against the code.

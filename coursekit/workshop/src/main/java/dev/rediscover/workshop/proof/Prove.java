@@ -1,10 +1,11 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.workbench.Workbench;
 import dev.rediscover.workshop.proof.Proof.Finding;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

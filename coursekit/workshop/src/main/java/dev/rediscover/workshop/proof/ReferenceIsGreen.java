@@ -1,11 +1,12 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.worker.Listed;
-import dev.rediscover.lessons.worker.TestResult;
-import dev.rediscover.lessons.worker.TestResult.Verdict;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.tools.worker.Listed;
+import dev.rediscover.tools.worker.TestResult;
+import dev.rediscover.tools.worker.TestResult.Verdict;
 import java.util.ArrayList;
 import java.util.Locale;
 

@@ -1,9 +1,10 @@
 package dev.rediscover.workshop.proof;
 
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.workbench.Workbench;
 import dev.rediscover.lessons.source.Region;
-import dev.rediscover.lessons.worker.Job;
-import dev.rediscover.lessons.worker.Listed;
-import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.tools.worker.Job;
+import dev.rediscover.tools.worker.Listed;
 import dev.rediscover.workshop.lesson.LessonCheck;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,16 +1,16 @@
 package dev.rediscover.workshop.seeds;
 
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.lessons.worker.Job;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.mutant.Editor;
-import dev.rediscover.workshop.mutant.Mutant;
-import dev.rediscover.workshop.mutant.MutantFile;
-import dev.rediscover.workshop.proof.Workbench;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.mutant.Editor;
+import dev.rediscover.grader.mutant.Mutant;
+import dev.rediscover.grader.mutant.MutantFile;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.Job;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.starter;
 
-import dev.rediscover.lessons.DesignTrack;
-import dev.rediscover.lessons.ExercisePages;
-import dev.rediscover.lessons.Unchecked;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.io.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.starter;
 
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.inspection.Inspector;
 import dev.rediscover.lessons.inspection.ReferenceProfile;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
 import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;

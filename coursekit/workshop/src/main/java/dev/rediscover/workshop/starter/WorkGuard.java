@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.starter;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Fingerprint;
-import dev.rediscover.lessons.SourcePaths;
-import dev.rediscover.lessons.build.Git;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.SourcePaths;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
+import dev.rediscover.tools.build.Git;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

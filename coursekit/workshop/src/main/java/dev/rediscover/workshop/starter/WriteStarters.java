@@ -1,14 +1,15 @@
 package dev.rediscover.workshop.starter;
 
-import dev.rediscover.lessons.CourseTests;
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.CourseTests;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.progress.StateFile;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.hunt.Hunts;
 import java.nio.file.Files;
 import java.nio.file.Path;

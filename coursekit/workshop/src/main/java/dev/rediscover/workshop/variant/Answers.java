@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.variant;
 
 import dev.rediscover.lessons.question.HuntLoader;
-import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.tools.source.MemoryCompiler;
 import java.util.Map;
 
 /// Runs the methods of a solution that know the answers, compiled from texts.

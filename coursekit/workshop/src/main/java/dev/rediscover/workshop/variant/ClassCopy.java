@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.variant;
 
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Refusal;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.Cohort;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Options;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Refusal;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.starter.WriteStarters;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.rediscover.workshop.variant;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.question.AnswerPrefixes;
 import dev.rediscover.lessons.question.Prediction;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.variant.QuestionPlace.Asked;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

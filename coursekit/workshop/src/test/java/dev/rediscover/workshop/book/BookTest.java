@@ -1,6 +1,6 @@
 package dev.rediscover.workshop.book;
 
-import dev.rediscover.lessons.NodeTests;
+import dev.rediscover.lessons.fixture.NodeTests;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -119,7 +119,7 @@ class CiRunTest {
   @ParameterizedTest
   @CsvSource({
     "echo >final/src/main/New.java, server",
-    "echo a/ServerTest.java#method >>coursekit/slow-tests.txt, server",
+    "echo a/ServerTest.java#method >>coursekit/testkit/slow-tests.txt, server",
     "sed -i s/install_page_tests// .ci/steps.sh, server",
     "echo >exercises/project/README.md, project",
     "echo >>.ci/steps.sh, ''"
@@ -206,7 +206,7 @@ class CiRunTest {
   void changeRerunsOnlyTheStepsThatReadIt_onOneBuild() throws Exception {
     checkout.succeed(".ci/run proofs");
     checkout.write("week01-cache/src/test/java/a/FastTest.java", "");
-    checkout.succeed("echo a/FastTest.java >>coursekit/slow-tests.txt");
+    checkout.succeed("echo a/FastTest.java >>coursekit/testkit/slow-tests.txt");
     checkout.write("exercises/glob.md", "changed");
 
     String output = checkout.succeed(".ci/run proofs");
@@ -245,7 +245,7 @@ class CiRunTest {
   @Test
   void slowTestWithoutAStepFails() throws Exception {
     checkout.write("new-module/src/test/java/a/NewTest.java", "");
-    checkout.succeed("echo a/NewTest.java >>coursekit/slow-tests.txt");
+    checkout.succeed("echo a/NewTest.java >>coursekit/testkit/slow-tests.txt");
     TestShell.Result result = checkout.run(".ci/run lint");
     assertThat(result.status()).isOne();
     assertThat(result.output()).contains("No step of .ci/steps.sh runs new-module/");
@@ -288,7 +288,7 @@ class CiRunTest {
   void newSlowTestIsRun() throws Exception {
     checkout.write("final/src/test/java/a/FastTest.java", "");
     checkout.succeed(".ci/run server project");
-    checkout.succeed("echo a/FastTest.java >>coursekit/slow-tests.txt");
+    checkout.succeed("echo a/FastTest.java >>coursekit/testkit/slow-tests.txt");
     checkout.succeed(".ci/run server project");
     assertThat(checkout.testsRun()).containsOnlyOnce("a/FastTest.java");
   }
@@ -297,7 +297,7 @@ class CiRunTest {
   void slowMethodRunsOnce_inADefaultStage() throws Exception {
     String test = "a/project/proof/QuickTest.java";
     checkout.write("solutions/project/src/test/java/" + test, "");
-    checkout.succeed("printf '" + test + "#%s\\n' one two >>coursekit/slow-tests.txt");
+    checkout.succeed("printf '" + test + "#%s\\n' one two >>coursekit/testkit/slow-tests.txt");
     checkout.succeed(".ci/run project");
     assertThat(checkout.testsRun()).contains(test + "#one", test + "#two").doesNotContain(test);
     checkout.succeed(".ci/run server project grading");

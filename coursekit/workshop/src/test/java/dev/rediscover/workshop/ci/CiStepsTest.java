@@ -2,8 +2,8 @@ package dev.rediscover.workshop.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Repository;
 import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ class CiStepsTest {
 
   private static final String ASSIGNED_TESTS =
       "find * -name target -prune -o -type f -print >\"$files\";"
-          + " slow_tests \"$files\" coursekit/slow-tests.txt | assign_tests";
+          + " slow_tests \"$files\" coursekit/testkit/slow-tests.txt | assign_tests";
 
   @TempDir Path scratch;
 
@@ -49,7 +49,7 @@ class CiStepsTest {
   @ParameterizedTest
   @CsvSource({
     "docs/*.md README.md, ''",
-    "coursekit/slow-tests.txt, java",
+    "coursekit/testkit/slow-tests.txt, java",
     "final/src/main/java/Server.java, java server authoring designs",
     "benchmark/src/main/java/Load.java, java server authoring designs",
     "$lessons/update/Update.java, java TOOLS project",
@@ -114,7 +114,7 @@ class CiStepsTest {
   @CsvSource({
     "docs/*.md, 5",
     "week01-cache/src/test/java/DictTest.java $fingerprints/tests/week01-cache.sha256, 20",
-    "$workshop/roster/*.java, 15"
+    "$grader/roster/*.java, 15"
   })
   void smallChangeRerunsFewSlowTests(String files, int percent) throws Exception {
     List<String> stepOfEachTest = query(ASSIGNED_TESTS + " | cut -d' ' -f1");

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.ci;
 
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +89,7 @@ final class ToyCheckout {
     tests.forEach((test, module) -> write(module + "/src/test/java/" + test, ""));
     write("coursekit/workshop/smoke-tests.txt", "");
     tests.values().removeAll(List.of("acceptance", "coursekit/workshop"));
-    write("coursekit/slow-tests.txt", String.join("\n", tests.keySet()) + "\n");
+    write("coursekit/testkit/slow-tests.txt", String.join("\n", tests.keySet()) + "\n");
     succeed("chmod +x .ci/lint distribution/release/* && git init --quiet");
     commit();
   }

@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.compatibility;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

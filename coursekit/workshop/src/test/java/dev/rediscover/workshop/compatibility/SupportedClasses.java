@@ -2,7 +2,7 @@ package dev.rediscover.workshop.compatibility;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Texts;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;

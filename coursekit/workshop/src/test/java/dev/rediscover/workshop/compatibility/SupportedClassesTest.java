@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.ExercisePages;
+import dev.rediscover.grader.course.PointLists;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.board.CoursePath;
-import dev.rediscover.workshop.course.PointLists;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.ExercisePages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

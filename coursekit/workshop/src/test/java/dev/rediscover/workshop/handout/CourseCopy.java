@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.similarity.ReferenceSimilarity;
-import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.similarity.ReferenceSimilarity;
+import dev.rediscover.lessons.course.ExerciseId;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

@@ -3,11 +3,11 @@ package dev.rediscover.workshop.handout;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.HandoutLayout;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.page.Fold;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
 import dev.rediscover.workshop.lesson.HintCheck;
 import java.nio.file.Path;
 import java.util.List;

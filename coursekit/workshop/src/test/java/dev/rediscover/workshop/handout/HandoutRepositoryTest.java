@@ -3,9 +3,9 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.workshop.course.Release;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Release;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.HandoutLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,21 +4,21 @@ import static dev.rediscover.workshop.handout.CourseCopy.ORIGINAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.ClassPoints;
-import dev.rediscover.lessons.CourseTests;
-import dev.rediscover.lessons.HandoutLayout;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.build.Git;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.PointLists;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.mutant.MutantFile;
+import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.CourseTests;
+import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.PointLists;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.tools.build.Git;
 import dev.rediscover.workshop.lesson.CommandCheck;
 import dev.rediscover.workshop.lesson.LinkCheck;
-import dev.rediscover.workshop.mutant.MutantFile;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -312,8 +312,8 @@ class HandoutTest {
   @Test
   void launchersAreCompleteAndHaveTheLineEndingsOfTheirSystems() {
     var shell = new TestShell(handout);
-    assertThat(shell.git("ls-files", ".mvn"))
-        .isEqualTo(new TestShell(ORIGINAL).git("ls-files", ".mvn"));
+    assertThat(shell.git("ls-files", ".mvn", "coursekit/launcher"))
+        .isEqualTo(new TestShell(ORIGINAL).git("ls-files", ".mvn", "coursekit/launcher"));
     for (String name : List.of("course", "serve")) {
       assertThat(shell.git("ls-files", "--stage", name)).startsWith("100755");
       assertThat(shell.git("ls-files", "--eol", name)).contains("w/lf");

@@ -3,9 +3,9 @@ package dev.rediscover.workshop.handout;
 import static dev.rediscover.workshop.handout.SolvedClone.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.source.Graft;
-import dev.rediscover.lessons.source.SourceMembers;
-import dev.rediscover.lessons.source.SourceMembers.Member;
+import dev.rediscover.tools.source.Graft;
+import dev.rediscover.tools.source.SourceMembers;
+import dev.rediscover.tools.source.SourceMembers.Member;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package dev.rediscover.workshop.handout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.grader.course.GitObjects;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.desk.Update;
-import dev.rediscover.workshop.course.GitObjects;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package dev.rediscover.workshop.handout;
 import static dev.rediscover.workshop.handout.SolvedClone.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ExerciseId;
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.lessons.board.Progress;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Release;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Release;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package dev.rediscover.workshop.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.lessons.build.Git;
-import dev.rediscover.lessons.source.Graft;
-import dev.rediscover.lessons.source.SourceMembers;
-import dev.rediscover.lessons.source.SourceMembers.Member;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.board.Progress;
+import dev.rediscover.tools.build.Git;
+import dev.rediscover.tools.source.Graft;
+import dev.rediscover.tools.source.SourceMembers;
+import dev.rediscover.tools.source.SourceMembers.Member;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Path;
 import java.util.List;

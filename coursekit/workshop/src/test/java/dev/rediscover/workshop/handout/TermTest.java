@@ -2,12 +2,12 @@ package dev.rediscover.workshop.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Progress;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.score.Grades;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.score.Grades;
+import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.workshop.starter.SolvedSources;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

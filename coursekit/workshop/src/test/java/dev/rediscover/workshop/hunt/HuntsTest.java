@@ -2,12 +2,12 @@ package dev.rediscover.workshop.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.question.Hunt;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

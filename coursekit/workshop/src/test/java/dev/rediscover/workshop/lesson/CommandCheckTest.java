@@ -2,8 +2,8 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Repository;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.grader.course.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

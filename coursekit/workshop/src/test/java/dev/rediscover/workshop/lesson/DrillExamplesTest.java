@@ -2,11 +2,11 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.starter.StarterTree;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.tools.source.MemoryCompiler;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;

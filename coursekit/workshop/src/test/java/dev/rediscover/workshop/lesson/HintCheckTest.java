@@ -2,9 +2,9 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.grader.course.Problem;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.lessons.worker.Listed;
-import dev.rediscover.workshop.course.Problem;
+import dev.rediscover.tools.worker.Listed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

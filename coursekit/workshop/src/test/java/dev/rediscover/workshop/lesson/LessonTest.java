@@ -2,7 +2,7 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.source.SourceMembers;
+import dev.rediscover.tools.source.SourceMembers;
 import org.junit.jupiter.api.Test;
 
 class LessonTest {

@@ -2,8 +2,8 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

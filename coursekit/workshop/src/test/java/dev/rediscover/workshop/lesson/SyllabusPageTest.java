@@ -2,10 +2,10 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Texts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ExerciseId;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.StarterTree;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.starter.StarterTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.rediscover.workshop.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.score.Grades;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.page.LessonPage;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.score.Grades;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.rediscover.workshop.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;

@@ -2,8 +2,8 @@ package dev.rediscover.workshop.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowTestListTest {
   @ParameterizedTest
   @ValueSource(
-      strings = {"slow", "testkit/smoke", "lessons/smoke", "simulator/smoke", "workshop/smoke"})
+      strings = {
+        "testkit/slow",
+        "testkit/smoke",
+        "lessons/smoke",
+        "simulator/smoke",
+        "grader/smoke",
+        "workshop/smoke"
+      })
   void everyEntry_namesATestClassOrOneOfItsMethods(String list) throws IOException {
     List<Path> sources = Repository.javaFiles();
     List<String> entries =

@@ -2,11 +2,14 @@ package dev.rediscover.workshop.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.mutant.Editor;
+import dev.rediscover.grader.mutant.Mutant;
+import dev.rediscover.grader.mutant.MutantFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.rediscover.workshop.proof;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.starter.WriteStarters;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -2,8 +2,8 @@ package dev.rediscover.workshop.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.lessons.worker.LincheckUse;
+import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.LincheckUse;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -138,7 +138,7 @@ class ProveTest {
     toy.change(
         ToyCourse.TESTS,
         "    counter.add(1);",
-        "    counter.add(dev.rediscover.lessons.WaitLimit.seconds() < 20 ? 2 : 1);");
+        "    counter.add(dev.rediscover.lessons.fixture.WaitLimit.seconds() < 20 ? 2 : 1);");
     assertThat(toy.build().prove("order")).contains("6 of 6 tests green with what each needs");
   }
 

@@ -2,11 +2,12 @@ package dev.rediscover.workshop.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.worker.JobResult;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.tools.worker.JobResult;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.rediscover.workshop.proof;
 
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.workshop.starter.WriteStarters;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

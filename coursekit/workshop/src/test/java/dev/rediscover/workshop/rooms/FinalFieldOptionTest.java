@@ -2,9 +2,9 @@ package dev.rediscover.workshop.rooms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.FileBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.rediscover.workshop.rooms;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMember;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Repository;
 import java.nio.file.Path;
 import java.util.TreeSet;
 import java.util.regex.Pattern;

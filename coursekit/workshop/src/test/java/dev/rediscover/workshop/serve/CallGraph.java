@@ -1,7 +1,7 @@
 package dev.rediscover.workshop.serve;
 
-import dev.rediscover.lessons.serve.ClassSet;
-import dev.rediscover.lessons.serve.MemberId;
+import dev.rediscover.tools.serve.ClassSet;
+import dev.rediscover.tools.serve.MemberId;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.MethodHandleEntry;

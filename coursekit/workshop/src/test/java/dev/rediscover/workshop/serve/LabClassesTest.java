@@ -2,10 +2,10 @@ package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.serve.LabClasses;
-import dev.rediscover.lessons.serve.LabMain;
-import dev.rediscover.lessons.worker.JavaCommand;
-import dev.rediscover.lessons.workspace.Workspace;
+import dev.rediscover.tools.serve.LabClasses;
+import dev.rediscover.tools.serve.LabMain;
+import dev.rediscover.tools.worker.JavaCommand;
+import dev.rediscover.tools.workspace.Workspace;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

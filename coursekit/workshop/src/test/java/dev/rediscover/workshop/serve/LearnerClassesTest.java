@@ -3,12 +3,12 @@ package dev.rediscover.workshop.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.Progress;
+import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.project.ServerError;
-import dev.rediscover.lessons.serve.LearnerClasses;
-import dev.rediscover.lessons.serve.MemberId;
 import dev.rediscover.net.LocalClient;
+import dev.rediscover.tools.serve.LearnerClasses;
+import dev.rediscover.tools.serve.MemberId;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;

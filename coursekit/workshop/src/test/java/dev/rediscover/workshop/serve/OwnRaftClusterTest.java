@@ -3,10 +3,10 @@ package dev.rediscover.workshop.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.serve.LearnerClasses;
-import dev.rediscover.lessons.serve.OwnRaftCluster;
-import dev.rediscover.lessons.serve.OwnRaftOptions;
-import dev.rediscover.lessons.serve.ServedProgram;
+import dev.rediscover.tools.serve.LearnerClasses;
+import dev.rediscover.tools.serve.OwnRaftCluster;
+import dev.rediscover.tools.serve.OwnRaftOptions;
+import dev.rediscover.tools.serve.ServedProgram;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

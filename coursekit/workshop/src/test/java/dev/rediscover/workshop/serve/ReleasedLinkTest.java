@@ -2,11 +2,11 @@ package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.serve.ClassSet;
-import dev.rediscover.lessons.serve.LearnerClasses;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.proof.Workbench;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.tools.serve.ClassSet;
+import dev.rediscover.tools.serve.LearnerClasses;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.io.IOException;
 import java.lang.classfile.ClassModel;

@@ -3,11 +3,11 @@ package dev.rediscover.workshop.serve;
 import static dev.rediscover.workshop.serve.LearnerCopy.COURSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.serve.ClassSet;
-import dev.rediscover.lessons.serve.MemberId;
-import dev.rediscover.lessons.serve.ServedProgram;
-import dev.rediscover.lessons.serve.ServerPart;
-import dev.rediscover.lessons.serve.StarterMethods;
+import dev.rediscover.tools.serve.ClassSet;
+import dev.rediscover.tools.serve.MemberId;
+import dev.rediscover.tools.serve.ServedProgram;
+import dev.rediscover.tools.serve.ServerPart;
+import dev.rediscover.tools.serve.StarterMethods;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

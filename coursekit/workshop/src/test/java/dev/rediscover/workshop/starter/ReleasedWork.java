@@ -1,10 +1,10 @@
 package dev.rediscover.workshop.starter;
 
-import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.CourseModule;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Files;
 import java.nio.file.Path;

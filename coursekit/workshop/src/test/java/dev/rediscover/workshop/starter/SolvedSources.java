@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.starter;
 
+import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Region;
 import dev.rediscover.lessons.source.Starter;

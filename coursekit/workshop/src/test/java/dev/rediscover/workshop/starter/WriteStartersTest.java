@@ -2,9 +2,9 @@ package dev.rediscover.workshop.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Problem;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

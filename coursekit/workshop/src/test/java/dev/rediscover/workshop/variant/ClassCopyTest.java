@@ -2,8 +2,8 @@ package dev.rediscover.workshop.variant;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Texts;
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Texts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

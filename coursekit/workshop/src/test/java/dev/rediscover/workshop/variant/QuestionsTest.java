@@ -3,11 +3,11 @@ package dev.rediscover.workshop.variant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.question.AnswerPrefixes;
-import dev.rediscover.workshop.course.Course;
-import dev.rediscover.workshop.course.Texts;
-import dev.rediscover.workshop.format.Repository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rediscover.project.harness;
 
 import static dev.rediscover.project.harness.Expected.matching;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

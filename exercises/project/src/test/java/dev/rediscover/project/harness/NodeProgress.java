@@ -1,6 +1,6 @@
 package dev.rediscover.project.harness;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.rediscover.project.harness;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.limits.ProcessCpu;
 import java.io.BufferedReader;
 import java.io.File;

@@ -1,7 +1,7 @@
 package dev.rediscover.project.harness;
 
-import dev.rediscover.lessons.HandoutLayout;
 import dev.rediscover.lessons.chart.LineChart;
+import dev.rediscover.lessons.course.HandoutLayout;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

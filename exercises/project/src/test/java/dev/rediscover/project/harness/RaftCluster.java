@@ -3,7 +3,7 @@ package dev.rediscover.project.harness;
 import static dev.rediscover.project.harness.Expected.OK;
 import static dev.rediscover.project.harness.Expected.error;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static dev.rediscover.project.harness.Expected.OK;
 import static dev.rediscover.project.harness.Expected.PONG;
 import static dev.rediscover.project.harness.Expected.matching;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.ArrayList;

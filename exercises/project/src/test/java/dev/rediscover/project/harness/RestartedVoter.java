@@ -4,7 +4,7 @@ import static dev.rediscover.project.harness.RaftCluster.happens;
 import static dev.rediscover.project.harness.RaftCluster.isLeader;
 import static dev.rediscover.project.harness.RaftCluster.term;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.time.Duration;
 import java.util.List;
 

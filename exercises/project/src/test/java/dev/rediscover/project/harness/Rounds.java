@@ -1,7 +1,7 @@
 package dev.rediscover.project.harness;
 
 import dev.rediscover.lessons.NotJudged;
-import dev.rediscover.lessons.limits.MachineLoad;
+import dev.rediscover.lessons.fixture.MachineLoad;
 import java.util.function.BooleanSupplier;
 
 /// Repeats a scenario that a timer of the server can spoil, such as an election timeout.

@@ -1,9 +1,9 @@
 package dev.rediscover.project.harness;
 
 import dev.rediscover.lessons.CheckFailed;
-import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
+import dev.rediscover.lessons.course.CourseCommand;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -4,8 +4,8 @@ import static dev.rediscover.project.harness.Expected.PONG;
 
 import dev.rediscover.history.Anomaly;
 import dev.rediscover.lessons.CheckFailed;
-import dev.rediscover.lessons.CourseCommand;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

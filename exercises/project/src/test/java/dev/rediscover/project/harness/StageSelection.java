@@ -1,8 +1,8 @@
 package dev.rediscover.project.harness;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.lessons.project.OptionalStages;
 import java.util.Optional;
 import java.util.Set;

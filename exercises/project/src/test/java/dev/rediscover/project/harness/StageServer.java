@@ -4,7 +4,7 @@ import static dev.rediscover.project.harness.Expected.PONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.project.GivenHost;
 import java.io.File;
 import java.io.IOException;

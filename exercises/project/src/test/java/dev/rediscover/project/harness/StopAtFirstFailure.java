@@ -1,6 +1,6 @@
 package dev.rediscover.project.harness;
 
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.ProjectTrack;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;

@@ -1,6 +1,6 @@
 package dev.rediscover.project.harness;
 
-import dev.rediscover.lessons.ReservedPorts;
+import dev.rediscover.lessons.fixture.ReservedPorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package dev.rediscover.project.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

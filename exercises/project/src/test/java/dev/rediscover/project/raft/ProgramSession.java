@@ -1,6 +1,6 @@
 package dev.rediscover.project.raft;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.project.harness.OutputExcerpt;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageRun;

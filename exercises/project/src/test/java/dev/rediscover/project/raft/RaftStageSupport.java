@@ -1,6 +1,6 @@
 package dev.rediscover.project.raft;
 
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.simulator.Simulation;
 import dev.rediscover.simulator.raft.ConsensusScenario;
 import dev.rediscover.simulator.raft.RaftStage;

@@ -1,6 +1,6 @@
 package dev.rediscover.project.raft;
 
-import dev.rediscover.lessons.TestSelection;
+import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.lessons.limits.TimeLimits;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.raft.program.ProgramFault;

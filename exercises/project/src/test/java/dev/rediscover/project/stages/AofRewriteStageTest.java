@@ -9,7 +9,7 @@ import static dev.rediscover.project.harness.Expected.integerBetween;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.project.harness.BoundaryValues;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.ServerReply;

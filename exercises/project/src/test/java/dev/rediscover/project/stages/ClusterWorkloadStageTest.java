@@ -7,7 +7,7 @@ import static dev.rediscover.project.harness.Expected.integer;
 import static dev.rediscover.project.harness.Expected.matching;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.project.harness.ClusterFixture;
 import dev.rediscover.project.harness.Expected;
 import dev.rediscover.project.harness.FlakyLink;

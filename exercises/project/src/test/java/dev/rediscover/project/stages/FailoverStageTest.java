@@ -7,7 +7,7 @@ import static dev.rediscover.project.harness.Expected.error;
 import static dev.rediscover.project.harness.Expected.integer;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.Unchecked;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.project.harness.FakePrimary;
 import dev.rediscover.project.harness.RdbFixture;
 import dev.rediscover.project.harness.ReplicaProbe;

@@ -3,7 +3,7 @@ package dev.rediscover.project.stages;
 import static dev.rediscover.project.harness.Expected.bulk;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.project.harness.FakePrimary;
 import dev.rediscover.project.harness.RdbFixture;
 import dev.rediscover.project.harness.ServerReply;

@@ -4,7 +4,7 @@ import dev.rediscover.design.support.LabServer;
 import dev.rediscover.design.support.SequenceDiagram;
 import dev.rediscover.embedded.Rediscover;
 import dev.rediscover.embedded.RediscoverNode;
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,9 +3,9 @@ package dev.rediscover.server.migration.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.lessons.RealRedis;
-import dev.rediscover.lessons.WaitLimit;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.RealRedis;
+import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.rdb.PayloadSlices;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.store.Keyspace;

@@ -7,7 +7,7 @@ import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ScriptedLeader;

@@ -2,7 +2,7 @@ package dev.rediscover.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.Streams;

@@ -2,7 +2,7 @@ package dev.rediscover.server.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rediscover.server.raft.storage;
 import static dev.rediscover.server.testing.RaftHosts.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.raft.rpc.CatchUpGuard;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.FileTrees;

@@ -3,7 +3,7 @@ package dev.rediscover.server.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ScriptedLeader;
 import java.io.IOException;

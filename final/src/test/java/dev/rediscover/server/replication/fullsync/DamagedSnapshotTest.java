@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.admission.MemoryCeiling;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FakePrimary;

@@ -4,7 +4,7 @@ import dev.rediscover.history.Anomaly;
 import dev.rediscover.history.History;
 import dev.rediscover.history.Operation;
 import dev.rediscover.history.Register;
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

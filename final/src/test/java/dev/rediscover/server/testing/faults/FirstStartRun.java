@@ -2,7 +2,7 @@ package dev.rediscover.server.testing.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.faults.HoldingMain.Step;

@@ -2,7 +2,7 @@ package dev.rediscover.server.testing.faults;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.Main;
 import java.io.IOException;
 import java.io.UncheckedIOException;

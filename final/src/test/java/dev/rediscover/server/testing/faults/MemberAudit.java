@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.faults.WriteAttempt.Outcome;
 import java.time.Duration;
 import java.util.ArrayDeque;

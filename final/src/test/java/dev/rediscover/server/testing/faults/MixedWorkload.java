@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.faults.WorkloadConnection.Result;
 import dev.rediscover.server.testing.faults.WriteAttempt.Kind;

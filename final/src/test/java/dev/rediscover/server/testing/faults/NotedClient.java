@@ -2,7 +2,7 @@ package dev.rediscover.server.testing.faults;
 
 import dev.rediscover.history.History;
 import dev.rediscover.history.Register;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.consensus.GroupMap;
-import dev.rediscover.lessons.Poll;
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;

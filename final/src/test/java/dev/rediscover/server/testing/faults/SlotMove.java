@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.lessons.WaitLimit;
+import dev.rediscover.lessons.fixture.WaitLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rediscover.server.testing.faults;
 
-import dev.rediscover.lessons.Wire;
+import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.faults.WriteAttempt.Outcome;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.platform.commons.support.ReflectionSupport.tryToReadFieldValue;
 
-import dev.rediscover.lessons.Poll;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.project.config.ServerFlags;
 import java.io.IOException;
 import java.net.InetAddress;

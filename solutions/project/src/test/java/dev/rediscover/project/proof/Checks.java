@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.NotJudged;
-import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.Stage;
 import dev.rediscover.project.harness.StageFailure;
 import dev.rediscover.project.harness.StageRun;
+import dev.rediscover.tools.source.MemoryCompiler;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Constructor;

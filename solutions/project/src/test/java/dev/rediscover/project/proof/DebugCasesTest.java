@@ -2,9 +2,9 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.mock.DebugCase;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.project.harness.ServerCommand;
+import dev.rediscover.tools.mock.DebugCase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.rediscover.project.proof;
 
 import module java.base;
 
-import dev.rediscover.lessons.FileBytes;
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.lessons.worker.JavaCommand;
-import dev.rediscover.lessons.workspace.DeskError;
-import dev.rediscover.lessons.workspace.Place;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.JavaCommand;
+import dev.rediscover.tools.workspace.DeskError;
+import dev.rediscover.tools.workspace.Place;
 import org.jspecify.annotations.NullMarked;
 
 /// The candidate's copy of the server in a debugging round.

@@ -2,16 +2,16 @@ package dev.rediscover.project.proof;
 
 import module java.base;
 
-import dev.rediscover.lessons.FileBytes;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.NotJudged;
-import dev.rediscover.lessons.TerminalText;
-import dev.rediscover.lessons.source.TemporaryFiles;
-import dev.rediscover.lessons.workspace.DeskError;
-import dev.rediscover.lessons.workspace.Place;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.lessons.io.TerminalText;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageFailure;
 import dev.rediscover.project.harness.StageRun;
+import dev.rediscover.tools.workspace.DeskError;
+import dev.rediscover.tools.workspace.Place;
 import org.opentest4j.TestAbortedException;
 
 /// The part of `./course mock debug` that needs the reference server and the stages' checks.

@@ -3,9 +3,9 @@ package dev.rediscover.project.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.mock.DebugCase;
-import dev.rediscover.lessons.workspace.DeskError;
 import dev.rediscover.project.harness.ServerCommand;
+import dev.rediscover.tools.mock.DebugCase;
+import dev.rediscover.tools.workspace.DeskError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Lesson;
-import dev.rediscover.lessons.ProjectTrack;
-import dev.rediscover.lessons.TestSelection;
 import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.CheckResult;
 import dev.rediscover.lessons.board.ExerciseResult;
 import dev.rediscover.lessons.board.RunResult;
 import dev.rediscover.lessons.board.Surroundings;
+import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.project.harness.OutputExcerpt;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageRun;

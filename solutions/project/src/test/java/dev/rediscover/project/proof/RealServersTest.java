@@ -1,6 +1,6 @@
 package dev.rediscover.project.proof;
 
-import dev.rediscover.lessons.RealRedis;
+import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.project.harness.ServerCommand;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.rediscover.project.proof;
 
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.SharedRaft;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.SharedRaft;
 import dev.rediscover.project.harness.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.runner.SelectedTests;
-import dev.rediscover.lessons.workspace.Workspace;
 import dev.rediscover.project.harness.ServerCommand;
+import dev.rediscover.tools.runner.SelectedTests;
+import dev.rediscover.tools.workspace.Workspace;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package dev.rediscover.project.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.SelectionFilter;
+import dev.rediscover.lessons.junit.SelectionFilter;
 import dev.rediscover.project.harness.StageSelection;
 import java.util.List;
 import java.util.Properties;

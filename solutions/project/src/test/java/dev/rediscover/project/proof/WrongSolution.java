@@ -2,7 +2,7 @@ package dev.rediscover.project.proof;
 
 import module java.base;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.io.FileBytes;
 import java.util.List;
 
 /// An entry of `proof/wrong-solutions`.

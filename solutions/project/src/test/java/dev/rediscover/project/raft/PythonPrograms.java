@@ -3,7 +3,7 @@ package dev.rediscover.project.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rediscover.lessons.FileBytes;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.project.ServerStarters;
 import dev.rediscover.project.harness.ServerCommand;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.rediscover.project.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.SharedRaft;
-import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.lessons.course.SharedRaft;
 import dev.rediscover.project.harness.ServerCommand;
+import dev.rediscover.tools.source.MemoryCompiler;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.nio.file.Files;

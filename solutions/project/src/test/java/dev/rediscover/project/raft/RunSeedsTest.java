@@ -3,7 +3,7 @@ package dev.rediscover.project.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.ProjectTrack;
+import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.simulator.Simulation;
 import java.util.Map;
 import java.util.Properties;

@@ -1,0 +1,81 @@
+package dev.rediscover.grader.submission;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.score.Settings;
+import dev.rediscover.lessons.io.TextDecoder;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Sources and settings are read the same however an editor saved them.
+class EncodingsTest {
+  private static final CourseModule WEEK =
+      Course.at(Repository.root()).find("week01").orElseThrow();
+  private static final String DICT = "dev/rediscover/store/Dict.java";
+  private static final String SOURCE =
+      "// Größe – 5 €\npackage dev.rediscover.store;\nclass Dict { char c = 'é'; }\n";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8,false",
+    "UTF-8,true",
+    "UTF-16LE,false",
+    "UTF-16LE,true",
+    "UTF-16BE,false",
+    "UTF-16BE,true",
+    "UTF-32LE,true",
+    "windows-1252,false"
+  })
+  void sourcesAndSettings_areDecoded(Charset charset, boolean hasBom) throws IOException {
+    String pom = Texts.read(WEEK.home().resolve("pom.xml"));
+    Map<String, String> files =
+        Map.of(
+            "tree/src/main/java/" + DICT,
+            SOURCE,
+            "tree/pom.xml",
+            pom,
+            "loose/Dict.java",
+            SOURCE,
+            "grading.yaml",
+            "assignment: Übung\nlate:\n  days:\n    Jürgen: 2\n");
+    for (String ending : List.of("\n", "\r\n", "\r")) {
+      for (var file : files.entrySet()) {
+        Path path = folder.resolve(file.getKey());
+        Files.createDirectories(path.getParent());
+        String text = (hasBom ? "\uFEFF" : "") + file.getValue().replace("\n", ending);
+        Files.write(path, text.getBytes(charset));
+      }
+      for (String name : List.of("tree", "loose")) {
+        var sources = new Submission(name, folder.resolve(name)).sources(WEEK);
+        assertThat(sources.files()).isEqualTo(Map.of(DICT, SOURCE));
+        assertThat(sources.notes()).isEmpty();
+      }
+      Settings settings = Settings.read(folder.resolve("grading.yaml"));
+      assertThat(settings.assignment()).isEqualTo("Übung");
+      assertThat(settings.lateDays()).containsEntry("Jürgen", 2.0);
+    }
+  }
+
+  @Test
+  void oneWindowsByteInUtf8_leavesTheRestIntact() {
+    byte[] bytes = "→ ?".getBytes(UTF_8);
+    bytes[bytes.length - 1] = (byte) 0xE9;
+    assertThat(TextDecoder.decode(bytes)).isEqualTo("→ é");
+    assertThat(TextDecoder.decode(new byte[0])).isEmpty();
+  }
+}

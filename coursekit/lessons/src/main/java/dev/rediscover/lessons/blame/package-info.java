@@ -1,2 +1,0 @@
-/// `./course blame`: traces a failing test to the learner's methods.
-package dev.rediscover.lessons.blame;

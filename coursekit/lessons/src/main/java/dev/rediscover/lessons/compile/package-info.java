@@ -1,2 +1,0 @@
-/// Compiles a learner's module incrementally, without Maven.
-package dev.rediscover.lessons.compile;

@@ -1,5 +1,0 @@
-/// Starts Git and compares the files of commits. Like the updater, it uses only the JDK.
-@NullMarked
-package dev.rediscover.lessons.history;
-
-import org.jspecify.annotations.NullMarked;

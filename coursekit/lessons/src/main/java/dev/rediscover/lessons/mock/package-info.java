@@ -1,2 +1,0 @@
-/// `./course mock`: interview questions, and coding, debugging and design rounds.
-package dev.rediscover.lessons.mock;

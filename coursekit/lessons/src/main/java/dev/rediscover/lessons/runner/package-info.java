@@ -1,2 +1,0 @@
-/// Selects a module's tests, and runs them with the board in a child JVM.
-package dev.rediscover.lessons.runner;

@@ -1,6 +1,0 @@
-/// Parts of `./course update`. An old clone runs them from source, with only the JDK. The JDK's
-/// launcher does not compile this file, so the annotation is here instead of on each class.
-@NullMarked
-package dev.rediscover.lessons.update;
-
-import org.jspecify.annotations.NullMarked;

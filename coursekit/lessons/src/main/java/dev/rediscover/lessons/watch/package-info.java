@@ -1,2 +1,0 @@
-/// `./course watch`: tests an exercise whenever a file is saved.
-package dev.rediscover.lessons.watch;

@@ -1,0 +1,59 @@
+package dev.rediscover.tools.cli;
+
+import dev.rediscover.lessons.io.Fingerprint;
+import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.tools.source.MemoryCompiler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Compiles `coursekit/quiz` for some weeks. It is not a Maven module, because that would need the
+/// reference solutions of all weeks, which take longer to build and which a handout may lack.
+@NullMarked
+final class QuizBuild {
+  private QuizBuild() {}
+
+  /// Builds the quiz and the reference that it runs, and returns their class path.
+  static List<Path> classPath(Context context, SortedSet<Integer> weeks) throws IOException {
+    Catalog catalog = context.catalog();
+    Map<String, String> options = context.options();
+    options.replaceAll((name, value) -> LayerOptions.isLayer(name) ? "solution" : value);
+    var build = new Build(catalog, options);
+    Path reference = catalog.reference(catalog.moduleOfWeek(weeks.last()));
+    var classPath = new ArrayList<>(List.of(reference.resolve("target/classes")));
+    classPath.addAll(build.record(reference, false).runtimeLibraries());
+
+    var sources = new TreeMap<String, String>();
+    for (Path file : Fingerprint.files(catalog.root().resolve("coursekit/quiz/src/main/java"))) {
+      String name = String.valueOf(file.getFileName());
+      if (name.matches("\\D+\\.java") || weeks.stream().anyMatch(n -> name.endsWith(n + ".java"))) {
+        sources.put(name, Files.readString(file));
+      }
+    }
+    Path classes = catalog.root().resolve("target/quiz/" + Fingerprint.ofText(sources.toString()));
+    build.exclusively(() -> Unchecked.get(() -> compileOnce(sources, classPath, classes)));
+    classPath.addFirst(classes);
+    return classPath;
+  }
+
+  private static Path compileOnce(Map<String, String> sources, List<Path> libraries, Path classes)
+      throws IOException {
+    Path complete = classes.resolve("complete");
+    if (Files.exists(complete)) {
+      return complete;
+    }
+    var compiled =
+        new MemoryCompiler().compile(sources, libraries.stream().map(Path::toFile).toList());
+    if (!compiled.error().isEmpty()) {
+      throw new UsageError("The quiz does not compile against the reference:", compiled.error());
+    }
+    MemoryCompiler.write(compiled.classes(), classes);
+    return Files.createFile(complete);
+  }
+}

@@ -1,0 +1,111 @@
+package dev.rediscover.tools.desk;
+
+import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.tools.source.ExerciseCode;
+import dev.rediscover.tools.source.Graft;
+import dev.rediscover.tools.source.SourceMembers;
+import dev.rediscover.tools.source.SourceMembers.Member;
+import dev.rediscover.tools.update.Kept;
+import dev.rediscover.tools.workspace.DeskError;
+import dev.rediscover.tools.workspace.Place;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Gives one exercise back as it was at the start: `mvn -Dreset=1.2`. The other exercises of the same
+/// files stay as they are, and so does what the learner added.
+public final class Reset {
+  private final Place place;
+  private final Kept kept;
+  private final List<String> lines = new ArrayList<>();
+
+  Reset(Place place, Kept kept) {
+    this.place = place;
+    this.kept = kept;
+  }
+
+  /// @param arguments the repository and the exercise
+  public static void main(String[] arguments) {
+    DeskError.tell(() -> {
+      Path root = Path.of(arguments[0]);
+      var reset =
+          new Reset(
+              Place.of(root, arguments[1]), new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
+      System.out.println(String.join(System.lineSeparator(), reset.run()));
+    });
+  }
+
+  /// Does it, and says what was done.
+  List<String> run() {
+    int changed = 0;
+    for (Place.Source source : place.sources()) {
+      changed += reset(source) ? 1 : 0;
+    }
+    for (Path file : place.wholeFiles()) {
+      changed += replace(file, Place.read(DesignTrack.original(place.root(), file)), "") ? 1 : 0;
+    }
+    if (changed == 0) {
+      return List.of("Exercise " + place.id() + " already matches the starter: nothing to do.");
+    }
+    var all = new ArrayList<String>();
+    all.add(
+        "Exercise " + place.id() + " " + place.section().title() + " was reset to the starter.");
+    all.addAll(lines);
+    all.add(Layout.row("yours", "is saved in " + kept.name()));
+    all.add(Layout.row("read", place.page()));
+    all.add(Layout.row("test", place.section().test()));
+    return all;
+  }
+
+  private boolean reset(Place.Source source) {
+    String starter = Starter.of(source.solution());
+    Path file = source.mine();
+    boolean exists = Files.exists(file);
+    String mine = exists ? Place.read(file) : "";
+    boolean isJava = exists && SourceMembers.isWhole(mine);
+    String now = isJava ? graft(mine, starter, source) : starter;
+    String note =
+        isJava || !exists
+            ? ""
+            : "\nthe whole file, because its braces were unbalanced: copy what you need from the backup";
+    return replace(file, now, note);
+  }
+
+  /// Backs up and overwrites a file, unless it already has the text.
+  private boolean replace(Path file, String text, String note) {
+    boolean exists = Files.exists(file);
+    if (exists && text.equals(Place.read(file))) {
+      return false;
+    }
+    if (exists) {
+      kept.keep(file);
+    }
+    write(file, exists ? file : null, text);
+    lines.add(Layout.row("file", place.show(file) + note));
+    return true;
+  }
+
+  private String graft(String mine, String starter, Place.Source source) {
+    List<Member> written = ExerciseCode.of(source.solution(), place.id()).written();
+    List<Member> stubs =
+        SourceMembers.withTypes(starter).stream()
+            .filter(member -> written.stream().anyMatch(member::isSame))
+            .toList();
+    return Graft.of(mine, starter, stubs);
+  }
+
+  /// Writes a text with the line ends that the file had.
+  static void write(Path file, Path like, String text) {
+    boolean hasCrLf =
+        like != null
+            && new String(FileBytes.read(like), StandardCharsets.ISO_8859_1).contains("\r\n");
+    FileBytes.write(file, hasCrLf ? text.replace("\n", "\r\n") : text);
+  }
+}

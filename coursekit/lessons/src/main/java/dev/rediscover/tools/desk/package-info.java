@@ -1,0 +1,2 @@
+/// `./course reset` and `./course compare`.
+package dev.rediscover.tools.desk;

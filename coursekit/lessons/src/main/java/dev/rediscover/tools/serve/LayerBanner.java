@@ -1,0 +1,89 @@
+package dev.rediscover.tools.serve;
+
+import dev.rediscover.lessons.course.CourseCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The table that `./course serve` prints first.
+///
+/// @param states the written exercises
+/// @param ownMethods the exercise of each method that keeps the learner's code
+@NullMarked
+record LayerBanner(
+    ServedProgram program,
+    List<ServerPart> parts,
+    Map<String, ExerciseState> states,
+    Map<MemberId, String> ownMethods) {
+  List<String> lines() {
+    var lines = new ArrayList<>(List.of("", row("Layer", "Your code", "Reference", "Runs")));
+    String previous = "";
+    for (ServerPart part : parts) {
+      String layer = part.layer().equals(previous) ? "" : part.layer();
+      lines.add(row(layer, cell(part, true), cell(part, false), part.condition()));
+      previous = part.layer();
+    }
+    lines.add("");
+    if (ownMethods.isEmpty()) {
+      lines.add("None of this server's code is yours yet. " + program.whereToStart());
+    }
+    note(lines, "This server does not use your", Stream.concat(unusedExercises(), unusedMethods()));
+    if (unusedExercises().anyMatch("7.1"::equals)) {
+      lines.add("To run your Raft: " + CourseCommand.of("serve", OwnRaftOptions.FLAG));
+    }
+    note(lines, "Yours, but not tested since the last edit:", inState(ExerciseState.UNTESTED));
+    note(lines, "Yours failed its tests, so the reference runs:", inState(ExerciseState.FAILED));
+    inState(ExerciseState.FAILED)
+        .limit(1)
+        .forEach(id -> lines.add("To see why: " + CourseCommand.of("test", id)));
+    note(
+        lines,
+        "Yours failed the test above, so the reference runs:",
+        inState(ExerciseState.INCOMPATIBLE));
+    if (!lines.getLast().isEmpty()) {
+      lines.add("");
+    }
+    return lines;
+  }
+
+  private static String row(String layer, String yours, String reference, String condition) {
+    return String.format(Locale.ROOT, "%-21s%-17s%-17s%s", layer, yours, reference, condition);
+  }
+
+  private String cell(ServerPart part, boolean isOwn) {
+    List<String> ids =
+        part.exercises().stream().filter(id -> ownMethods.containsValue(id) == isOwn).toList();
+    return ids.isEmpty() ? "-" : String.join(" ", ids);
+  }
+
+  private Stream<String> unusedExercises() {
+    return states.keySet().stream().filter(id -> !isUsed(id));
+  }
+
+  private Stream<String> unusedMethods() {
+    return parts.stream()
+        .flatMap(part -> part.unused().stream())
+        .filter(name -> ownMethods.keySet().stream().anyMatch(method -> method.isNamedBy(name)));
+  }
+
+  private Stream<String> inState(ExerciseState state) {
+    return states.keySet().stream().filter(id -> states.get(id) == state && isUsed(id));
+  }
+
+  private boolean isUsed(String id) {
+    return parts.stream().anyMatch(part -> part.exercises().contains(id));
+  }
+
+  private static void note(List<String> lines, String label, Stream<String> items) {
+    String list = items.collect(Collectors.joining(", "));
+    if (!list.isEmpty()) {
+      String wrapped = (label + " " + list + ".").replaceAll("(.{1,78})(?: |$)", "$1\n  ");
+      lines.addAll(wrapped.strip().lines().toList());
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package dev.rediscover.tools.update;
+
+import dev.rediscover.tools.build.Git;
+import dev.rediscover.tools.history.Tree;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// Moves the learner's work on exercises that an update has replaced to a tracked folder outside
+/// the build, because it would not compile, or would hide a given file.
+final class RetiredWork {
+  /// The grader does not take the sources in this folder for a submission's.
+  private static final String FOLDER = "retired/";
+
+  private static final String SUBJECT = "Set aside my work on retired exercises";
+
+  /// Files that move together.
+  ///
+  /// @param removed the end of a path that the course deletes when it replaces the exercise. The
+  ///     row applies only to that update, so the learner may reuse the names later.
+  /// @param files a pattern for the paths of the files, which move if the learner has edited them
+  /// @param isOld holds for the text of at least one of them if they are work on the old exercise
+  /// @param passes a pattern for the IDs whose recorded passes these files earned, unless the
+  ///     fingerprints already tell `RetiredPasses` so
+  private record Row(String removed, String files, Predicate<String> isOld, String passes) {}
+
+  private static final String OLD_RAFT =
+      "\\bRaftNode\\b|\\b(class|record) (Election|Followers|Members|Position|RaftLog"
+          + "|ReplicatedMachine|Rounds|Sessions)\\b";
+
+  private static final List<Row> ROWS =
+      List.of(
+          aof("AppendLog", "GroupCommitter"),
+          aof("CommitQueue", "GroupCommitter"),
+          aof("DiskWork", "BatchWriter"),
+          aof("LogFile", "BatchWriter"),
+          aof("LogReader", "AofParser"),
+          aof("LogScan", "CrashRecovery"),
+          raft("raft/.*", OLD_RAFT, ""),
+          raft("hunt/RaftHunts.java", "", ""),
+          raft("prediction/RaftPredictions.java", "\\bdev\\.rediscover\\.raft\\.", "7\\.2[123]"));
+
+  /// The class is given code that delegates to an exercise, and so does a deliberate copy of it.
+  private static Row aof(String name, String delegate) {
+    return new Row(
+        "/dev/rediscover/persistence/LogScan.java",
+        "week03-replication/src/main/java/dev/rediscover/persistence/" + name + ".java",
+        text -> !text.contains(delegate),
+        "");
+  }
+
+  private static Row raft(String files, String oldCode, String passes) {
+    return new Row(
+        "/dev/rediscover/raft/RaftNode.java",
+        "week07-raft/src/(main|test)/java/dev/rediscover/" + files,
+        Pattern.compile(oldCode).asPredicate(),
+        passes);
+  }
+
+  private final WorkingCopy clone;
+  private final String merge;
+  private final List<String> edited;
+  private final Map<String, Row> rowByPath = new TreeMap<>();
+
+  /// @param merge the update's commit, whose parents are the learner's and the course's
+  RetiredWork(Path root, String merge) {
+    this.merge = merge;
+    clone = new WorkingCopy(root);
+    var git = new Git(root);
+    String base = git.run("merge-base", merge + "^1", merge + "^2").text().strip();
+    edited = MovedSource.changed(git, "AM", base, merge + "^1").toList();
+    List<String> deleted = MovedSource.changed(git, "D", base, merge + "^2").toList();
+    for (Row row : ROWS) {
+      List<String> files = edited.stream().filter(path -> path.matches(row.files)).toList();
+      if (deleted.stream().anyMatch(path -> path.endsWith(row.removed))
+          && files.stream().anyMatch(path -> row.isOld.test(clone.show(merge + "^1:" + path)))) {
+        files.forEach(path -> rowByPath.put(path, row));
+      }
+    }
+  }
+
+  /// The paths that the retired files had before the update.
+  Set<String> paths() {
+    return rowByPath.keySet();
+  }
+
+  /// Moves and commits the files, unless that has been done, and returns whether it moved any.
+  boolean setAside() {
+    if (rowByPath.isEmpty()
+        || !clone.must("rev-list", "--grep=^" + SUBJECT + "$", merge + "..HEAD").isEmpty()) {
+      return false;
+    }
+    Tree head = Tree.of(clone, "HEAD");
+    Tree course = Tree.of(clone, merge + "^2");
+    var changed = new ArrayList<String>();
+    for (String path : paths()) {
+      // The merge may have dropped the file, or mixed it with a new starter.
+      if (clone.isUntouchedSince(merge, path)) {
+        checkOut(merge + "^1", path);
+      }
+      if (!clone.has(path)) {
+        continue;
+      }
+      changed.add(clone.moveToFreeName(path, FOLDER + path));
+      if (course.has(path)) {
+        checkOut(merge + "^2", path);
+      }
+      if (head.has(path)) {
+        changed.add(path);
+      }
+      // Git carries the learner's edits along if the file has become a given one.
+      String given = MovedSource.given(path);
+      if (course.has(given) && !edited.contains(given) && clone.isUntouchedSince(merge, given)) {
+        checkOut(merge + "^2", given);
+        changed.add(given);
+      }
+    }
+    if (!changed.isEmpty()) {
+      clone.commit(SUBJECT, changed.toArray(String[]::new));
+      rowByPath.forEach(
+          (path, row) -> freeze(path.substring(0, path.indexOf("/src/")), row.passes));
+    }
+    return !changed.isEmpty();
+  }
+
+  /// What to tell the learner after [#setAside].
+  static List<String> note() {
+    return List.of(
+        "The course has replaced exercises that you worked on. Your files for them are",
+        "committed in " + FOLDER + ", outside the build. Your passes keep their points.");
+  }
+
+  /// Marks passes so that they keep their points without the code, but never pass a new exercise.
+  private void freeze(String module, String ids) {
+    for (String file :
+        List.of(module + "/.progress/progress.txt", module + "/target/progress.txt")) {
+      String results = clone.read(file);
+      String frozen = results.replaceAll("(?m)^(" + ids + ") done \\d+ (?!retired:)", "$0retired:");
+      if (!frozen.equals(results)) {
+        clone.write(file, frozen);
+      }
+    }
+  }
+
+  private void checkOut(String commit, String path) {
+    clone.must("--literal-pathspecs", "checkout", commit, "--", path);
+  }
+}

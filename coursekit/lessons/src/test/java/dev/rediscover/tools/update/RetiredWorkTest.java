@@ -1,0 +1,175 @@
+package dev.rediscover.tools.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.tools.workspace.ToyRepository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Updates that remove exercises, with the real paths and made-up contents.
+class RetiredWorkTest {
+  private static final String AOF = "week03-replication/src/main/java/dev/rediscover/persistence/";
+  private static final String WEEK_7 = "week07-raft/src/main/java/dev/rediscover/";
+  private static final String SCAN = AOF + "LogScan.java";
+  private static final String QUEUE = AOF + "CommitQueue.java";
+  private static final String NODE = WEEK_7 + "raft/RaftNode.java";
+  private static final String OWN = WEEK_7 + "raft/Quorum.java";
+  private static final String PREDICTIONS = WEEK_7 + "prediction/RaftPredictions.java";
+
+  private static final String OLD_QUEUE = "class CommitQueue {\n  int a;\n  int b;\n  int c;\n}\n";
+  private static final String GIVEN_QUEUE = OLD_QUEUE + "// See GroupCommitter.\n";
+  private static final String GIVEN_SCAN = "class LogScan { /* CrashRecovery */ }";
+  private static final String NO_ANSWERS = "class RaftPredictions {}";
+  private static final String SOLVED_NODE = "class RaftNode { int mine; }";
+
+  @TempDir private Path root;
+
+  /// A clone in which the old exercises are starters.
+  private ToyUpdate oldClone() {
+    return new ToyUpdate(
+        root,
+        Map.of(
+            SCAN,
+            "class LogScan {}",
+            QUEUE,
+            OLD_QUEUE,
+            NODE,
+            "class RaftNode {}",
+            PREDICTIONS,
+            NO_ANSWERS));
+  }
+
+  private static void retire(ToyUpdate toy) {
+    var changes = new HashMap<>(Map.of(SCAN, "", QUEUE, "", NODE, ""));
+    changes.put(MovedSource.given(SCAN), GIVEN_SCAN);
+    changes.put(MovedSource.given(QUEUE), GIVEN_QUEUE);
+    toy.merge(changes);
+  }
+
+  /// Updates a clone in which the old exercises are outside the weeks.
+  private ToyUpdate updateLaterClone(Map<String, String> work) {
+    String scan = "coursekit/retired/" + SCAN;
+    String node = "coursekit/retired/" + NODE;
+    var toy =
+        new ToyUpdate(root, Map.of(scan, "a", node, "b", MovedSource.given(SCAN), GIVEN_SCAN));
+    toy.commit("Solve", work);
+    toy.merge(Map.of(scan, "", node, ""));
+    return toy;
+  }
+
+  private Path retired(String path) {
+    return root.resolve("retired").resolve(path);
+  }
+
+  @Test
+  void workThatTheMergeDroppedKeptOrCarriedAlong_movesOnce() {
+    Map<String, String> work =
+        Map.of(
+            SCAN,
+            "class LogScan { int mine; }",
+            QUEUE,
+            OLD_QUEUE.replace("int a", "int mine"),
+            NODE,
+            SOLVED_NODE,
+            OWN,
+            "class Quorum {}",
+            OWN.replace("main", "test").replace("Quorum", "Own"),
+            "class Own {}",
+            PREDICTIONS,
+            "import dev.rediscover.raft.RaftNode;\n" + NO_ANSWERS);
+    ToyUpdate toy = oldClone();
+    toy.commit("Solve", work);
+    retire(toy);
+    assertThat(root.resolve(MovedSource.given(QUEUE))).content().contains("int mine");
+
+    assertThat(Update.finish(root))
+        .hasSize(2)
+        .allMatch(line -> line.length() <= 80)
+        .anyMatch(line -> line.contains("retired/"));
+
+    work.forEach((path, text) -> assertThat(retired(path)).hasContent(text));
+    assertThat(toy.git("diff", "--name-only", "--no-renames", "course").lines())
+        .hasSameElementsAs(work.keySet().stream().map(path -> "retired/" + path).toList());
+    assertThat(toy.git("status", "--porcelain")).isEmpty();
+    assertThat(Update.finish(root)).isEmpty();
+
+    toy.commit("Delete my old work", Map.of("retired/" + NODE, ""));
+    assertThat(Update.finish(root)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".progress", "target"})
+  void passesThatMovedFilesEarned_areFrozen(String folder) {
+    ToyUpdate toy = oldClone();
+    toy.commit("Solve", Map.of(PREDICTIONS, "import dev.rediscover.raft.*;\n" + NO_ANSWERS));
+    Path results = root.resolve("week07-raft/" + folder + "/progress.txt");
+    ToyRepository.write(results, "7.21 done 1 a:b\n7.22 open 0 a:b\n8.0 done 1 a:b\n");
+    retire(toy);
+
+    assertThat(Update.finish(root)).isNotEmpty();
+
+    assertThat(results).hasContent("7.21 done 1 retired:a:b\n7.22 open 0 a:b\n8.0 done 1 a:b\n");
+  }
+
+  @Test
+  void bytesAreKept() throws IOException {
+    byte[] latin1 = {'c', 'l', 'a', 's', 's', ' ', (byte) 0xE9, '{', '}', '\r', '\n'};
+    ToyUpdate toy = oldClone();
+    toy.git("config", "core.autocrlf", "false");
+    Files.write(root.resolve(SCAN), latin1);
+    toy.git("commit", "--quiet", "--all", "--message", "Solve");
+    retire(toy);
+
+    assertThat(Update.finish(root)).isNotEmpty();
+
+    assertThat(retired(SCAN)).hasBinaryContent(latin1);
+  }
+
+  @Test
+  void laterEditsMove_andNothingIsOverwrittenOrCommittedAlong() {
+    ToyUpdate toy = updateLaterClone(Map.of(NODE, SOLVED_NODE, ".gitignore", "/retired/"));
+    ToyRepository.write(root.resolve(NODE), SOLVED_NODE + " // later");
+    ToyRepository.write(retired(NODE), "private");
+    ToyRepository.write(root.resolve("notes.txt"), "private");
+    toy.git("add", "notes.txt");
+
+    assertThat(Update.finish(root)).isNotEmpty();
+
+    assertThat(root.resolve(NODE)).doesNotExist();
+    assertThat(retired(NODE)).hasContent("private");
+    assertThat(toy.git("show", "HEAD:retired/" + NODE + ".2")).endsWith("// later");
+    assertThat(toy.git("status", "--porcelain")).isEqualTo("A  notes.txt\n");
+  }
+
+  @Test
+  void copyOfAGivenFileAndUnrelatedHelper_stay() {
+    String copy = GIVEN_SCAN + " // edited";
+    updateLaterClone(Map.of(SCAN, copy, OWN, "class Quorum {}", QUEUE, OLD_QUEUE));
+
+    assertThat(Update.finish(root)).isNotEmpty();
+
+    assertThat(retired(QUEUE)).hasContent(OLD_QUEUE);
+    assertThat(root.resolve(SCAN)).hasContent(copy);
+    assertThat(root.resolve(OWN)).exists();
+  }
+
+  @Test
+  void classThatReusesAnOldNameLater_stays() {
+    ToyUpdate toy = oldClone();
+    retire(toy);
+    toy.commit("My own Raft", Map.of(NODE, SOLVED_NODE));
+    assertThat(Update.finish(root)).isEmpty();
+
+    toy.merge(Map.of("README.md", "# Newer"));
+
+    assertThat(Update.finish(root)).isEmpty();
+    assertThat(root.resolve(NODE)).hasContent(SOLVED_NODE);
+  }
+}

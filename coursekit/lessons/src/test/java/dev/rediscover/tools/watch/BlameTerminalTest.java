@@ -1,0 +1,112 @@
+package dev.rediscover.tools.watch;
+
+import static dev.rediscover.tools.workspace.ToyRepository.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rediscover.lessons.source.Marked;
+import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.JavaCommand;
+import dev.rediscover.tools.workspace.ToyHandout;
+import dev.rediscover.tools.workspace.ToyRepository;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The key `w` of watch mode, in a real terminal.
+@Timeout(300)
+class BlameTerminalTest {
+  private static final String JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+  /// Wrong, and if the file `hang` exists, it announces itself and then waits.
+  private static final String WRONG =
+      ToyRepository.SOLVED.replace(
+          "return new ArrayList<>(new TreeMap<>(counts).keySet());",
+          """
+          if (new java.io.File("hang").delete()) {
+            try {
+              new ProcessBuilder("sh", "-c", "echo hanging >/dev/tty; exec sleep 600")
+                  .start().waitFor();
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+          }
+          return List.of();
+          """);
+
+  private ToyRepository toy;
+  private PseudoTerminal terminal;
+
+  @BeforeEach
+  void watchAFailure(@TempDir Path root) throws IOException {
+    toy = new ToyRepository(root);
+    ToyHandout.of(toy);
+    write(toy.counter, WRONG);
+    String classPath =
+        JavaCommand.join(MemoryCompiler.ownClasspath().stream().map(File::toPath).toList());
+    terminal =
+        new PseudoTerminal(
+            root, Map.of("CLASSPATH", classPath, "JDK", System.getProperty("java.home")));
+    terminal.type(
+        "\"$JDK/bin/java\" "
+            + JVM
+            + " --enable-native-access=ALL-UNNAMED -Drediscover.module=mine-toy "
+            + Watch.class.getName()
+            + " . week01-toy 1.2 '"
+            + JVM
+            + "'\n");
+    assertThat(terminal.await("w which method")).doesNotContain("tried");
+  }
+
+  @AfterEach
+  void closeTerminal() {
+    if (terminal != null) {
+      terminal.close();
+    }
+  }
+
+  private void startASearchThatHangs() throws IOException {
+    Files.createFile(toy.module.resolve("hang"));
+    terminal.type("w");
+    terminal.await("hanging");
+  }
+
+  @Test
+  void key_namesTheMethod_andShowsTheKeysAgain() throws IOException {
+    terminal.type("w");
+    assertThat(terminal.await("w which method"))
+        .contains("The check passes with the reference's Counter.words (Counter.java:");
+  }
+
+  @Test
+  void exerciseThatIsNotStarted_doesNotOfferTheKey() throws IOException {
+    terminal.await("q quit");
+    write(toy.counter, Starter.of(Marked.read("Counter.java", ToyRepository.SOLUTION)));
+    assertThat(terminal.await("q quit")).contains("n next exercise").doesNotContain("which method");
+  }
+
+  @Test
+  void save_endsTheSearchWithoutAVerdict() throws IOException {
+    startASearchThatHangs();
+    write(toy.counter, ToyRepository.SOLVED);
+    assertThat(terminal.await("is done")).doesNotContain("tried", "named");
+  }
+
+  @Test
+  void ctrlC_endsTheSearchAndItsProcesses_withoutAVerdict() throws IOException {
+    startASearchThatHangs();
+    List<ProcessHandle> children = terminal.job().descendants().toList();
+    terminal.type("\3");
+    assertThat(terminal.await(PseudoTerminal.PROMPT)).doesNotContain("tried", "check", "Exception");
+    assertThat(terminal.run("echo status $?")).contains("status 130");
+    children.forEach(WatchTerminalTest::awaitEnd);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.rediscover.tools.workspace;
+
+import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.tools.source.MemoryCompiler;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// Turns a [ToyRepository] into a handout, which brings its own compiled reference.
+public final class ToyHandout {
+  /// The only check of exercise 1.2, which also runs the method of 1.1.
+  public static final String CHECK =
+      """
+      package toy;
+
+      @dev.rediscover.lessons.SmallTests
+      class CounterTest {
+        @org.junit.jupiter.api.Test
+        @dev.rediscover.lessons.Exercise("1.2")
+        void words_ofTwo_areInOrder() {
+          var counter = new Counter();
+          counter.add("b");
+          counter.add("a");
+          if (!counter.words().equals(java.util.List.of("a", "b"))) {
+            throw new AssertionError(counter.words());
+          }
+        }
+      }
+      """;
+
+  private ToyHandout() {}
+
+  /// Returns the jar of the reference.
+  public static Path of(ToyRepository toy) throws IOException {
+    ToyRepository.write(toy.module.resolve("src/test/java/toy/CounterTest.java"), CHECK);
+    ToyRepository.write(toy.root.resolve(HandoutLayout.PROPERTIES), "week=2");
+    Path reference = toy.root.resolve("solutions/week01-toy");
+    ToyRepository.write(
+        reference.resolve("outlines/java/toy/Counter.java.txt"),
+        ToyRepository.SOLUTION.replaceAll("(?s)(begin[^\n]*\n).*?( *// \\w+ 1.\\d end)", "$1$2"));
+    Path jar = reference.resolve(HandoutLayout.COMPILED);
+    Files.createDirectories(jar.getParent());
+    try (var zip = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+      var sources = Map.of("toy/Counter.java", ToyRepository.SOLUTION);
+      MemoryCompiler.write(
+          new MemoryCompiler().compile(sources, List.of()).classes(), zip.getPath("/"));
+    }
+    return jar;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.rediscover.tools.workspace;
+
+import dev.rediscover.lessons.source.Marked;
+import dev.rediscover.lessons.source.Starter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// A course of one week with two exercises in one file, in a folder of a test.
+public final class ToyRepository {
+  public static final String SOLUTION =
+      """
+      package toy;
+
+      import java.util.HashMap;
+      import java.util.List;
+      import java.util.Map;
+
+      /// Counts words.
+      public final class Counter {
+        private final Map<String, Integer> counts = new HashMap<>();
+
+        /// Exercise 1.1: one more.
+        public void add(String word) {
+          // exercise 1.1 begin: count the word
+          counts.merge(clean(word), 1, Integer::sum);
+          // exercise 1.1 end
+        }
+
+        /// Exercise 1.2: the words, each once.
+        public List<String> words() {
+          // exercise 1.2 begin: the words in order
+          return counts.keySet().stream().sorted().toList();
+          // exercise 1.2 end
+        }
+
+        // solution 1.1 begin
+        /// Small letters alone.
+        private static String clean(String word) {
+          return word.toLowerCase();
+        }
+
+        // solution 1.1 end
+        public int size() {
+          return counts.size();
+        }
+      }
+      """;
+
+  /// Both exercises as a learner might write them, with a helper of their own.
+  public static final String SOLVED =
+      Starter.of(Marked.read("Counter.java", SOLUTION))
+          .replace(
+              "throw new UnsupportedOperationException(\"exercise 1.1: count the word\");",
+              "counts.put(word, 1 + before(word));")
+          .replace(
+              "throw new UnsupportedOperationException(\"exercise 1.2: the words in order\");",
+              "return new ArrayList<>(new TreeMap<>(counts).keySet());")
+          .replace(
+              "import java.util.HashMap;",
+              "import java.util.ArrayList;\nimport java.util.HashMap;\nimport java.util.TreeMap;")
+          .replace(
+              "  public int size() {",
+              """
+                private int before(String word) {
+                  return counts.getOrDefault(word, 0);
+                }
+
+                public int size() {\
+              """);
+
+  static final String LESSON =
+      """
+      # Week 1
+
+      ## 1.1 Count a word
+
+      Edit:
+
+      - [Counter.add](src/main/java/toy/Counter.java): one more
+
+      Test: `mvn test -pl week01-toy -Dtest=CounterTest#add*` (2 tests)
+
+      <details><summary>Hint 1: where to begin</summary>
+
+      What is in the map **before** the first word?
+
+      </details>
+
+      <details><summary>Hint 2: closer</summary>
+
+      `Map.merge` does it in one call.
+
+      </details>
+
+      ## 1.2 List the words
+
+      Test: `mvn test -pl week01-toy -Dtest=CounterTest#words*` (1 test)
+
+      ## Checkpoint
+
+      Run it.
+      """;
+
+  public final Path root;
+  public final Path module;
+  public final Path counter;
+
+  public ToyRepository(Path root) {
+    this.root = root;
+    module = root.resolve("week01-toy");
+    counter = module.resolve("src/main/java/toy/Counter.java");
+    write(module.resolve("README.md"), LESSON);
+    write(root.resolve("solutions/week01-toy/src/main/java/toy/Counter.java"), SOLUTION);
+    write(counter, SOLVED);
+  }
+
+  public static void write(Path file, String text) {
+    try {
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

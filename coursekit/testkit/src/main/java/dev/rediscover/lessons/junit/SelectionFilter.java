@@ -1,0 +1,54 @@
+package dev.rediscover.lessons.junit;
+
+import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.TestMarks;
+import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.TestSelection;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+
+/// Applies the [TestSelection] to Jupiter tests and jqwik properties. JUnit loads it as a service.
+@NullMarked
+public final class SelectionFilter implements PostDiscoveryFilter {
+  private final TestSelection selection;
+
+  /// Uses this JVM's selection, except in modules that have no exercises, such as the server.
+  public SelectionFilter() {
+    this(selectionHere());
+  }
+
+  /// Uses the given selection.
+  public SelectionFilter(TestSelection selection) {
+    this.selection = selection;
+  }
+
+  /// The selection that applies to the module in the working directory.
+  public static TestSelection selectionHere() {
+    return hasExercises(Path.of("").toAbsolutePath()) ? TestSelection.current() : TestSelection.ALL;
+  }
+
+  static boolean hasExercises(Path module) {
+    return String.valueOf(module.getFileName())
+        .matches("week\\d\\d-.+|exercises|project|system-design");
+  }
+
+  @Override
+  public FilterResult apply(TestDescriptor test) {
+    if (!selection.isAll() && test.getSource().orElse(null) instanceof MethodSource source) {
+      String id = TestMarks.exercise(source).map(Exercise::value).orElse("");
+      return FilterResult.includedIf(
+          selection.includes(ExerciseId.ofStep(id, TestMarks.step(source)))
+              || namesGivenStepOf(selection, test));
+    }
+    return FilterResult.included("no exercise to filter by");
+  }
+
+  /// The tests of a given step belong to no exercise, and have the step's ID as a tag.
+  static boolean namesGivenStepOf(TestSelection selection, TestDescriptor test) {
+    return test.getTags().stream().anyMatch(tag -> selection.exercises().contains(tag.getName()));
+  }
+}

@@ -1,2 +1,0 @@
-/// The instructor's command: grades a folder of submissions, and writes the reports.
-package dev.rediscover.workshop.grade;

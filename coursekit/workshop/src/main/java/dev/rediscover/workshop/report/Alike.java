@@ -1,6 +1,0 @@
-package dev.rediscover.workshop.report;
-
-/// Two submissions that resemble each other.
-///
-/// @param share how much of them is the same: from 0 to 1
-public record Alike(String one, String other, double share) {}

@@ -1,3 +1,0 @@
-/// What the grader writes: pages for people, and the files that other programs read. One class for each
-/// format.
-package dev.rediscover.workshop.report;

@@ -1,5 +1,0 @@
-/// The students of a class: the roster, their extensions, and the CSV files that these come from.
-@NullMarked
-package dev.rediscover.workshop.roster;
-
-import org.jspecify.annotations.NullMarked;

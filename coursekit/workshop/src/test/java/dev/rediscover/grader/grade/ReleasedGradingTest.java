@@ -1,0 +1,78 @@
+package dev.rediscover.grader.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The grader shows the report folders of earlier releases, and changes none of their bytes.
+///
+/// Each sample in `released/VERSION` was written by that release's grader, for model-written
+/// submissions to a toy course. Never regenerate one with a newer build. A `report.zip` is a whole
+/// folder. A `grading.zip` has the course, the submissions and only the folder's records, like a
+/// run that was interrupted.
+@Timeout(600)
+class ReleasedGradingTest {
+  @TempDir Path root;
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, correct 3 of 5 week01-toy, wrong 2.13 of 5 week01-toy, grades.csv",
+    "1.1.0, correct 6 of 10 graded, wrong 4.25 of 10 graded, gradebook-canvas.csv",
+    "1.8.0, correct 6 of 10 graded, wrong 2.75 of 10 graded, gradebook-canvas.csv"
+  })
+  void storedGrades_areShown(String release, String correct, String wrong, String export)
+      throws IOException {
+    assertThat(openUnchanged(release + "/report.zip"))
+        .contains(correct, wrong, "index.html", export)
+        .contains("Pages and exports in " + root.toRealPath().resolve("report") + ":");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0"})
+  void interruptedRun_isNotResumed(String release) throws IOException {
+    assertThat(openUnchanged(release + "/grading.zip"))
+        .singleElement()
+        .asString()
+        .contains("has no exported grades");
+  }
+
+  /// Shows a sample and tries to regrade it. Returns the lines that both commands print.
+  private List<String> openUnchanged(String sample) throws IOException {
+    unpack("/released/" + sample);
+    var folder = new GradingFolder(root);
+    GradeProcess.checkOut(folder, "2.0.0");
+    Map<Path, String> before = GradeProcess.snapshot(root);
+
+    GradeProcess shown = GradeProcess.show(folder);
+    GradeProcess refused = GradeProcess.grade(folder);
+
+    assertThat(shown.status()).as(shown.output()).isZero();
+    assertThat(refused.status()).isOne();
+    assertThat(refused.output())
+        .startsWith(shown.output())
+        .contains("belongs to 1.8.0 or earlier", "check out 46a29646f");
+    assertThat(GradeProcess.snapshot(root)).isEqualTo(before);
+    return shown.lines();
+  }
+
+  private void unpack(String resource) throws IOException {
+    try (var zip = new ZipInputStream(getClass().getResourceAsStream(resource))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path file = root.resolve(entry.getName());
+        Files.createDirectories(file.getParent());
+        Files.copy(zip, file);
+      }
+    }
+  }
+}
