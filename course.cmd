@@ -18,7 +18,7 @@ if not errorlevel 1 goto run
 echo Building the course's tools ... 1>&2
 setlocal
 cd /d "%here%"
-"%java%" -XX:TieredStopAtLevel=1 coursekit\launcher\QuietMaven.java mvn.cmd -pl coursekit/lessons,week01-cache test-compile -Dmaven.test.skip -Dcourse.prepare 1>&2
+"%java%" -XX:TieredStopAtLevel=1 coursekit\launcher\QuietMaven.java mvn.cmd -pl coursekit/lessons,week01-cache process-test-classes -Dmaven.test.skip -Pclass-path 1>&2
 if errorlevel 1 goto failed
 endlocal
 "%java%" -cp "%tools%\classes" dev.rediscover.tools.cli.ToolsJar "%here%" built

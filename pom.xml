@@ -16,10 +16,12 @@
   </licenses>
 
   <modules>
+    <module>coursekit/verdict</module>
     <module>coursekit/testkit</module>
     <module>coursekit/lessons</module>
     <module>coursekit/raft</module>
     <module>coursekit/simulator</module>
+    <module>coursekit/starter-parent</module>
     <module>week01-cache</module>
     <module>week02-ttl-lru</module>
     <module>week03-replication</module>
@@ -65,11 +67,18 @@
          gives a folder to only one module, so its profiles point this at a folder that does not exist. -->
     <shared.tests>../..</shared.tests>
 
-    <!-- Which tests a build of all modules runs: fast, slow or full. coursekit/testkit/slow-tests.txt and
-         the tools' smoke-tests.txt divide them. -->
+    <!-- Which tests run: coursekit/README.md explains these, and the execution "select-tests". -->
+    <pl>${session.request.selectedProjects}</pl>
+    <request>${pl} ${session.userProperties}</request>
+    <!-- The module's folder, with a dot for each slash, and a pattern for a -pl that names it. -->
+    <module.path>none</module.path>
+    <named>.*(?:[\[ /\\+?](?&lt;!solutions.)(?i:${module.path})(?:[/\\](?:pom.xml|\.)?)?|:${project.artifactId})[,\]].*</named>
+    <!-- A pattern for the artifacts that are tested without -pl. -->
+    <tested.without.pl>(?!mine-)\S+</tested.without.pl>
     <tier>fast</tier>
     <surefire.includes>**/*Test.java,**/*Properties.java</surefire.includes>
     <surefire.excludes>**/*$*</surefire.excludes>
+    <failIfNoTests>true</failIfNoTests>
 
     <!-- False in the modules that other projects depend on. For those, mvn install adds sources
          and Javadoc, and installs a POM without a parent, properties or test dependencies. A
@@ -80,30 +89,28 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of every entry in a jar or archive, which makes them reproducible. -->
     <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
-    <!-- What exec:exec starts: this JDK 25, or the one that find-jdk-25 selects. -->
-    <java.program>${java.home}/bin/java</java.program>
     <!-- Learners' runs are short: the quick compiler and the small collector halve their CPU. The
          heap is bounded so that a table that grows for ever says so in seconds. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g</test.jvm>
     <!-- Some tests replace a final field, which needs an option since JDK 26. JavaCommand reads it too. -->
     <final.fields>--enable-final-field-mutation=ALL-UNNAMED</final.fields>
-    <!-- JDK 25 must ignore it in an IDE. .mvn/listener.bsh empties this there, so that a misspelled option fails. -->
+    <!-- JDK 25 must ignore that option. -->
     <test.jdk26>-XX:+IgnoreUnrecognizedVMOptions ${final.fields}</test.jdk26>
     <!-- Further options, from -DargLine or from a plugin such as JaCoCo. -->
     <argLine></argLine>
+    <test.collector></test.collector>
+    <!-- The profiles below change these. -->
+    <find.jdk>none</find.jdk>
+    <no.tests>false</no.tests>
+    <skips.learners.code>false</skips.learners.code>
 
-    <junit.version>6.1.3</junit.version>
-    <assertj.version>3.27.7</assertj.version>
     <!-- Exactly 1.9.3: the last release before its usage terms changed. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <lincheck.version>3.7</lincheck.version>
     <!-- Lincheck reads the JDK's classes with it, so keep it at the newest release. -->
     <asm.version>9.11.1</asm.version>
-    <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
-    <caffeine.version>3.3.1</caffeine.version>
-    <archunit.version>1.5.0</archunit.version>
-    <jspecify.version>1.0.1</jspecify.version>
+    <ratis.version>3.3.0</ratis.version>
+    <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
   <dependencyManagement>
@@ -111,14 +118,14 @@
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
+        <version>6.1.3</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
+        <version>4.2.22.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -132,7 +139,7 @@
       <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
-        <version>${assertj.version}</version>
+        <version>3.27.7</version>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
@@ -147,7 +154,7 @@
       <dependency>
         <groupId>org.jetbrains.lincheck</groupId>
         <artifactId>lincheck</artifactId>
-        <version>${lincheck.version}</version>
+        <version>3.7</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>
@@ -157,22 +164,17 @@
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
-        <version>${caffeine.version}</version>
+        <version>3.3.1</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jspecify</groupId>
-        <artifactId>jspecify</artifactId>
-        <version>${jspecify.version}</version>
+        <version>1.5.0</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>2.0.20</version>
+        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -188,6 +190,51 @@
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>2.7</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-server</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-grpc</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-metrics-default</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>redis.clients</groupId>
+        <artifactId>jedis</artifactId>
+        <version>8.0.2</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lettuce</groupId>
+        <artifactId>lettuce-core</artifactId>
+        <version>7.7.0.RELEASE</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.fppt</groupId>
+        <artifactId>jedis-mock</artifactId>
+        <version>1.1.11</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-simple</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-classic</artifactId>
+        <version>1.6.10</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>1.17.2</version>
       </dependency>
       <dependency>
         <groupId>dev.rediscover</groupId>
@@ -212,9 +259,15 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.1</version>
+    </dependency>
+  </dependencies>
+
   <build>
-    <!-- For the commands that are a property alone, such as mvn -Dwatch: .mvn/desk.bsh. -->
-    <defaultGoal>test-compile</defaultGoal>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -228,10 +281,6 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -254,13 +303,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm} @{test.jdk26} @{argLine}</argLine>
+            <argLine>${test.jvm} @{test.collector} ${test.jdk26} @{argLine}</argLine>
+            <excludesFile>${maven.multiModuleProjectDirectory}/coursekit/testkit/${excluded.tests}</excludesFile>
             <systemPropertyVariables>
               <rediscover.module>${project.artifactId}</rediscover.module>
-              <!-- Of the learner: what a line that replays a test needs, and the modules under this one. -->
-              <rediscover.layers>${rediscover.layers}</rediscover.layers>
-              <rediscover.layers.mine>${rediscover.layers.mine}</rediscover.layers.mine>
-              <rediscover.skipGiven>${rediscover.skipGiven}</rediscover.skipGiven>
+              <rediscover.request>${session.request.goals} ${pl}</rediscover.request>
+              <rediscover.summary>${maven.test.redirectTestOutputToFile}</rediscover.summary>
               <rediscover.cohort>${cohort}</rediscover.cohort>
               <!-- Parallel test JVMs must not write one file. The first shares it with an IDE. -->
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -274,10 +322,6 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-        </plugin>
-        <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
@@ -289,7 +333,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- First, for the profile "module". -->
+      <!-- First, for the profile "outside-root". -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
         <version>3.4.0</version>
@@ -312,38 +356,50 @@
         <version>3.6.2</version>
         <executions>
           <execution>
-            <!-- Which tests run, and what the build says: see there. -->
             <?m2e ignore?>
-            <id>course</id>
+            <id>select-tests</id>
             <goals>
-              <goal>bsh-property</goal>
+              <goal>regex-properties</goal>
             </goals>
             <configuration>
-              <properties>
-                <property>skipTests</property>
-              </properties>
-              <source>
-                top = project.hasParent() ? project.getParent() : project;
-                root = top.getBasedir().getCanonicalFile();
-                source(new File(root, ".mvn/module.bsh").getPath());
-                source(new File(root, ".mvn/course.bsh").getPath());
-              </source>
-            </configuration>
-          </execution>
-          <execution>
-            <?m2e ignore?>
-            <id>module-clean</id>
-            <inherited>false</inherited>
-            <phase>pre-clean</phase>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>
-                top = project;
-                root = top.getBasedir().getCanonicalFile();
-                source(new File(root, ".mvn/module.bsh").getPath());
-              </source>
+              <!-- Each value begins with two results. It keeps the first if the rest matches. -->
+              <regexPropertySettings>
+                <regexPropertySetting>
+                  <!-- -am adds the dependencies of the named modules, whose tests must not run. -->
+                  <name>maven.test.skip</name>
+                  <value>false true ${project.artifactId} ${pl}</value>
+                  <regex>(\S+) \S+ (?:${tested.without.pl} \[]|${named})|\S+ (\S+) .*</regex>
+                  <replacement>$1$2</replacement>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <!-- Only a build without -pl has a fast tier. -->
+                  <name>excluded.tests</name>
+                  <value>slow-tests.txt no-tests.txt ${tier} ${pl}</value>
+                  <regex>(\S+) \S+ fast \[]|\S+ (\S+) .*</regex>
+                  <replacement>$1$2</replacement>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <!-- In that tier, a course tool runs only the tests that it lists. -->
+                  <name>tool.tests</name>
+                  <value>smoke-tests.txt ../testkit/all-tests.txt ${tier} ${pl}</value>
+                  <regex>(\S+) \S+ fast \[]|\S+ (\S+) .*</regex>
+                  <replacement>$1$2</replacement>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <!-- Without -pl, the test kit prints a summary in place of the tests' output. -->
+                  <name>maven.test.redirectTestOutputToFile</name>
+                  <value>true false ${project.artifactId} ${pl}</value>
+                  <regex>(\S+) \S+ (?!mine-)\S+ \[]|\S+ (\S+) .*</regex>
+                  <replacement>$1$2</replacement>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <!-- A JVM refuses to start with two collectors, so the user's choice replaces ours. -->
+                  <name>test.collector</name>
+                  <value>-XX:-UseSerialGC ${env.JAVA_TOOL_OPTIONS} ${env.JDK_JAVA_OPTIONS} ${env._JAVA_OPTIONS}</value>
+                  <regex>(?s)(\S+) .*\+Use(?!Serial)\w+GC\b.*|.+</regex>
+                  <replacement>$1</replacement>
+                </regexPropertySetting>
+              </regexPropertySettings>
             </configuration>
           </execution>
         </executions>
@@ -351,9 +407,13 @@
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.3</version>
+        <configuration>
+          <failFast>true</failFast>
+        </configuration>
         <executions>
           <execution>
-            <id>maven</id>
+            <!-- Each of these commands would otherwise pass without doing what it says. -->
+            <id>command</id>
             <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
@@ -364,18 +424,54 @@
                   <version>[3.8,)</version>
                   <message>Rediscover is built with Maven 3.8 or later; this is Maven ${maven.version}. Please install a newer Maven.</message>
                 </requireMavenVersion>
+                <requireProfileIdsExist>
+                  <message>docs/upgrading.md has the ./course command for each former profile.</message>
+                </requireProfileIdsExist>
+                <requireProperty>
+                  <property>request</property>
+                  <regex>(?s)(?!\[] .*[{ ]week=).*</regex>
+                  <regexMessage>-Dweek needs -pl and the week's module. Or run: ./course test week${week}</regexMessage>
+                </requireProperty>
+                <requireProperty>
+                  <property>request</property>
+                  <regex>(?s)(?!\[] .*[{ ]exercise=).*</regex>
+                  <regexMessage>-Dexercise needs -pl and the exercise's module. Or run: ./course test ${exercise}</regexMessage>
+                </requireProperty>
+                <requireProperty>
+                  <property>request</property>
+                  <regex>(?s)(?!\[] .*[{ ](stage|from)=).*</regex>
+                  <regexMessage>-Dstage and -Dfrom need -pl exercises/project. Or run: ./course test ${stage}</regexMessage>
+                </requireProperty>
+                <requireProperty>
+                  <property>request</property>
+                  <regex>(?s)(?!.*[{ ](?!(layers|week0[12357])=(mine|solution)[,}])((?i:layers?|week[\w-]+)=|\S+=mine[,}])).*</regex>
+                  <regexMessage>Use -Dlayers=mine for all your earlier weeks, or one of -Dweek01, -Dweek02, -Dweek03, -Dweek05 and -Dweek07. The value is mine or solution.</regexMessage>
+                </requireProperty>
+                <requireProperty>
+                  <property>request</property>
+                  <regex>(?s)(?!.*[{ ](watch|blame|doctor|reset|compare|mock|update|lab|bench|race|start)=).*</regex>
+                  <regexMessage>Maven only compiles, tests and packages. For everything else, run: ./course --help</regexMessage>
+                </requireProperty>
+                <requireProperty>
+                  <property>pl</property>
+                  <regex>(?!.*\w[/\\]+\.\.|.*\w[/\\]\.?[/\\]).*</regex>
+                  <regexMessage>Give -pl the module's plain path, as in: mvn test -pl week01-cache</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>
           <execution>
-            <id>jqwik</id>
-            <!-- It reads the dependencies, so it must come after the fork of the profile "module". -->
-            <phase>process-sources</phase>
+            <id>module</id>
             <goals>
               <goal>enforce</goal>
             </goals>
             <configuration>
               <rules>
+                <requireProperty>
+                  <property>session.topLevelProject.artifactId</property>
+                  <regex>rediscover</regex>
+                  <regexMessage>Run Maven in the repository's root, and name this module there: mvn test -pl :${project.artifactId}</regexMessage>
+                </requireProperty>
                 <bannedDependencies>
                   <excludes>
                     <exclude>net.jqwik</exclude>
@@ -386,6 +482,24 @@
                   <message>Rediscover uses jqwik 1.9.3 and no other: it is the last release before its usage terms changed.</message>
                 </bannedDependencies>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <version>3.3.0</version>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <!-- Maven prints the ID if it finds no JDK. -->
+            <id>Rediscover needs JDK 25. To install it, run ./course doctor</id>
+            <phase>${find.jdk}</phase>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+            <configuration>
+              <version>[25,)</version>
             </configuration>
           </execution>
         </executions>
@@ -436,6 +550,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
         <executions>
           <execution>
             <id>default-install</id>
@@ -476,15 +591,13 @@
       </modules>
     </profile>
     <profile>
-      <!-- mvn verify -Pfull: the fast and the slow tier. -->
+      <!-- mvn verify -Pfull, or -Dfull: the fast and the slow tier. -->
       <id>full</id>
-      <properties>
-        <tier>full</tier>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The proof of the course, in coursekit/workshop, reads the reports of all tests. -->
-      <id>course</id>
+      <activation>
+        <property>
+          <name>full</name>
+        </property>
+      </activation>
       <properties>
         <tier>full</tier>
       </properties>
@@ -502,182 +615,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- Measures a structure with JMH: mvn -q test-compile -pl solutions/week01-cache
-           -Dbench=StoreBench -->
-      <id>bench</id>
-      <activation>
-        <property>
-          <name>bench</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- The benchmarks once more, and always, with JMH's annotation processor. -->
-                <id>benchmarks</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
-                <configuration>
-                  <testIncludes>
-                    <testInclude>**/*Bench.java</testInclude>
-                  </testIncludes>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>org.openjdk.jmh</groupId>
-                      <artifactId>jmh-generator-annprocess</artifactId>
-                      <version>${jmh.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>bench</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipTests}</skip>
-                  <executable>${java.program}</executable>
-                  <classpathScope>test</classpathScope>
-                  <inheritIo>true</inheritIo>
-                  <commandlineArgs>-classpath %classpath dev.rediscover.lessons.build.BenchMain ${bench} -rf csv -rff "${project.build.directory}/bench.csv"</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Runs a measurement of a week: mvn -q test-compile -pl solutions/week01-cache
-           -Dlab=dev.rediscover.store.LayoutLab; what it takes comes in quotes: "-Dargs=a b" -->
-      <id>lab</id>
-      <activation>
-        <property>
-          <name>lab</name>
-        </property>
-      </activation>
-      <properties>
-        <args></args>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>lab</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <!-- In the named module only. -->
-                  <skip>${skipTests}</skip>
-                  <executable>${java.program}</executable>
-                  <classpathScope>test</classpathScope>
-                  <inheritIo>true</inheritIo>
-                  <commandlineArgs>-classpath %classpath ${lab} ${args}</commandlineArgs>
-                  <!-- Where Maven was started: what it writes is there, as with every other program. -->
-                  <workingDirectory>${user.dir}</workingDirectory>
-                  <!-- Whatever it ended with, it has said why itself; a lesson says: kill -9. -->
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>1</successCode>
-                    <successCode>2</successCode>
-                    <successCode>130</successCode>
-                    <successCode>137</successCode>
-                    <successCode>143</successCode>
-                  </successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- ./course prepare: downloads what Maven would otherwise fetch only on first use. -->
-      <id>prepare</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <inherited>false</inherited>
-                <phase>validate</phase>
-                <goals>
-                  <goal>help</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <inherited>false</inherited>
-                <phase>validate</phase>
-                <goals>
-                  <goal>help</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution>
-                <inherited>false</inherited>
-                <phase>validate</phase>
-                <goals>
-                  <goal>help</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <inherited>false</inherited>
-                <phase>validate</phase>
-                <goals>
-                  <goal>help</goal>
-                </goals>
-              </execution>
-            </executions>
-            <!-- For the benchmarks. The plugin does not use it, but Maven downloads both. -->
-            <dependencies>
-              <dependency>
-                <groupId>org.openjdk.jmh</groupId>
-                <artifactId>jmh-generator-annprocess</artifactId>
-                <version>${jmh.version}</version>
-              </dependency>
-            </dependencies>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- The build of ./serve. A skipped goal would still resolve its plugin and the test
-           libraries. The test kit and the simulator have this profile too. -->
+           libraries. -->
       <id>no-tests</id>
+      <properties>
+        <no.tests>true</no.tests>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -702,13 +645,118 @@
       </build>
     </profile>
     <profile>
-      <!-- Lets .mvn/module.bsh restart a build of a single module at the root. Maven 3 resolves the other
-           modules before the first goal, and would fail there, but the phases that a goal forks run even
-           earlier. source:jar serves only as such a goal. A build at the root unbinds both executions. -->
-      <id>module</id>
+      <!-- ./course: writes the class paths and the settings of each module's tests, for BuildRecord. -->
+      <id>class-path</id>
+      <properties>
+        <skips.learners.code>true</skips.learners.code>
+        <layers.name>layers</layers.name>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-path</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputProperty>test.path</outputProperty>
+                </configuration>
+              </execution>
+              <execution>
+                <id>runtime-path</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <outputProperty>runtime.path</outputProperty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/class-path/${layers.name}-${maven.test.skip}</outputDirectory>
+                  <overwrite>true</overwrite>
+                  <escapeWindowsPaths>false</escapeWindowsPaths>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/coursekit/launcher</directory>
+                      <includes>
+                        <include>class-path.txt</include>
+                      </includes>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A handout has this jar in place of a module's sources. -->
+      <id>compiled</id>
       <activation>
         <file>
-          <missing>${basedir}/.mvn/module.bsh</missing>
+          <exists>${basedir}/src/main/compiled.jar</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.rediscover.compiled</groupId>
+          <artifactId>${project.artifactId}</artifactId>
+          <version>${project.version}</version>
+          <scope>system</scope>
+          <systemPath>${project.basedir}/src/main/compiled.jar</systemPath>
+          <optional>true</optional>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>compiled</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>system</includeScope>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <!-- Among the classes, so that the marker disappears if an IDE cleans them. -->
+                  <markersDirectory>${project.build.outputDirectory}/META-INF</markersDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- In a module's folder, Maven 3 fails to find the other modules before the rule "module" can
+           print the right command. The phases that a goal forks run earlier, and source:jar is such a goal. -->
+      <id>outside-root</id>
+      <activation>
+        <file>
+          <missing>${user.dir}/.mvn/jvm.config</missing>
         </file>
       </activation>
       <build>
@@ -727,80 +775,10 @@
                   <skipSource>true</skipSource>
                 </configuration>
               </execution>
-              <execution>
-                <?m2e ignore?>
-                <id>fork-clean</id>
-                <phase>pre-clean</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <skipSource>true</skipSource>
-                </configuration>
-              </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- A week's second source root, for the files that contain no exercise. -->
-      <id>given</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/given/java</exists>
-        </file>
-      </activation>
-      <properties>
-        <given.sources>src/given/java</given.sources>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <?m2e execute onConfiguration?>
-                <id>given</id>
-                <phase>generate-sources</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source>source(new File(project.getBasedir(), "../.mvn/given.bsh").getPath());</source>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- Never runs. IntelliJ IDEA's import runs no script, but reads this goal's sources. -->
-                <?m2e ignore?>
-                <id>given-intellij</id>
-                <phase>none</phase>
-                <goals>
-                  <goal>add-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>${given.sources}</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- .mvn/given.bsh has found a replaced file, so IntelliJ IDEA must use its copy too. -->
-      <id>given-replaced</id>
-      <activation>
-        <file>
-          <exists>${basedir}/target/given-sources</exists>
-        </file>
-      </activation>
-      <properties>
-        <given.sources>target/given-sources</given.sources>
-      </properties>
     </profile>
     <profile>
       <!-- The import of Eclipse and VS Code. -->
@@ -831,32 +809,16 @@
       </properties>
     </profile>
     <profile>
-      <!-- Maven was started by an older JDK: .mvn/jdk.bsh finds a JDK 25 for the compiler and the tests. -->
+      <!-- Maven was started by an older JDK, so the compiler and the tests get an installed JDK 25. -->
       <id>find-jdk-25</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
       <properties>
-        <java.program>java</java.program>
+        <find.jdk>validate</find.jdk>
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <?m2e ignore?>
-                <id>select</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
@@ -879,29 +841,9 @@
         </file>
       </activation>
       <properties>
-        <java.program>java</java.program>
+        <find.jdk>validate</find.jdk>
+        <toolchain.jdk.mode>Never</toolchain.jdk.mode>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <?m2e ignore?>
-                <id>select</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                  <useJdk>Never</useJdk>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

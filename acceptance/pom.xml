@@ -6,9 +6,12 @@
     <groupId>dev.rediscover</groupId>
     <artifactId>rediscover</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>acceptance</artifactId>
+
+  <properties>
+    <module.path>acceptance</module.path>
+  </properties>
 
   <!-- These tests see Rediscover as a user does, so they depend on none of its modules. -->
   <dependencies>
@@ -35,7 +38,6 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -6,16 +6,15 @@
     <groupId>dev.rediscover</groupId>
     <artifactId>rediscover</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>benchmark</artifactId>
 
+  <properties>
+    <module.path>benchmark</module.path>
+  </properties>
+
   <!-- The benchmark sees a server only as a process, so it does not depend on the server's code. -->
   <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

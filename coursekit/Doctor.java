@@ -1,6 +1,5 @@
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -16,7 +15,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Looks at the machine, and says of each thing that the course needs whether it is there, and what to do
-/// where it isn't: `java coursekit/Doctor.java`, or `mvn -Ddoctor`.
+/// where it isn't: `java coursekit/Doctor.java`.
 ///
 /// One file in the Java of version 11, without libraries, since it must run where the course does not. It
 /// changes no settings, but builds the course's tools as its last check. Exit code 1: something stands in the
@@ -115,27 +113,25 @@ public final class Doctor {
   };
 
   private final Path root;
-  private final List<String> mavenOptions;
   private int problems;
   private int notes;
 
   /// The JDK that the launchers give to Maven, or an empty string if there is none.
   private String jdk = "";
 
-  private Doctor(Path root, List<String> mavenOptions) {
+  private Doctor(Path root) {
     this.root = root;
-    this.mavenOptions = mavenOptions;
   }
 
   public static void main(String[] arguments) throws IOException {
     Path root = Paths.get(arguments.length > 0 ? arguments[0] : ".").toAbsolutePath().normalize();
-    if (!Files.isRegularFile(root.resolve(".mvn/course.bsh"))) {
+    if (!Files.isRegularFile(root.resolve(".mvn/jvm.config"))) {
       System.out.println("This is not the course's root folder: " + root);
       System.out.println(
           "Change to the folder that contains START-HERE.md, then run the command again.");
       System.exit(1);
     }
-    Doctor doctor = new Doctor(root, Stream.of(arguments).skip(1).collect(Collectors.toList()));
+    Doctor doctor = new Doctor(root);
     doctor.examine();
     System.exit(doctor.problems == 0 ? 0 : 1);
   }
@@ -327,12 +323,9 @@ public final class Doctor {
   private Result downloadIntoEmptyRepository(String home) throws IOException {
     Path empty = Files.createTempDirectory("doctor");
     try {
-      List<String> options = new ArrayList<>(READ_TIMEOUTS);
-      options.addAll(mavenOptions);
-      options.removeIf(option -> option.startsWith("-Dmaven.repo.local="));
       String phase = "no-such-phase";
       ProcessBuilder maven =
-          mavenOn(home, options, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
+          mavenOn(home, READ_TIMEOUTS, "-q", "-Dmaven.repo.local=" + empty, "-N", phase);
       Result result = execute(maven, MAVEN_MINUTES);
       return result.status == Result.TIMED_OUT
           ? result
@@ -353,7 +346,7 @@ public final class Doctor {
     ProcessBuilder maven =
         mavenOn(
             jdk,
-            mavenOptions,
+            List.of(),
             "-q",
             "-o",
             "test",
@@ -369,8 +362,8 @@ public final class Doctor {
   private void build() throws IOException {
     tell("  ", "", "Building the course's tools ...");
     String arguments =
-        "-q -U -pl coursekit/lessons,week01-cache test-compile -Dmaven.test.skip -Dcourse.prepare";
-    Result build = execute(mavenOn(jdk, mavenOptions, arguments.split(" ")), BUILD_MINUTES);
+        "-U -pl coursekit/lessons,week01-cache process-test-classes -Dmaven.test.skip -Pclass-path";
+    Result build = execute(mavenOn(jdk, List.of(), arguments.split(" ")), BUILD_MINUTES);
     if (build.succeeded()) {
       fine("build", "the course's tools are built");
       lincheck();
@@ -388,14 +381,8 @@ public final class Doctor {
 
   /// Asks week 1's libraries about both JDKs that may run its tests: the launchers' and Maven's.
   private void lincheck() throws IOException {
-    // The name of the build's record depends on the chosen layers.
-    File[] records =
-        root.resolve("week01-cache/target")
-            .toFile()
-            .listFiles((folder, name) -> name.matches("course\\w*\\.properties"));
-    File newest = Stream.of(records).max(Comparator.comparing(File::lastModified)).orElseThrow();
-    Properties build = new Properties();
-    build.load(new StringReader(read(newest.toPath())));
+    String record = read(root.resolve("week01-cache/target/class-path/layers-true/class-path.txt"));
+    String classPath = record.replaceFirst("(?s).*?\ntest\\.path=([^\r\n]*).*", "$1");
     for (String home : new LinkedHashSet<>(List.of(jdk, runtimeOfMaven("")))) {
       Path release = Paths.get(home, "release");
       Matcher version =
@@ -405,8 +392,7 @@ public final class Doctor {
       if (version.find() && Integer.parseInt(version.group(1)) >= 25) {
         String java = Paths.get(home, "bin", "java").toString();
         String check = "dev.rediscover.lessons.fixture.JdkSupport";
-        ProcessBuilder program =
-            new ProcessBuilder(java, "-cp", build.getProperty("test.path"), check);
+        ProcessBuilder program = new ProcessBuilder(java, "-cp", classPath, check);
         Result result = execute(program, MAVEN_MINUTES);
         if (!result.succeeded()) {
           String said = result.output.isBlank() ? result.errors : result.output;

@@ -6,13 +6,13 @@
     <groupId>dev.rediscover</groupId>
     <artifactId>rediscover</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>rediscover-embedded</artifactId>
   <name>Rediscover Embedded</name>
   <description>A Redis-compatible server that runs inside your JVM.</description>
 
   <properties>
+    <module.path>embedded</module.path>
     <internal>false</internal>
     <!-- The prefix of relocated packages. ApplicationLogging and NOTICE name it too. -->
     <shaded>dev.rediscover.shaded</shaded>
@@ -97,26 +97,22 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
-      <version>3.3.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
-      <version>3.3.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>3.3.0</version>
       <optional>true</optional>
     </dependency>
     <!-- For the admin port. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.17.2</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -138,20 +134,17 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.6.10</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
       <scope>test</scope>
     </dependency>
     <!-- For StartupLab. -->
     <dependency>
       <groupId>com.github.fppt</groupId>
       <artifactId>jedis-mock</artifactId>
-      <version>1.1.11</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

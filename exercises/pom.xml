@@ -4,26 +4,13 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.rediscover</groupId>
-    <artifactId>rediscover</artifactId>
+    <artifactId>starter-parent</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../coursekit/starter-parent/pom.xml</relativePath>
   </parent>
   <artifactId>mine-exercises</artifactId>
 
   <properties>
-    <warnings>-Xlint:all,-path</warnings>
-    <doclint>-Xdoclint:none</doclint>
+    <module.path>exercises</module.path>
   </properties>
-
-  <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
 </project>

@@ -6,13 +6,13 @@
     <groupId>dev.rediscover</groupId>
     <artifactId>rediscover</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>final</artifactId>
   <name>Rediscover Server</name>
   <description>A Redis-compatible server for the JVM.</description>
 
   <properties>
+    <module.path>final</module.path>
     <internal>false</internal>
     <luajava.version>4.0.2</luajava.version>
     <!-- Sources that are not compiled: see the profiles. -->
@@ -24,26 +24,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week01}-week01-cache</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week02}-week02-ttl-lru</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week03}-week03-replication</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week05}-week05-sharding</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>${week07}-week07-raft</artifactId>
@@ -75,22 +55,16 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.6.10</version>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.17.2</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -153,13 +127,11 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <version>7.7.0.RELEASE</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -6,22 +6,16 @@
     <groupId>dev.rediscover</groupId>
     <artifactId>rediscover</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>rediscover-plugin-api</artifactId>
   <name>Rediscover plugin API</name>
   <description>The interfaces through which a plugin adds commands and data types to the server.</description>
 
   <properties>
+    <module.path>plugin-api</module.path>
+    <failIfNoTests>false</failIfNoTests>
     <internal>false</internal>
     <!-- Every public element needs a complete comment. -->
     <doclint>-Xdoclint:all/protected</doclint>
   </properties>
-
-  <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-  </dependencies>
 </project>

@@ -6,7 +6,6 @@
     <groupId>dev.rediscover</groupId>
     <artifactId>rediscover</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>rediscover-python</artifactId>
   <packaging>pom</packaging>

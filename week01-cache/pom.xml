@@ -4,29 +4,19 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.rediscover</groupId>
-    <artifactId>rediscover</artifactId>
+    <artifactId>starter-parent</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../coursekit/starter-parent/pom.xml</relativePath>
   </parent>
   <artifactId>mine-week01-cache</artifactId>
 
   <properties>
-    <warnings>-Xlint:all,-path</warnings>
-    <doclint>-Xdoclint:none</doclint>
+    <module.path>week01-cache</module.path>
     <!-- The last three are Lincheck's: it rewrites the classes under test while they run. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow -XX:-PrintWarnings</test.jvm>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.jetbrains.lincheck</groupId>
       <artifactId>lincheck</artifactId>

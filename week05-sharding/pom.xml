@@ -4,37 +4,21 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.rediscover</groupId>
-    <artifactId>rediscover</artifactId>
+    <artifactId>starter-parent</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../coursekit/starter-parent/pom.xml</relativePath>
   </parent>
   <artifactId>mine-week05-sharding</artifactId>
 
   <properties>
-    <warnings>-Xlint:all,-path</warnings>
-    <doclint>-Xdoclint:none</doclint>
+    <module.path>week05-sharding</module.path>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>${week01}-week01-cache</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week02}-week02-ttl-lru</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
       <artifactId>${week03}-week03-replication</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>

@@ -4,34 +4,18 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.rediscover</groupId>
-    <artifactId>rediscover</artifactId>
+    <artifactId>starter-parent</artifactId>
     <version>2.0.0</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../coursekit/starter-parent/pom.xml</relativePath>
   </parent>
   <artifactId>mine-week07-raft</artifactId>
 
   <properties>
-    <warnings>-Xlint:all,-path,-classfile</warnings>
-    <doclint>-Xdoclint:none</doclint>
+    <module.path>week07-raft</module.path>
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week01}-week01-cache</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week02}-week02-ttl-lru</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week03}-week03-replication</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>${week05}-week05-sharding</artifactId>
@@ -40,27 +24,19 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
-      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
-      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>3.3.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>rediscover-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>

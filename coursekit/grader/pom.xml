@@ -12,6 +12,9 @@
   <description>The program behind ./course grade.</description>
 
   <properties>
+    <module.path>coursekit.grader</module.path>
+    <surefire.includes>none</surefire.includes>
+    <surefire.includesFile>${tool.tests}</surefire.includesFile>
     <forkCount>2</forkCount>
   </properties>
 

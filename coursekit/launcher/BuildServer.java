@@ -159,11 +159,8 @@ public final class BuildServer {
 
   private int runMaven(FileTime begun) throws IOException, InterruptedException {
     String program = File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
-    // A compile error in the learner's weeks is explained by the test kit, which this profile
-    // omits.
-    String profile = usesOwnWeeks() ? "" : " -Pno-tests";
     String command =
-        program + " -Dmaven.test.skip=true " + options + " package -pl " + product + profile;
+        program + " -Dmaven.test.skip=true " + options + " package -pl " + product + " -Pno-tests";
     var maven = new FutureTask<>(() -> QuietMaven.run(root, List.of(command.split("\\s+", -1))));
     reportModules(Thread.ofPlatform().start(maven), begun);
     try {

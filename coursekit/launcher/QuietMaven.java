@@ -41,12 +41,6 @@ public final class QuietMaven {
     String jdk = System.getProperty("java.home");
     var command = new ArrayList<>(arguments);
     command.addAll(1, List.of("-B", "-q"));
-    // If Maven has called ./course, desk.bsh names its installation and its options.
-    String home = System.getenv().getOrDefault("COURSE_MAVEN_HOME", "");
-    if (!home.isEmpty()) {
-      command.set(0, Path.of(home, "bin", arguments.getFirst()).toString());
-    }
-    command.addAll(1, System.getenv().getOrDefault("COURSE_MAVEN_OPTIONS", "").lines().toList());
     if (Files.exists(log)) {
       // Maven would otherwise remember for a day that a mirror lacked a file.
       command.add("-U");

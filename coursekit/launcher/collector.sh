@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Lets a garbage collector that the user names in the environment replace the launchers' default, because
-# the JVM refuses to start with two. collector.cmd and jdk.bsh do the same for Windows and Maven.
+# the JVM refuses to start with two. collector.cmd does the same for Windows.
 
 # Sets collector_options to JVM options that select only the last collector that the user names, or to
 # nothing if there is none. $1 holds the user's options that the caller puts on the command line.

@@ -12,6 +12,9 @@
   <description>The ./course program. It includes the test kit and its libraries.</description>
 
   <properties>
+    <module.path>coursekit.lessons</module.path>
+    <surefire.includes>none</surefire.includes>
+    <surefire.includesFile>${tool.tests}</surefire.includesFile>
     <forkCount>2</forkCount>
   </properties>
 

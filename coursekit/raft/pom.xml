@@ -13,15 +13,12 @@
   <description>The Raft types and the host that both tracks give to the learner.</description>
 
   <properties>
+    <module.path>coursekit.raft</module.path>
     <!-- The public classes of week 7 use these types. -->
     <internal>false</internal>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-testkit</artifactId>

@@ -11,6 +11,16 @@
   <artifactId>coursekit-simulator</artifactId>
   <description>One seed gives clock, network, disks and faults: nodes under test run in virtual time.</description>
 
+  <properties>
+    <module.path>coursekit.simulator</module.path>
+    <surefire.includes>none</surefire.includes>
+    <surefire.includesFile>${tool.tests}</surefire.includesFile>
+    <!-- Only tests need this module. An empty jar would hide its classes from later builds. -->
+    <maven.main.skip>${no.tests}</maven.main.skip>
+    <maven.resources.skip>${no.tests}</maven.resources.skip>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.rediscover</groupId>
@@ -20,33 +30,5 @@
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-testkit</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- Only tests need this module. An empty jar would hide its classes from later builds. -->
-      <id>no-tests</id>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-        <maven.resources.skip>true</maven.resources.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-jar</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

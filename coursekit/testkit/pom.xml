@@ -12,6 +12,13 @@
   <description>The test library of the exercises, with the progress board.</description>
 
   <properties>
+    <module.path>coursekit.testkit</module.path>
+    <surefire.includes>none</surefire.includes>
+    <surefire.includesFile>${tool.tests}</surefire.includesFile>
+    <!-- Only tests need this module. An empty jar would hide its classes from later builds. -->
+    <maven.main.skip>${no.tests}</maven.main.skip>
+    <maven.resources.skip>${no.tests}</maven.resources.skip>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <forkCount>2</forkCount>
   </properties>
 
@@ -77,27 +84,6 @@
               <test>Exercise</test>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Only tests need this module. An empty jar would hide its classes from later builds. -->
-      <id>no-tests</id>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-        <maven.resources.skip>true</maven.resources.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-jar</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -11,6 +11,9 @@
   <artifactId>coursekit-workshop</artifactId>
 
   <properties>
+    <module.path>coursekit.workshop</module.path>
+    <surefire.includes>none</surefire.includes>
+    <surefire.includesFile>${tool.tests}</surefire.includesFile>
     <forkCount>2</forkCount>
     <!-- The formatter stands on the compiler's parser. -->
     <formatter.jvm>
@@ -21,34 +24,23 @@
       --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
     </formatter.jvm>
-    <!-- For the profiles below, on the command line: -Dweek=week01. See docs/authoring.md. -->
-    <week></week>
-    <proof></proof>
-    <proof.skip></proof.skip>
-    <workers></workers>
-    <limit></limit>
-    <force></force>
-    <seeds></seeds>
-    <submissions></submissions>
-    <report></report>
-    <grading></grading>
-    <roster></roster>
-    <extensions></extensions>
-    <autograder></autograder>
-    <alike></alike>
-    <allow-no-sandbox></allow-no-sandbox>
-    <track></track>
-    <stage></stage>
-    <from></from>
-    <classes></classes>
-    <handout></handout>
-    <handout.url></handout.url>
-    <handout.references></handout.references>
-    <!-- Set by each profile whose tool can refuse its input. -->
-    <refusal.phase>none</refusal.phase>
   </properties>
 
   <dependencies>
+    <!-- This builds the reference of the system design labs before they are proved. -->
+    <dependency>
+      <groupId>dev.rediscover</groupId>
+      <artifactId>solution-system-design</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-grader</artifactId>
@@ -90,6 +82,12 @@
       <version>1.2.3</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Reads the POMs for a handout. -->
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-model</artifactId>
+      <version>3.9.16</version>
+    </dependency>
     <!-- Two decompilers, whose output the similarity check must flag. -->
     <dependency>
       <groupId>org.vineflower</groupId>
@@ -112,13 +110,11 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <version>7.7.0.RELEASE</version>
       <scope>runtime</scope>
     </dependency>
   </dependencies>
@@ -128,24 +124,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm} ${formatter.jvm} @{test.jdk26} @{argLine}</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- A profile appends its tool's properties and main class to these arguments, or replaces them
-             with commandlineArgs. Each has its own execution, so that profiles can be combined. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <executable>${java.program}</executable>
-          <inheritIo>true</inheritIo>
-          <arguments>
-            <argument>-XX:TieredStopAtLevel=1</argument>
-            <argument>-XX:+UseSerialGC</argument>
-            <argument>-classpath</argument>
-            <classpath/>
-            <argument>-Dcourse.root=${project.basedir}/../..</argument>
-          </arguments>
+          <argLine>${test.jvm} ${formatter.jvm} @{test.collector} ${test.jdk26} @{argLine}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -164,25 +143,6 @@
               </sources>
             </configuration>
           </execution>
-          <execution>
-            <!-- A tool that refuses its input exits with 3. This fails the build without a stack trace. -->
-            <?m2e ignore?>
-            <id>refusal</id>
-            <phase>${refusal.phase}</phase>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>
-                file = new File(project.getBuild().getDirectory(), "refused.txt");
-                if (file.exists()) {
-                  why = new String(java.nio.file.Files.readAllBytes(file.toPath()));
-                  file.delete();
-                  session.getResult().addException(new RuntimeException(why));
-                }
-              </source>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -190,100 +150,7 @@
 
   <profiles>
     <profile>
-      <!-- Active except in a plain mvn verify (see .mvn/course.bsh). The smoke tests need neither
-           module, so that build runs this module beside them. -->
-      <id>after-the-design-labs</id>
-      <activation>
-        <property>
-          <name>!course.smokeOnly</name>
-        </property>
-      </activation>
-      <dependencies>
-        <!-- This builds the reference of the system design labs before they are proved. -->
-        <dependency>
-          <groupId>dev.rediscover</groupId>
-          <artifactId>solution-system-design</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>provided</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- This builds the embedded server, which those labs use. -->
-        <dependency>
-          <groupId>dev.rediscover</groupId>
-          <artifactId>rediscover-embedded</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>provided</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <!-- Many containers have no locale. There Java takes file names for ASCII, and can't write a report for a
-           learner with an umlaut. -->
-      <id>names-in-utf-8</id>
-      <activation>
-        <os>
-          <name>Linux</name>
-        </os>
-        <property>
-          <name>!env.LANG</name>
-        </property>
-      </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.codehaus.mojo</groupId>
-              <artifactId>exec-maven-plugin</artifactId>
-              <configuration>
-                <environmentVariables>
-                  <LC_ALL>C.UTF-8</LC_ALL>
-                </environmentVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Pformat -pl coursekit/workshop -->
-      <id>format</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <inheritIo>false</inheritIo>
-                  <commandlineArgs>${test.jvm} ${formatter.jvm} -classpath %classpath dev.rediscover.workshop.format.FormatAll</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q test-compile -Plint -->
+      <!-- ./course author lint -->
       <id>lint</id>
       <dependencies>
         <dependency>
@@ -302,7 +169,6 @@
         <dependency>
           <groupId>com.github.fppt</groupId>
           <artifactId>jedis-mock</artifactId>
-          <version>1.1.11</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -330,327 +196,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>lint</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <inheritIo>false</inheritIo>
-                  <classpathScope>test</classpathScope>
-                  <!-- It runs for minutes, so it needs the optimizing compiler and a large heap. -->
-                  <commandlineArgs>-XX:+UseParallelGC -Xms2g -Xmx4g ${formatter.jvm}
-                    --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
-                    --add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED
-                    --add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED
-                    --add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
-                    --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
-                    --sun-misc-unsafe-memory-access=allow
-                    -classpath %classpath dev.rediscover.workshop.lint.Lint</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Pstarters -pl coursekit/workshop -->
-      <id>starters</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>starters</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dforce=${force}</argument>
-                    <argument>dev.rediscover.workshop.starter.WriteStarters</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pcourse -->
-      <id>course</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>course</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dproof=${proof}</argument>
-                    <argument>-Dskip=${proof.skip}</argument>
-                    <argument>-Dworkers=${workers}</argument>
-                    <argument>-Dlimit=${limit}</argument>
-                    <argument>dev.rediscover.workshop.proof.Prove</argument>
-                  </arguments>
-                  <successCodes>0,3</successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Exit code 3 says that something is untrue and was told: one line, no stack trace. -->
-                <id>after-the-proof</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source>
-                    file = new File(project.getBuild().getDirectory(), "course/result.txt");
-                    result = new String(java.nio.file.Files.readAllBytes(file.toPath()));
-                    if (!result.endsWith(" 0 failed")) {
-                      session.getResult().addException(new RuntimeException("the course is not what it says: " + result));
-                    }
-                  </source>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Pseeds -pl coursekit/workshop -Dweek=week03 -Dlab=CLASS -Dseeds=20000 -->
-      <id>seeds</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>seeds</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dlab=${lab}</argument>
-                    <argument>-Dseeds=${seeds}</argument>
-                    <argument>dev.rediscover.workshop.seeds.SeedsToKill</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Pcohort -pl coursekit/workshop -Dcohort=autumn-27 -->
-      <id>cohort</id>
-      <properties>
-        <refusal.phase>compile</refusal.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>cohort</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dcohort=${cohort}</argument>
-                    <argument>dev.rediscover.workshop.variant.ClassCopy</argument>
-                  </arguments>
-                  <successCodes>0,3</successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Phandout -pl coursekit/workshop -Dhandout=DIR -Dweek=2 -->
-      <id>handout</id>
-      <properties>
-        <refusal.phase>compile</refusal.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>handout</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <workingDirectory>${user.dir}</workingDirectory>
-                  <arguments combine.children="append">
-                    <argument>-Dhandout=${handout}</argument>
-                    <argument>-Dhandout.url=${handout.url}</argument>
-                    <argument>-Dhandout.references=${handout.references}</argument>
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dcohort=${cohort}</argument>
-                    <argument>-Drediscover.layers=${rediscover.layers}</argument>
-                    <argument>dev.rediscover.workshop.handout.HandoutCommand</argument>
-                  </arguments>
-                  <successCodes>0,3</successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Ppit -pl coursekit/workshop -Dweek=week01 -->
-      <id>pit</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>pit</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dclasses=${classes}</argument>
-                    <argument>-Dseeds=${seeds}</argument>
-                    <argument>-Dworkers=${workers}</argument>
-                    <argument>dev.rediscover.workshop.pit.ChangeAll</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Pgrade -pl coursekit/workshop -Dweek=week01 -Dsubmissions=DIR -Dreport=DIR -->
-      <id>grade</id>
-      <properties>
-        <refusal.phase>compile</refusal.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>grade</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dsubmissions=${submissions}</argument>
-                    <argument>-Dreport=${report}</argument>
-                    <argument>-Dgrading=${grading}</argument>
-                    <argument>-Droster=${roster}</argument>
-                    <argument>-Dextensions=${extensions}</argument>
-                    <argument>-Dcohort=${cohort}</argument>
-                    <argument>-Dalike=${alike}</argument>
-                    <argument>-Dallow-no-sandbox=${allow-no-sandbox}</argument>
-                    <argument>-Dtrack=${track}</argument>
-                    <argument>-Dstage=${stage}</argument>
-                    <argument>-Dfrom=${from}</argument>
-                    <argument>-Dworkers=${workers}</argument>
-                    <argument>-Dmaven.home=${maven.home}</argument>
-                    <argument>dev.rediscover.grader.grade.Grade</argument>
-                  </arguments>
-                  <successCodes>0,3</successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q compile -Pgradescope -pl coursekit/workshop -Dweek=week01 -Dautograder=FILE.zip -->
-      <id>gradescope</id>
-      <properties>
-        <refusal.phase>compile</refusal.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>gradescope</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>-Dweek=${week}</argument>
-                    <argument>-Dautograder=${autograder}</argument>
-                    <argument>-Dgrading=${grading}</argument>
-                    <argument>-Dcohort=${cohort}</argument>
-                    <argument>-Dtrack=${track}</argument>
-                    <argument>-Dstage=${stage}</argument>
-                    <argument>-Dfrom=${from}</argument>
-                    <argument>dev.rediscover.grader.grade.AutograderPackage</argument>
-                  </arguments>
-                  <successCodes>0,3</successCodes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

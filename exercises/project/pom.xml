@@ -4,15 +4,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.rediscover</groupId>
-    <artifactId>rediscover</artifactId>
+    <artifactId>starter-parent</artifactId>
     <version>2.0.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../coursekit/starter-parent/pom.xml</relativePath>
   </parent>
   <artifactId>mine-project</artifactId>
 
   <properties>
-    <warnings>-Xlint:all,-path,-classfile</warnings>
-    <doclint>-Xdoclint:none</doclint>
+    <module.path>exercises.project</module.path>
   </properties>
 
   <dependencies>
@@ -20,29 +19,20 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
-      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
-      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>3.3.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>2.0.20</version>
       <scope>runtime</scope>
-    </dependency>
-    <!-- The annotations in the reference solution. -->
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
@@ -50,58 +40,8 @@
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-simulator</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- mvn -q test-compile -pl exercises/project -Drace: your server, Redis and Rediscover. -->
-      <id>race</id>
-      <activation>
-        <property>
-          <name>race</name>
-        </property>
-      </activation>
-      <properties>
-        <server></server>
-        <server.dir></server.dir>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>race</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.program}</executable>
-                  <classpathScope>test</classpathScope>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>-Dserver=${server}</argument>
-                    <argument>-Dserver.dir=${server.dir}</argument>
-                    <argument>dev.rediscover.project.harness.ProjectBenchmark</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

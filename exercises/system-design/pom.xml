@@ -4,15 +4,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.rediscover</groupId>
-    <artifactId>rediscover</artifactId>
+    <artifactId>starter-parent</artifactId>
     <version>2.0.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../coursekit/starter-parent/pom.xml</relativePath>
   </parent>
   <artifactId>mine-system-design</artifactId>
 
   <properties>
-    <warnings>-Xlint:all,-path,-classfile</warnings>
-    <doclint>-Xdoclint:none</doclint>
+    <module.path>exercises.system-design</module.path>
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
 
@@ -20,21 +19,11 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>rediscover-embedded</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -10,11 +10,11 @@
   </parent>
   <artifactId>solution-exercises</artifactId>
 
+  <properties>
+    <module.path>solutions.exercises</module.path>
+  </properties>
+
   <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-testkit</artifactId>

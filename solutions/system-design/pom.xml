@@ -11,6 +11,7 @@
   <artifactId>solution-system-design</artifactId>
 
   <properties>
+    <module.path>solutions.system-design</module.path>
     <forkCount>2</forkCount>
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
@@ -19,11 +20,6 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>

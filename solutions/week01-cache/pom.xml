@@ -13,16 +13,13 @@
   <description>The reference solution of week 1: hash tables and concurrency.</description>
 
   <properties>
+    <module.path>solutions.week01-cache</module.path>
     <internal>false</internal>
     <!-- The last three are Lincheck's: it rewrites the classes under test while they run. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow -XX:-PrintWarnings</test.jvm>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-testkit</artifactId>

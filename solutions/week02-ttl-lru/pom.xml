@@ -13,6 +13,7 @@
   <description>The reference solution of week 2: expiration, eviction and RESP.</description>
 
   <properties>
+    <module.path>solutions.week02-ttl-lru</module.path>
     <internal>false</internal>
   </properties>
 
@@ -21,10 +22,6 @@
       <groupId>dev.rediscover</groupId>
       <artifactId>${week01}-week01-cache</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>

@@ -13,6 +13,7 @@
   <description>The reference solution of weeks 3 and 4: AOF, RDB, replication and failover.</description>
 
   <properties>
+    <module.path>solutions.week03-replication</module.path>
     <internal>false</internal>
     <!-- At least as many seeds as a learner runs. .ci/soak runs many more. -->
     <seeds>1000</seeds>
@@ -21,17 +22,8 @@
   <dependencies>
     <dependency>
       <groupId>dev.rediscover</groupId>
-      <artifactId>${week01}-week01-cache</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
       <artifactId>${week02}-week02-ttl-lru</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>

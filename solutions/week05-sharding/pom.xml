@@ -13,6 +13,7 @@
   <description>The reference solution of weeks 5 and 6: consistent hashing and Redis Cluster.</description>
 
   <properties>
+    <module.path>solutions.week05-sharding</module.path>
     <internal>false</internal>
     <!-- At least as many seeds as a learner runs. .ci/soak runs many more. -->
     <seeds>1000</seeds>
@@ -20,16 +21,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week01}-week01-cache</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week02}-week02-ttl-lru</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>${week03}-week03-replication</artifactId>

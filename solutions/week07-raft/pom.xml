@@ -13,26 +13,12 @@
   <description>The reference solution of weeks 7 and 8: Raft and a replicated store.</description>
 
   <properties>
+    <module.path>solutions.week07-raft</module.path>
     <internal>false</internal>
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week01}-week01-cache</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week02}-week02-ttl-lru</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.rediscover</groupId>
-      <artifactId>${week03}-week03-replication</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>${week05}-week05-sharding</artifactId>
@@ -41,17 +27,14 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
-      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
-      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>3.3.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -12,6 +12,7 @@ import dev.rediscover.collection.CollectionValue;
 import dev.rediscover.collection.HashValue;
 import dev.rediscover.collection.SetValue;
 import dev.rediscover.collection.SortedSetValue;
+import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
@@ -44,7 +45,7 @@ class DrainedCollectionsTest {
 
   @BeforeEach
   void requireTheReference() {
-    assumeFalse(System.getProperty("rediscover.layers.mine", "").contains("week01"));
+    assumeFalse(Layers.ofThisRun().mine().contains("week01-cache"));
   }
 
   static Stream<Arguments> tables() {

@@ -12,6 +12,7 @@ import dev.rediscover.collection.FieldExpiry;
 import dev.rediscover.eviction.EvictionPolicy;
 import dev.rediscover.eviction.EvictionSettings;
 import dev.rediscover.eviction.ExactLru;
+import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.persistence.RdbInfo;
 import dev.rediscover.persistence.RdbLoad;
 import dev.rediscover.persistence.RdbReader;
@@ -43,7 +44,7 @@ class DrainedKeyspaceTest {
 
   @BeforeEach
   void requireTheReference() {
-    assumeTrue(System.getProperty("rediscover.layers.mine", "").isBlank());
+    assumeTrue(Layers.ofThisRun().mine().isEmpty());
     node.logging(false);
   }
 

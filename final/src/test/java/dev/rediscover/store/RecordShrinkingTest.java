@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.lessons.board.Layers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RecordShrinkingTest {
   @Test
   void randomWaves_keepEveryKey_withBoundedWorkPerRemoval() {
-    assumeFalse(System.getProperty("rediscover.layers.mine", "").contains("week01"));
+    assumeFalse(Layers.ofThisRun().mine().contains("week01-cache"));
     var random = new Random(1);
     var pool = new ArrayPool(Long.MAX_VALUE);
     Dict table = ServerTables.create(new ByteArena(pool), new SipHash(1, 2), 1);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.lessons.board.Layers;
 import java.util.BitSet;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,7 @@ class ServerTablesTest {
 
   @BeforeEach
   void requireTheReference() {
-    assumeFalse(System.getProperty("rediscover.layers.mine", "").contains("week01"));
+    assumeFalse(Layers.ofThisRun().mine().contains("week01-cache"));
   }
 
   @Test

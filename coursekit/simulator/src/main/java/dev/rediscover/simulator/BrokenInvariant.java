@@ -83,7 +83,7 @@ public final class BrokenInvariant extends AssertionError implements Told {
   /// The path as from the folder in which Maven was started, or all of it.
   private static String fromTheRoot(Path page) {
     for (Path at = page.getParent(); at != null; at = at.getParent()) {
-      if (Files.isRegularFile(at.resolve(".mvn/course.bsh"))) {
+      if (Files.isRegularFile(at.resolve(".mvn/jvm.config"))) {
         return at.relativize(page).toString().replace('\\', '/');
       }
     }

@@ -39,7 +39,7 @@ class DoctorTest {
   void doctor_saysOfEachThingWhatToDo() throws IOException, InterruptedException {
     Path root = Files.createDirectories(folder.resolve("my course"));
     Files.createDirectories(root.resolve(".mvn"));
-    Files.writeString(root.resolve(".mvn/course.bsh"), "");
+    Files.writeString(root.resolve(".mvn/jvm.config"), "");
     Files.writeString(root.resolve("serve"), "#!/bin/sh\r\n");
     assertThat(examine(root))
         .startsWith("1\nok  JDK")
@@ -55,7 +55,7 @@ class DoctorTest {
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs sh")
   void mavenThatExitsWithZeroAfterAFailedDownload_isAProblem() throws Exception {
-    Files.writeString(Files.createDirectories(folder.resolve(".mvn")).resolve("course.bsh"), "");
+    Files.writeString(Files.createDirectories(folder.resolve(".mvn")).resolve("jvm.config"), "");
     Files.writeString(folder.resolve("serve"), "#!/bin/sh\n");
     String wrapper = "#!/bin/sh\necho Apache Maven 3.9.9\necho Could not transfer artifact\n";
     Files.writeString(folder.resolve("mvn"), wrapper).toFile().setExecutable(true);

@@ -3,6 +3,7 @@ package dev.rediscover.server.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
@@ -25,7 +26,7 @@ final class DeletedValuesTest {
 
   @BeforeEach
   void requireTheReference() {
-    assumeTrue(System.getProperty("rediscover.layers.mine", "").isBlank());
+    assumeTrue(Layers.ofThisRun().mine().isEmpty());
   }
 
   private static String ask(Wire wire, String command) {

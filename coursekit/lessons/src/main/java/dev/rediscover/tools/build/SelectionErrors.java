@@ -1,5 +1,6 @@
 package dev.rediscover.tools.build;
 
+import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.lessons.build.TestClasses;
 import dev.rediscover.lessons.build.TestNames;
 import java.nio.file.Path;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// Runs [TestNames] in the caller's JVM, which its `main` method would end.
+/// Checks the names of the selected tests before a run.
 @NullMarked
 public final class SelectionErrors {
   private SelectionErrors() {}
@@ -16,7 +17,7 @@ public final class SelectionErrors {
   ///
   /// @param module the module's path in the repository
   public static List<String> of(Path root, String module, Map<String, String> properties) {
-    String flags = properties.getOrDefault("rediscover.layers", "");
+    String flags = Layers.of(properties::getOrDefault).flags();
     String pattern = properties.getOrDefault("test", "");
     if (pattern.isEmpty()) {
       return List.of();

@@ -62,10 +62,8 @@ final class Build {
         return earlier;
       }
       System.out.println("Building what " + catalog.name(module) + " depends on ...");
-      var command = new ArrayList<>(List.of("test-compile", "-Dcourse.prepare"));
-      if (!withTests) {
-        command.add("-Dmaven.test.skip");
-      }
+      var command = new ArrayList<>(List.of("process-test-classes"));
+      command.addAll(BuildRecord.mavenOptions(module, layers, withTests));
       require(maven(List.of(module), command));
       return new BuildRecord(module, layers, withTests);
     });

@@ -6,31 +6,77 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// What Maven recorded when it last built a module's dependencies. `.mvn/desk.bsh` writes the file,
-/// and gives it the time at which that build began.
+/// What Maven recorded when it last built a module's dependencies. The profile `class-path` writes
+/// the file from the template `coursekit/launcher/class-path.txt`.
 @NullMarked
 final class BuildRecord {
+  /// How Maven prints a module: its coordinates, and then its POM.
+  private static final Pattern MODULE =
+      Pattern.compile(":([\\w-]+):[^: ]+ @ (.+?).pom\\.xml[,\\]]");
+
   private final Path module;
   private final Path file;
-  private final Map<String, String> values;
+  private final boolean withTests;
+  private final Map<String, String> values = new TreeMap<>();
+
+  /// The folders of this module and of those that Maven built before it, by artifact.
+  private final Map<String, Path> modules = new HashMap<>();
 
   /// @param layers the result of [LayerOptions#flags], because each choice has its own class path
   /// @param withTests whether only a build that compiled the module's tests counts
   BuildRecord(Path module, String layers, boolean withTests) {
     this.module = module;
-    String name = (withTests ? "course-tests" : "course") + layers.replaceAll("\\W", "");
-    file = module.resolve("target/" + name + ".properties");
-    values = Files.isRegularFile(file) ? PropertyFiles.read(file) : Map.of();
+    this.withTests = withTests;
+    String folder = name(module, layers) + "-" + !withTests;
+    file = module.resolve("target/class-path/" + folder + "/class-path.txt");
+    for (String line : lines()) {
+      String[] parts = line.split("=", 2);
+      // Maven leaves the placeholder of a property that the module lacks.
+      if (parts.length == 2 && !parts[1].startsWith("${")) {
+        values.put(parts[0], parts[1]);
+      }
+    }
+    Matcher each = MODULE.matcher(values.getOrDefault("modules", ""));
+    while (!modules.containsValue(recordedModule()) && each.find()) {
+      modules.put(each.group(1), Path.of(each.group(2)));
+    }
+  }
+
+  /// The options with which Maven writes such a record.
+  static List<String> mavenOptions(Path module, String layers, boolean withTests) {
+    List<String> options = List.of("-Pclass-path", "-Dlayers.name=" + name(module, layers));
+    return withTests
+        ? options
+        : Stream.concat(options.stream(), Stream.of("-Dmaven.test.skip")).toList();
+  }
+
+  /// The launchers build week 1 without knowing the layers, which make no difference to it.
+  private static String name(Path module, String layers) {
+    return "layers" + (module.endsWith("week01-cache") ? "" : layers.replaceAll("\\W", ""));
+  }
+
+  private List<String> lines() {
+    try {
+      return Files.isRegularFile(file) ? Files.readAllLines(file) : List.of();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// When the build began. A source that was saved during the build counts as newer.
+  private long began() {
+    return Long.parseLong(values.getOrDefault("began", "0"));
   }
 
   Path file() {
@@ -43,29 +89,24 @@ final class BuildRecord {
     return !values.isEmpty()
         && isOfThisFolder()
         && outputs().allMatch(BuildRecord::isBuilt)
-        && sources().noneMatch(source -> hasChanged(source, file.toFile().lastModified()));
+        && sources().noneMatch(source -> hasChanged(source, began()));
   }
 
   /// The source files that were written after the build began.
   List<Path> changedFiles() {
-    long built = file.toFile().lastModified();
     return sources()
         .flatMap(source ->
             Files.isRegularFile(source) ? Stream.of(source) : Fingerprint.files(source).stream())
-        .filter(source -> source.toFile().lastModified() > built)
+        .filter(source -> source.toFile().lastModified() > began())
         .toList();
   }
 
   /// Records that the outputs match the sources of a cohort as they were at the given time.
   void renew(String cohort, long millis) {
-    var properties = new Properties();
-    properties.putAll(values);
-    properties.put("cohort", cohort);
+    values.put("cohort", cohort);
+    values.put("began", String.valueOf(millis));
     try {
-      try (var out = Files.newOutputStream(file)) {
-        properties.store(out, "");
-      }
-      Files.setLastModifiedTime(file, FileTime.fromMillis(millis));
+      Files.write(file, values.keySet().stream().map(key -> key + "=" + values.get(key)).toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -81,10 +122,12 @@ final class BuildRecord {
     return libraries("runtime.path");
   }
 
-  /// The system properties that the build gives to the module's tests.
+  /// The Maven properties that the module's tests depend on.
   Map<String, String> testProperties() {
     var properties = new TreeMap<>(values);
-    properties.keySet().removeIf(name -> !name.startsWith("rediscover."));
+    properties
+        .keySet()
+        .retainAll(Set.of("rediscover.module", "cohort", "test.jvm", "argLine", "seeds"));
     return properties;
   }
 
@@ -114,32 +157,21 @@ final class BuildRecord {
         .toList();
   }
 
-  /// This module and all that it depends on.
   private Stream<Path> modules() {
-    Stream<Path> upstream =
-        values.entrySet().stream()
-            .filter(entry -> entry.getKey().startsWith("upstream."))
-            .map(entry -> Path.of(entry.getValue()));
-    return Stream.concat(Stream.of(recordedModule()), upstream);
+    return modules.values().stream();
   }
 
   /// The modules that only Maven compiles, which are all but the learner's.
   private Stream<Path> builtByMaven() {
-    return modules()
-        .filter(folder -> Files.isDirectory(folder.resolve("src/main")))
-        .filter(folder -> !isLearners(folder));
-  }
-
-  private boolean isLearners(Path folder) {
-    String artifact = "mine-" + folder.getFileName();
-    return folder.toString().equals(values.get("upstream." + artifact))
-        || (folder.equals(recordedModule()) && artifact.equals(values.get("rediscover.module")));
+    return modules.entrySet().stream()
+        .filter(entry -> !entry.getKey().startsWith("mine-"))
+        .map(Map.Entry::getValue)
+        .filter(folder -> Files.isDirectory(folder.resolve("src/main")));
   }
 
   private Stream<Path> outputs() {
     Stream<Path> jars = testLibraries().stream().filter(path -> !path.endsWith("classes"));
-    Stream<Path> tests =
-        paths("test.sources").stream().limit(1).map(any -> module.resolve("target/test-classes"));
+    Stream<Path> tests = withTests ? Stream.of(module.resolve("target/test-classes")) : Stream.of();
     return Stream.of(jars, tests, builtByMaven().map(folder -> folder.resolve("target/classes")))
         .flatMap(each -> each);
   }
@@ -148,9 +180,18 @@ final class BuildRecord {
     return Stream.of(
             modules().map(folder -> folder.resolve("pom.xml")),
             builtByMaven().map(folder -> folder.resolve("src/main")),
-            paths("test.sources").stream()
-                .filter(tree -> !tree.startsWith(module.resolve("target"))))
+            modules().map(folder -> folder.resolve(".mvn/maven.config")),
+            withTests ? testSources() : Stream.<Path>of())
         .flatMap(each -> each);
+  }
+
+  /// Maven prints them as a list of absolute paths.
+  private Stream<Path> testSources() {
+    String list = values.getOrDefault("test.sources", "[]");
+    return Pattern.compile(", (?=/|\\w:)")
+        .splitAsStream(list.substring(1, list.length() - 1))
+        .map(Path::of)
+        .filter(tree -> !tree.startsWith(module.resolve("target")));
   }
 
   private List<Path> paths(String name) {

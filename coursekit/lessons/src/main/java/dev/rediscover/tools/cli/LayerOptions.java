@@ -1,9 +1,8 @@
 package dev.rediscover.tools.cli;
 
+import dev.rediscover.lessons.board.Layers;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// The options that choose between the learner's earlier weeks and the reference: `layers` for all
@@ -12,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 final class LayerOptions {
   /// The weeks that begin a module. A handout's POM has all of these properties as well.
   private static final List<String> WEEKS =
-      List.of("week01", "week02", "week03", "week05", "week07");
+      Layers.MODULES.stream().map(module -> module.substring(0, module.indexOf('-'))).toList();
 
   private LayerOptions() {}
 
@@ -56,15 +55,9 @@ final class LayerOptions {
   }
 
   /// The layer options as Maven takes them, each after a space. Empty if all weeks are the
-  /// reference. `.mvn/course.bsh` computes the same text.
+  /// reference.
   static String flags(Map<String, String> options) {
-    String flags =
-        new TreeMap<>(options)
-            .entrySet().stream()
-                .filter(option -> isLayer(option.getKey()))
-                .map(option -> " -D" + option.getKey() + "=" + option.getValue())
-                .collect(Collectors.joining());
-    return flags.contains("=mine") ? flags : "";
+    return Layers.of(options::getOrDefault).flags();
   }
 
   static boolean isLayer(String name) {

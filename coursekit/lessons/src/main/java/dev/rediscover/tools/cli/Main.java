@@ -3,20 +3,16 @@ package dev.rediscover.tools.cli;
 import dev.rediscover.lessons.io.TerminalText;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.serve.FormerlyGiven;
-import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/// What the launchers start: a request from Maven (`--maven FILE`), one from the server's build
-/// (`--complete-server`), or a command line.
+/// What the launchers start: a request from the server's build (`--complete-server`), or a command
+/// line.
 @NullMarked
 final class Main {
   private Main() {}
 
   public static void main(String[] args) {
     TerminalText.adaptStandardStreams();
-    if (args.length == 2 && args[0].equals("--maven")) {
-      System.exit(MavenRequest.answer(Context.root(), Path.of(args[1])));
-    }
     if (args.length == 1 && args[0].equals("--complete-server")) {
       Unchecked.run(() -> FormerlyGiven.completeServer(Context.root(), System.err::println));
       return;

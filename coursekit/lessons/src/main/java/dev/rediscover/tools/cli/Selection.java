@@ -14,10 +14,6 @@ final class Selection {
 
   private Selection() {}
 
-  static boolean isAmong(Map<String, String> options) {
-    return OPTIONS.stream().anyMatch(options::containsKey);
-  }
-
   /// The learner's modules that the options select, each with a word that names a selected part.
   ///
   /// @param isProject whether `week` means a week of the project track

@@ -36,8 +36,12 @@ final class SetupCommands {
       modules.add(catalog.root().resolve("coursekit/simulator"));
       System.out.println("Downloading and building the libraries of all weeks ...");
       var build = new Build(catalog, context.options());
-      List<String> goal = List.of("test", "-Pprepare", "-Dcourse.prepare");
-      Build.require(build.exclusively(() -> build.maven(modules, goal)));
+      // The goal help downloads a plugin that only another command or another JDK needs.
+      var goals = new ArrayList<>(List.of("test", "-Pprepare"));
+      goals.addAll(List.of("clean:help", "source:help", "toolchains:help"));
+      String layers = LayerOptions.flags(context.options());
+      goals.addAll(BuildRecord.mavenOptions(catalog.root(), layers, false));
+      Build.require(build.exclusively(() -> build.maven(modules, goals)));
       if (HandoutLayout.lacksServer(catalog.root())) {
         System.out.println("The weeks and the labs now work offline.");
         return;

@@ -38,7 +38,6 @@ public final class BoardRun implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("archive").factory());
 
   private final Workspace workspace;
-  private final PomSettings settings;
   private final Path scratch;
   private final ClassArchive archive;
   private final WorkerProcess worker;
@@ -50,8 +49,7 @@ public final class BoardRun implements AutoCloseable {
   public BoardRun(Workspace workspace, boolean rehearse) {
     this.workspace = workspace;
     Path module = workspace.module();
-    settings = new PomSettings(workspace);
-    List<String> flags = settings.flags();
+    List<String> flags = new ArrayList<>(workspace.testFlags());
     List<Path> classPath = jarsFirst(workspace);
     List<Path> jars = classPath.stream().takeWhile(BoardRun::isJar).toList();
     archive = new ClassArchive(module, jars, List.copyOf(flags));
@@ -109,7 +107,7 @@ public final class BoardRun implements AutoCloseable {
   /// @param selection properties in addition to the workspace's
   /// @return whether the run is green
   public boolean run(Map<String, String> selection, Consumer<String> out) {
-    Map<String, String> properties = settings.properties();
+    Map<String, String> properties = workspace.testProperties();
     properties.putAll(selection);
     properties.put(ServerBuild.DONE, "true");
     List<Path> classPath = workspace.classPath();

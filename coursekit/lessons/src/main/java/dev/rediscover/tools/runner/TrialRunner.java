@@ -29,7 +29,6 @@ public final class TrialRunner implements AutoCloseable {
   private static final int KILL_SECONDS = 300;
 
   private final Workspace workspace;
-  private final PomSettings settings;
   private final Path scratch;
   private final BooleanSupplier isCancelled;
   private @Nullable WorkerProcess worker;
@@ -39,7 +38,6 @@ public final class TrialRunner implements AutoCloseable {
     this.workspace = workspace;
     this.scratch = scratch;
     this.isCancelled = isCancelled;
-    settings = new PomSettings(workspace);
   }
 
   /// The test methods that the workspace may select, without predictions and bug hunts. JUnit's
@@ -88,7 +86,7 @@ public final class TrialRunner implements AutoCloseable {
   private Job job(List<String> tests, Path jar, Map<String, String> overrides) {
     var path = new ArrayList<>(workspace.classPath());
     path.add(1, jar);
-    Map<String, String> properties = settings.properties();
+    Map<String, String> properties = workspace.testProperties();
     properties.putAll(overrides);
     // The learner's last failure screen names the saved files.
     properties.put("rediscover.failures.prefix", "trial-");
@@ -106,7 +104,7 @@ public final class TrialRunner implements AutoCloseable {
   }
 
   private WorkerProcess start(Job job) {
-    List<String> flags = settings.flags();
+    List<String> flags = new ArrayList<>(workspace.testFlags());
     List<Path> path = BoardRun.jarsFirst(workspace);
     List<Path> jars = path.stream().takeWhile(BoardRun::isJar).toList();
     flags.addAll(new ClassArchive(workspace.module(), jars, List.copyOf(flags)).flags(scratch));

@@ -2,6 +2,7 @@ package dev.rediscover.tools.watch;
 
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.board.CoursePath;
+import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.lessons.board.LearnerPosition;
 import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.course.CourseCommand;
@@ -219,7 +220,7 @@ final class WatchedWeek {
   /// The options that repeat this run's layers and server in a command.
   private String layers() {
     String server = ProjectTrack.isModule(module) ? workspace.server().flags() : "";
-    return CourseCommand.options(workspace.property("rediscover.layers") + server);
+    return CourseCommand.options(Layers.of(workspace.properties()::getOrDefault).flags() + server);
   }
 
   private String title(String exercise) {

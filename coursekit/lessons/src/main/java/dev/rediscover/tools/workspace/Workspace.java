@@ -1,5 +1,6 @@
 package dev.rediscover.tools.workspace;
 
+import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.project.ProjectServer;
@@ -41,9 +42,7 @@ public record Workspace(
             .filter(path -> !path.startsWith(module))
             .toList();
     var properties = new HashMap<String, String>();
-    for (String name : List.of("module", "layers", "layers.mine")) {
-      properties.put("rediscover." + name, System.getProperty("rediscover." + name, ""));
-    }
+    properties.put("rediscover.module", System.getProperty("rediscover.module", ""));
     properties.put("test.jvm", flags);
     String tests = System.getProperty("rediscover.blame.tests", "");
     if (!tests.isEmpty()) {
@@ -69,6 +68,22 @@ public record Workspace(
     var path = new ArrayList<>(List.of(testClasses(), classes()));
     path.addAll(libraries);
     return List.copyOf(path);
+  }
+
+  /// The flags that Surefire gives the module's test JVM.
+  public List<String> testFlags() {
+    String flags = "-ea " + property("test.jvm") + " " + property("argLine");
+    return List.of(flags.strip().split("\\s+"));
+  }
+
+  /// A modifiable copy of the properties, with those that Surefire adds.
+  public Map<String, String> testProperties() {
+    var all = new HashMap<>(properties);
+    all.putIfAbsent("slf4j.internal.verbosity", "ERROR");
+    if (properties.containsKey("cohort")) {
+      all.putIfAbsent(Cohort.PROPERTY, property("cohort"));
+    }
+    return all;
   }
 
   /// The server that the project's stages test.

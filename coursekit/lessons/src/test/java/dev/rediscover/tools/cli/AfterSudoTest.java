@@ -36,7 +36,7 @@ class AfterSudoTest {
             "course",
             "serve",
             "coursekit/Doctor.java",
-            ".mvn/course.bsh",
+            ".mvn/jvm.config",
             "coursekit/launcher/find-jdk25.sh",
             "coursekit/launcher/collector.sh")) {
       Files.copy(CoursePages.REAL.resolve(file), root.resolve(file));

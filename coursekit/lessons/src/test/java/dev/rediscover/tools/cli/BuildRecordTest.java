@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.io.FileBytes;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BuildRecordTest {
+  private static final String RECORD = "target/class-path/layers-true/class-path.txt";
+
   @TempDir Path root;
   private Path module;
 
@@ -34,23 +34,30 @@ class BuildRecordTest {
           "week01/src/main/B.java",
           "week02/pom.xml",
           "week02/src/main/C.java",
-          "week02/target/course.properties"
+          "later/pom.xml"
         }) {
       Files.createDirectories(root.resolve(file).getParent());
       Files.createFile(root.resolve(file));
     }
-    var record = new Properties();
-    record.put("module", module.toString());
-    record.put("rediscover.module", "mine-week02");
-    record.put("upstream.tools", root.resolve("tools").toString());
-    record.put("upstream.mine-week01", root.resolve("week01").toString());
-    Stream<String> path = Stream.of("week02/target/classes", "tools/target/tools.jar", "lib.jar");
-    record.put(
-        "test.path",
-        String.join(File.pathSeparator, path.map(p -> root.resolve(p).toString()).toList()));
-    try (OutputStream out = Files.newOutputStream(module.resolve("target/course.properties"))) {
-      record.store(out, "");
-    }
+    Stream<String> modules =
+        Stream.of("tools", "mine-week01", "mine-week02", "later")
+            .map(artifact ->
+                "MavenProject: dev.rediscover:"
+                    + artifact
+                    + ":2.0.0 @ "
+                    + root.resolve(artifact.replace("mine-", "")).resolve("pom.xml"));
+    String path =
+        root.resolve("tools/target/tools.jar") + File.pathSeparator + root.resolve("lib.jar");
+    FileBytes.write(
+        module.resolve(RECORD),
+        String.join(
+            "\n",
+            "began=10000",
+            "modules=" + modules.toList(),
+            "module=" + module,
+            "test.path=" + path,
+            "rediscover.module=mine-week02",
+            "seeds=${seeds}"));
     try (Stream<Path> all = Files.walk(root)) {
       for (Path each : all.toList()) {
         Files.setLastModifiedTime(each, FileTime.fromMillis(10_000));
@@ -88,6 +95,7 @@ class BuildRecordTest {
   @CsvSource({
     "week02/src/main/C.java, true",
     "week01/src/main/B.java, true",
+    "later/pom.xml, true",
     "week02/pom.xml, false",
     "tools/pom.xml, false",
     "tools/src/main/A.java, false"
@@ -105,6 +113,12 @@ class BuildRecordTest {
   }
 
   @Test
+  void propertyThatTheModuleLacks_isLeftOut() {
+    assertThat(new BuildRecord(module, "", false).testProperties())
+        .containsOnlyKeys("rediscover.module");
+  }
+
+  @Test
   void buildWithoutTests_doesNotCountForTheTests() {
     assertThat(new BuildRecord(module, "", true).isCurrent()).isFalse();
   }
@@ -112,8 +126,8 @@ class BuildRecordTest {
   @Test
   void otherLayersOrACopiedFolder_needMaven() throws IOException {
     assertThat(new BuildRecord(module, " -Dlayers=mine", false).isCurrent()).isFalse();
-    Path copy = Files.createDirectories(root.resolve("copy/target"));
-    Files.copy(module.resolve("target/course.properties"), copy.resolve("course.properties"));
-    assertThat(new BuildRecord(copy.getParent(), "", false).isCurrent()).isFalse();
+    Path copy = root.resolve("copy");
+    FileBytes.write(copy.resolve(RECORD), FileBytes.read(module.resolve(RECORD)));
+    assertThat(new BuildRecord(copy, "", false).isCurrent()).isFalse();
   }
 }

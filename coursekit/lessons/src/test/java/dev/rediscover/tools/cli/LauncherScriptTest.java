@@ -63,7 +63,6 @@ class LauncherScriptTest {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path source = CoursePages.REAL.resolve("coursekit/launcher/QuietMaven.java").toAbsolutePath();
     var builder = new ProcessBuilder(java.toString(), source.toString(), maven.toString());
-    builder.environment().remove("COURSE_MAVEN_HOME");
 
     Process build = builder.directory(root.toFile()).start();
 

@@ -73,9 +73,6 @@ class BoardRunTest {
   void makeCourse(@TempDir Path folder) {
     toy = new ToyRepository(folder.resolve("a course"));
     ToyRepository.write(toy.module.resolve("src/test/java/toy/AddTest.java"), TESTS);
-    ToyRepository.write(
-        toy.root.resolve("pom.xml"),
-        "<test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dflag=pom</test.jvm>");
     assertThat(new ModuleCompiler(workspace()).compile()).isEmpty();
   }
 
@@ -84,7 +81,13 @@ class BoardRunTest {
         toy.root,
         toy.module,
         libraries,
-        Map.of("server", SERVER, "rediscover.module", "mine-week01-toy"));
+        Map.of(
+            "test.jvm",
+            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dflag=pom",
+            "server",
+            SERVER,
+            "rediscover.module",
+            "mine-week01-toy"));
   }
 
   private boolean run(String exercise, boolean archive) {

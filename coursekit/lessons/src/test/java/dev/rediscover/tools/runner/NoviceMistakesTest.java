@@ -84,9 +84,12 @@ class NoviceMistakesTest {
             .collect(Collectors.joining("\n", "class LaterTest {", "}"));
     ToyRepository.write(
         module.resolve("src/test/java/dev/rediscover/novice/BoxTest.java"), TESTS + later);
-    ToyRepository.write(root.resolve("pom.xml"), "<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>");
     List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
-    return new Workspace(root, module, libraries, Map.of("rediscover.module", "mine-week01-toy"));
+    return new Workspace(
+        root,
+        module,
+        libraries,
+        Map.of("rediscover.module", "mine-week01-toy", "test.jvm", "-XX:TieredStopAtLevel=1"));
   }
 
   private String screen(String exercise, String set, String get) {

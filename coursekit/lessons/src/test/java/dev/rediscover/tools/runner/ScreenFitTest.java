@@ -65,7 +65,6 @@ class ScreenFitTest {
     }
     write(root.resolve("solutions/week01-toy").resolve(FILE), chain(bodies));
     write(module.resolve("src/test/java/dev/rediscover/chain/ChainTest.java"), TESTS);
-    write(root.resolve("pom.xml"), "<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>");
   }
 
   private static String chain(List<String> bodies) {
@@ -85,6 +84,7 @@ class ScreenFitTest {
             List.of(
                 "return " + first + ";", "return m1();", "return m2();", "return " + last + ";")));
     var properties = new HashMap<>(options);
+    properties.put("test.jvm", "-XX:TieredStopAtLevel=1");
     properties.putAll(Map.of("rediscover.module", "mine-week01-toy", "exercise", exercises));
     List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
     var lines = new ArrayList<String>();

@@ -76,7 +76,7 @@ class WatchedWeekTest {
   private WatchedWeek watched(String id) {
     var week =
         new WatchedWeek(
-            new Workspace(root, module, List.of(), Map.of("rediscover.layers", " -Dlayers=mine")),
+            new Workspace(root, module, List.of(), Map.of("layers", "mine")),
             done::contains,
             screen,
             id);

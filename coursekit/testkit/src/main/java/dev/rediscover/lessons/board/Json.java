@@ -7,7 +7,7 @@ import java.util.Locale;
 public final class Json {
   private Json() {}
 
-  /// Whether the run of this report exits with status 0. `.mvn/listener.bsh` reads the same field.
+  /// Whether the run of this report exits with status 0.
   public static boolean isSuccess(String report) {
     return report.contains("\"success\": true");
   }

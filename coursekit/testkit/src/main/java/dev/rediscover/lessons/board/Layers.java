@@ -10,15 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Whose earlier weeks are under the tested module: the reference, or the learner's own with
-/// `-Dlayers=mine`. The build says so in two system properties.
+/// `-Dlayers=mine`.
 ///
 /// @param flags what to append to a command so that it runs on the same layers, beginning with a blank:
 ///     ` -Dlayers=mine`; empty for the reference
@@ -29,12 +29,32 @@ public record Layers(String flags, List<String> mine) {
   private static final Pattern STATE =
       Pattern.compile("\"id\": \"([^\"]+)\", \"state\": \"([^\"]+)\"");
 
-  /// The layers of this JVM's run.
+  /// The modules that can be layers. The option of each is its name up to the hyphen.
+  public static final List<String> MODULES =
+      List.of(
+          "week01-cache", "week02-ttl-lru", "week03-replication", "week05-sharding", "week07-raft");
+
+  /// The layers of this JVM's run. Maven and `./course` pass their options on to it.
   public static Layers ofThisRun() {
-    String names = System.getProperty("rediscover.layers.mine", "");
-    return new Layers(
-        System.getProperty("rediscover.layers", ""),
-        Arrays.stream(names.split(",")).map(String::strip).filter(n -> !n.isEmpty()).toList());
+    return of(System::getProperty);
+  }
+
+  /// The layers that the options select for the module in the property `rediscover.module`.
+  public static Layers of(BinaryOperator<String> optionOrDefault) {
+    String all = optionOrDefault.apply("layers", "");
+    String module = optionOrDefault.apply("rediscover.module", "").replaceFirst("^\\w+-", "");
+    var flags = new StringBuilder(all.isEmpty() ? "" : " -Dlayers=" + all);
+    var mine = new ArrayList<String>();
+    for (String week : MODULES) {
+      String option = week.substring(0, week.indexOf('-'));
+      String own = optionOrDefault.apply(option, "");
+      flags.append(own.isEmpty() ? "" : " -D" + option + "=" + own);
+      boolean isBelow = module.equals("final") || MODULES.indexOf(week) < MODULES.indexOf(module);
+      if (isBelow && (own.isEmpty() ? all : own).equals("mine")) {
+        mine.add(week);
+      }
+    }
+    return flags.indexOf("=mine") < 0 ? REFERENCE : new Layers(flags.toString(), mine);
   }
 
   /// `week01-cache`, `week01-cache and week02-ttl-lru`, or nothing.

@@ -61,7 +61,7 @@ public record RunResult(
   }
 
   /// The module's name as `-pl` takes it.
-  String module() {
+  public String module() {
     if (ProjectTrack.isModule(folder)) {
       return ProjectTrack.MODULE;
     }

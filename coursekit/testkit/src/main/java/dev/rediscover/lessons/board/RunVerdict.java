@@ -9,10 +9,10 @@ import org.jspecify.annotations.NullMarked;
 /// Decides the exit status of a test run. Every check must pass, except that a learner's week or
 /// module may leave optional exercises unstarted.
 @NullMarked
-final class RunVerdict {
+public final class RunVerdict {
   private RunVerdict() {}
 
-  static boolean succeeds(RunResult run) {
+  public static boolean succeeds(RunResult run) {
     return blockers(run).isEmpty();
   }
 

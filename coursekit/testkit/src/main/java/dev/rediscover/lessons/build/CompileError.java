@@ -1,9 +1,7 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.course.ModuleSources;
-import dev.rediscover.lessons.course.SourcePaths;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,7 +10,7 @@ import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
-/// One error of the compiler, as Maven tells it.
+/// One error of the compiler.
 ///
 /// @param file the source
 /// @param line its line, from 1
@@ -20,7 +18,6 @@ import javax.tools.JavaFileObject;
 /// @param message what is wrong, in javac's words
 /// @param details the lines below: `symbol: class Slice`, `location: class Keyspace`
 public record CompileError(Path file, int line, int column, String message, List<String> details) {
-  private static final Pattern HEAD = Pattern.compile("(.+\\.java):\\[(\\d+),(\\d+)] (.*)");
   private static final Pattern LOCATION =
       Pattern.compile("(?:class|interface|enum|record|.* of type) (?:.*\\.)?(\\w+)(?:<.*>)?");
 
@@ -33,36 +30,6 @@ public record CompileError(Path file, int line, int column, String message, List
         (int) error.getColumnNumber(),
         lines.getFirst(),
         lines.subList(1, lines.size()));
-  }
-
-  /// All errors of `list`, in the compiler's order.
-  static List<CompileError> parse(List<String> list) {
-    var errors = new ArrayList<CompileError>();
-    for (String line : list) {
-      Matcher head = HEAD.matcher(line.strip());
-      if (head.matches()) {
-        errors.add(
-            new CompileError(
-                Path.of(head.group(1)),
-                Integer.parseInt(head.group(2)),
-                Integer.parseInt(head.group(3)),
-                head.group(4),
-                new ArrayList<>()));
-      } else if (!errors.isEmpty() && !line.isBlank()) {
-        errors.getLast().details.add(line.strip());
-      }
-    }
-    return errors;
-  }
-
-  /// This error in the original file, if Maven compiled a copy of it: see `.mvn/given.bsh`.
-  CompileError inOriginal(Path module) {
-    Path copies = module.resolve("target/given-sources");
-    if (!file.startsWith(copies)) {
-      return this;
-    }
-    Path original = module.resolve(SourcePaths.GIVEN).resolve(copies.relativize(file));
-    return new CompileError(original, line, column, message, details);
   }
 
   /// `LockedStore.java:32`.

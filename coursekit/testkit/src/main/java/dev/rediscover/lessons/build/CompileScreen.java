@@ -3,12 +3,8 @@ package dev.rediscover.lessons.build;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.SourcePaths;
-import dev.rediscover.lessons.source.SourceEncoding;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,30 +28,8 @@ public final class CompileScreen {
   public CompileScreen(Path root, Path module, List<CompileError> errors) {
     this.root = root;
     this.module = module;
-    this.errors = errors.stream().map(error -> error.inOriginal(module)).toList();
+    this.errors = errors;
     git = new LastCommit(root);
-  }
-
-  /// Reads the compiler's list from the standard input.
-  ///
-  /// @param arguments the repository, the module's folder, `compile` or `testCompile`, the class path
-  public static void main(String[] arguments) throws IOException {
-    var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    List<CompileError> errors = CompileError.parse(in.readAllLines());
-    boolean tests = arguments[2].equals("testCompile");
-    Path module = Path.of(arguments[1]);
-    ModuleSources sources = tests ? ModuleSources.testsOf(module) : ModuleSources.of(module);
-    Optional<String> encoding = SourceEncoding.firstProblem(Path.of(arguments[0]), sources);
-    if (encoding.isPresent()) {
-      System.out.println(encoding.get());
-      return;
-    }
-    if (errors.isEmpty()) {
-      System.exit(2);
-    }
-    var screen = new CompileScreen(Path.of(arguments[0]), module, errors);
-    List<String> lines = tests ? screen.ofTests() : screen.ofSources(arguments[3]);
-    System.out.println(String.join(System.lineSeparator(), lines));
   }
 
   /// For code that the learner writes.

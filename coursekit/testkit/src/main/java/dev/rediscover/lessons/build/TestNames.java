@@ -2,7 +2,6 @@ package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.course.CourseCommand;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,19 +15,6 @@ public final class TestNames {
 
   public TestNames(List<String> tests) {
     this.tests = tests;
-  }
-
-  /// Ends with code 1 where a name is not there; then it has said so.
-  ///
-  /// @param arguments the module as `-pl` takes it, the folder of its test classes, what stands behind
-  ///     `-Dtest=`, and the flags to repeat in a command
-  public static void main(String[] arguments) {
-    var names = new TestNames(new TestClasses(Path.of(arguments[1])).names());
-    List<String> wrong = names.wrong(arguments[0], arguments[2], arguments[3]);
-    if (!wrong.isEmpty()) {
-      System.out.println(String.join(System.lineSeparator(), wrong));
-      System.exit(1);
-    }
   }
 
   /// What to say of the first name that matches nothing; empty where all do.

@@ -14,7 +14,6 @@ import dev.rediscover.lessons.board.RunScreen;
 import dev.rediscover.lessons.board.Sample;
 import dev.rediscover.lessons.board.Story;
 import dev.rediscover.lessons.board.Surroundings;
-import dev.rediscover.lessons.board.WholeModule;
 import dev.rediscover.lessons.course.ClassPoints;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.DesignTrack;
@@ -43,7 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.platform.engine.TestExecutionResult;
@@ -266,11 +264,15 @@ public final class BoardListener implements TestExecutionListener {
     exits.close();
     signs.close();
     CheckResult printed = screen.finish().orElse(null);
-    if (checks.isEmpty() || isSilent()) {
+    if (checks.isEmpty()) {
       return;
     }
     try {
-      recordAndPrint(selectedResult(), printed);
+      RunResult run = selectedResult();
+      if (!isSilent()) {
+        recordAndPrint(run, printed);
+      }
+      MavenVerdict.write(run, plan);
     } catch (UncheckedIOException e) {
       if (!(e.getCause() instanceof AccessDeniedException denied)) {
         throw e;

@@ -14,7 +14,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /// Leaves the course's tests of given code out of a learner's run. Tests that the learner wrote,
-/// edited or named still run. JUnit loads it as a service, and `.mvn/course.bsh` enables it.
+/// edited or named still run. `mvn verify` runs them all. JUnit loads it as a service.
 @NullMarked
 public final class GivenCodeFilter implements PostDiscoveryFilter {
   private final Path module;
@@ -31,7 +31,8 @@ public final class GivenCodeFilter implements PostDiscoveryFilter {
     this.module = module;
     selection = TestSelection.parse("", options.getProperty("exercise", ""));
     isEnabled =
-        Boolean.parseBoolean(options.getProperty("rediscover.skipGiven"))
+        options.getProperty("rediscover.module", "").startsWith("mine-")
+            && !options.getProperty("rediscover.request", "").contains("verify")
             && options.getProperty("test", "").isEmpty();
   }
 
@@ -41,7 +42,7 @@ public final class GivenCodeFilter implements PostDiscoveryFilter {
         test.getSource().orElse(null) instanceof MethodSource source
             && keepsOnlyExercisesOf(source.getClassName())
             && TestMarks.exercise(source).isEmpty()
-            && !SelectionFilter.namesGivenStepOf(selection, test);
+            && !SelectionFilter.namesGivenStepOf(selection, test.getTags());
     return FilterResult.includedIf(!isLeftOut);
   }
 

@@ -5,9 +5,11 @@ import dev.rediscover.lessons.TestMarks;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.TestSelection;
 import java.nio.file.Path;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
@@ -39,16 +41,19 @@ public final class SelectionFilter implements PostDiscoveryFilter {
   @Override
   public FilterResult apply(TestDescriptor test) {
     if (!selection.isAll() && test.getSource().orElse(null) instanceof MethodSource source) {
-      String id = TestMarks.exercise(source).map(Exercise::value).orElse("");
-      return FilterResult.includedIf(
-          selection.includes(ExerciseId.ofStep(id, TestMarks.step(source)))
-              || namesGivenStepOf(selection, test));
+      return FilterResult.includedIf(selects(selection, source, test.getTags()));
     }
     return FilterResult.included("no exercise to filter by");
   }
 
+  static boolean selects(TestSelection selection, MethodSource test, Set<TestTag> tags) {
+    String id = TestMarks.exercise(test).map(Exercise::value).orElse("");
+    return selection.includes(ExerciseId.ofStep(id, TestMarks.step(test)))
+        || namesGivenStepOf(selection, tags);
+  }
+
   /// The tests of a given step belong to no exercise, and have the step's ID as a tag.
-  static boolean namesGivenStepOf(TestSelection selection, TestDescriptor test) {
-    return test.getTags().stream().anyMatch(tag -> selection.exercises().contains(tag.getName()));
+  static boolean namesGivenStepOf(TestSelection selection, Set<TestTag> tags) {
+    return tags.stream().anyMatch(tag -> selection.exercises().contains(tag.getName()));
   }
 }

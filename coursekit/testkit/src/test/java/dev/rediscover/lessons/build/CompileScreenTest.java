@@ -33,10 +33,9 @@ class CompileScreenTest {
   }
 
   private CompileScreen screen(String file, int line, int column, String... message) {
-    String head = root.resolve(file) + ":[" + line + "," + column + "] " + message[0];
-    String list = "Compilation failure\n" + head + "\n" + String.join("\n", rest(message));
-    return new CompileScreen(
-        root, root.resolve("week01-cache"), CompileError.parse(list.lines().toList()));
+    List<String> details = rest(message).stream().map(String::strip).toList();
+    var error = new CompileError(root.resolve(file), line, column, message[0], details);
+    return new CompileScreen(root, root.resolve("week01-cache"), List.of(error));
   }
 
   private static List<String> rest(String[] message) {

@@ -22,7 +22,7 @@ final class GivenCodeFilterTest {
   void copyATestOfGivenCode() throws IOException {
     Files.createDirectories(root.resolve(FILE).getParent());
     Files.copy(Path.of("../..", FILE), root.resolve(FILE));
-    options.setProperty("rediscover.skipGiven", "true");
+    options.setProperty("rediscover.module", "mine-week01-cache");
   }
 
   private boolean isFiltered(String name) {

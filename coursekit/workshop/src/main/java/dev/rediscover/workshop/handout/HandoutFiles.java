@@ -33,7 +33,8 @@ final class HandoutFiles {
       """
       .editorconfig .gitignore AGENTS.md GLOSSARY.md LICENSE START-HERE.md
       compare course course.cmd serve serve.cmd
-      coursekit/Doctor.java final/jvm-flags
+      coursekit/Doctor.java coursekit/testkit/no-tests.txt
+      final/jvm-flags
       book/README.md book/package.json book/package-lock.json book/read.js
       book/demos/README.md final/src/test/page/fake-cluster.js
       vibing-history/action-history.md vibing-history/collaboration-strategy.md
@@ -50,7 +51,7 @@ final class HandoutFiles {
   private static final Map<String, String> FOLDERS =
       Map.of(
           ".devcontainer", "Dockerfile|devcontainer\\.json",
-          ".mvn", "[\\w-]+\\.(bsh|config)",
+          ".mvn", "[\\w-]+\\.config",
           "coursekit/launcher", "[\\w-]+\\.(args|sh|cmd|java|txt)",
           "book/.vitepress", "(theme/)?[\\w-]+\\.(js|vue|css)",
           "book/build", "[\\w-]+\\.(js|css)",
@@ -60,7 +61,13 @@ final class HandoutFiles {
 
   /// The modules that keep their main sources.
   private static final List<String> TOOLS =
-      List.of("coursekit/testkit", "coursekit/lessons", SharedRaft.MODULE, "coursekit/simulator");
+      List.of(
+          "coursekit/verdict",
+          "coursekit/starter-parent",
+          "coursekit/testkit",
+          "coursekit/lessons",
+          SharedRaft.MODULE,
+          "coursekit/simulator");
 
   /// The modules that `./serve` needs. They and their dependencies are included compiled.
   private static final List<String> SERVER = List.of("final", "benchmark");

@@ -3,6 +3,8 @@ package dev.rediscover.workshop.handout;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Texts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -14,15 +16,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.xpath.XPathConstants;
-import javax.xml.xpath.XPathExpressionException;
-import javax.xml.xpath.XPathFactory;
+import org.apache.maven.model.Dependency;
+import org.apache.maven.model.Model;
+import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
+import org.codehaus.plexus.util.xml.pull.XmlPullParserException;
 import org.jspecify.annotations.NullMarked;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
 /// The course's root POM, and the version of it that a handout gets.
 ///
@@ -35,26 +33,27 @@ record ReactorPom(Path root, List<String> modules) {
   private static final String IN_IDE = "<shared.tests>none</shared.tests>";
 
   static ReactorPom read(Path root) {
-    return new ReactorPom(root, select(root, "/project/modules/module"));
+    return new ReactorPom(root, model(root).getModules());
   }
 
   /// The name of the cohort, or an empty string.
   String cohort() {
-    return String.join("", select(root, "/project/properties/cohort"));
+    return model(root).getProperties().getProperty("cohort", "");
   }
 
   /// The given modules and all modules that they depend on, directly or not.
   Set<String> withDependencies(Collection<String> wanted) {
     Map<String, String> folderOf = new HashMap<>();
     for (String module : modules) {
-      folderOf.put(select(root.resolve(module), "/project/artifactId").getFirst(), module);
+      folderOf.put(model(root.resolve(module)).getArtifactId(), module);
     }
     var found = new LinkedHashSet<String>();
     var open = new ArrayDeque<>(wanted);
     while (!open.isEmpty()) {
       String module = open.remove();
       if (found.add(module)) {
-        for (String artifact : select(root.resolve(module), "//dependency/artifactId")) {
+        for (Dependency dependency : model(root.resolve(module)).getDependencies()) {
+          String artifact = dependency.getArtifactId();
           String folder = folderOf.get(artifact.replaceFirst("\\$\\{week\\d+}", "solution"));
           if (folder != null) {
             open.add(folder);
@@ -83,27 +82,18 @@ record ReactorPom(Path root, List<String> modules) {
     for (CourseModule module : unreleased) {
       pom = pom.replace("<" + module.key() + ">${layers}<", "<" + module.key() + ">solution<");
     }
+    // A plain mvn test runs all of the student's tests.
+    pom = pom.replace("<tier>fast<", "<tier>full<");
+    pom = pom.replace("<tested.without.pl>(?!mine-)", "<tested.without.pl>mine-");
     // IDEs need sources for code completion, so they use the student's own earlier weeks.
     return pom.replace(IN_IDE, IN_IDE + "\n        <layers>mine</layers>");
   }
 
-  private static List<String> select(Path module, String xpath) {
+  private static Model model(Path module) {
     Path pom = module.resolve("pom.xml");
-    try {
-      var document =
-          DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(pom.toFile());
-      var nodes =
-          (NodeList)
-              XPathFactory.newDefaultInstance()
-                  .newXPath()
-                  .evaluate(xpath, document, XPathConstants.NODESET);
-      return IntStream.range(0, nodes.getLength())
-          .mapToObj(i -> nodes.item(i).getTextContent().strip())
-          .toList();
-    } catch (IOException
-        | ParserConfigurationException
-        | SAXException
-        | XPathExpressionException e) {
+    try (InputStream in = Files.newInputStream(pom)) {
+      return new MavenXpp3Reader().read(in);
+    } catch (IOException | XmlPullParserException e) {
       throw new IllegalArgumentException("cannot read " + pom + ": " + e.getMessage(), e);
     }
   }

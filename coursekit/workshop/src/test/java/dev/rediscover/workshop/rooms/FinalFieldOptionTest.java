@@ -30,7 +30,7 @@ class FinalFieldOptionTest {
       })
   void testsOfTheModule_inheritTheOption(String module) {
     assertThat(Texts.read(Repository.root().resolve("pom.xml")))
-        .containsPattern("<argLine>.*@\\{test.jdk26}")
+        .containsPattern("<argLine>.*\\$\\{test.jdk26}")
         .containsPattern("<test.jdk26>.*\\$\\{final.fields}");
     for (String folder : new String[] {module, "solutions/" + module}) {
       assertThat(Texts.read(Repository.root().resolve(folder + "/pom.xml")))

@@ -77,7 +77,7 @@ class DebugCasesTest {
   void roundsPom_usesTheVersionsThatTheCourseHasDownloaded() throws IOException {
     String pom = Files.readString(SourceTree.module().resolve("proof/debugging-pom.txt"));
     assertThat(Files.readString(ROOT.resolve("pom.xml")).replaceAll("\\s", ""))
-        .contains("<jspecify.version>" + versionOf("jspecify", pom) + "<")
+        .contains("jspecify</artifactId><version>" + versionOf("jspecify", pom) + "<")
         .contains("maven-compiler-plugin</artifactId><version>" + versionOf("plugin", pom) + "<");
   }
 
