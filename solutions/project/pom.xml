@@ -86,14 +86,15 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The tests of the stages themselves, which the learner's module does not run. They
-                 need the shared tests, so an IDE leaves them out too. -->
+            <!-- The programs behind ./course mock debug and ./course reset p3, and the tests of the
+                 stages themselves. Both need the shared tests, so an IDE leaves them out too. -->
             <id>proof</id>
             <goals>
               <goal>add-test-source</goal>
             </goals>
             <configuration>
               <sources>
+                <source>${shared.tests}/solutions/project/src/tools/java</source>
                 <source>${shared.tests}/solutions/project/src/test/java</source>
               </sources>
             </configuration>

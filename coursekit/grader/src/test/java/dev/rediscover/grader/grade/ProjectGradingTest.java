@@ -64,7 +64,7 @@ class ProjectGradingTest {
     String command = PACKAGE + "harness/ServerCommand.java";
     Map<String, String> sources =
         Map.of(
-            tree, Texts.read(PROJECT.solutionHome().resolve("src/test/java/" + tree)),
+            tree, Texts.read(PROJECT.solutionHome().resolve("src/tools/java/" + tree)),
             command, Texts.read(PROJECT.tests().resolve(command)));
     var compiled = new MemoryCompiler().compile(sources, MemoryCompiler.ownClasspath());
     assertThat(compiled.error()).isEmpty();
