@@ -25,7 +25,7 @@ class SettingsTest {
 
   @Test
   void read_theExample_isUnderstood() {
-    Settings settings = Settings.read(Path.of("../grading.yaml"));
+    Settings settings = Settings.read(Path.of("grading.yaml"));
     assertThat(settings.partialPercent()).isEqualTo(50);
     assertThat(settings.points()).containsEntry("1.3", 3.0);
     assertThat(settings.limits()).isEqualTo(Settings.USUAL.limits());

@@ -72,7 +72,7 @@ class LauncherScriptTest {
   @Test
   void course_throughAChainOfLinks_findsItsRepository() throws Exception {
     Files.writeString(
-        Files.createDirectory(root.resolve("coursekit")).resolve("Doctor.java"),
+        root.resolve("coursekit/Doctor.java"),
         "void main(String[] args) { IO.println(\"root=\" + args[0]); }");
     // The relative link is in a folder that is itself a link, so its ".." is not the apparent one.
     Path bin = Files.createDirectories(home.resolve("dotfiles/bin"));

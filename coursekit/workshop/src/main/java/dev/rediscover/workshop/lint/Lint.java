@@ -101,7 +101,7 @@ public final class Lint {
     // An annotation on a package would also apply to the exempt files in it.
     boolean isClass = !name.endsWith("/package-info.java");
     // These packages are marked instead, because their classes must compile without JSpecify.
-    boolean needsMark = name.matches(".*/lessons/(update|history)/.*") ? !isClass : isClass;
+    boolean needsMark = name.matches(".*/tools/(update|history)/.*") ? !isClass : isClass;
     if (needsMark && name.contains("/src/main/") && !lines.contains("@NullMarked")) {
       findings.add(name + ": a new main source must be @NullMarked");
     }
