@@ -41,10 +41,6 @@ public final class AutograderPackage {
   static final String OPTIONS = "autograder.properties";
   static final String SETTINGS = "grading.yaml";
 
-  /// Large libraries of the finished server and the authoring tools, which no exercise uses.
-  private static final String UNUSED_JARS =
-      "(bc(prov|pkix|util)|pitest|google-java-format|lua|gdx|archunit).*";
-
   private final Course course;
   private final Path zip;
 
@@ -130,14 +126,13 @@ public final class AutograderPackage {
     var classpath = new ArrayList<String>();
     for (String entry : WorkerPool.libraries(course.root())) {
       Path path = Path.of(entry);
-      String name = String.valueOf(path.getFileName());
       boolean isNeeded =
           Files.isDirectory(path)
               ? Stream.of("grader", "tools", "lessons", "simulator")
                   .anyMatch(own -> Files.isDirectory(path.resolve("dev/rediscover/" + own)))
-              : Files.exists(path) && !name.matches(UNUSED_JARS);
+              : Files.exists(path);
       if (isNeeded || Kit.isGivenRaft(path)) {
-        String target = COURSE + "/coursekit/lib/" + classpath.size() + "/" + name;
+        String target = COURSE + "/coursekit/lib/" + classpath.size() + "/" + path.getFileName();
         copy(path, zip.resolve(target));
         classpath.add(target);
       }
