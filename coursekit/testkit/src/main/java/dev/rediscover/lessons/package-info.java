@@ -1,5 +1,5 @@
-/// What every test of the course stands on: the exercise's mark, the check that explains itself, the
-/// progress board, a clock that the test moves, raw sockets and a real Redis.
+/// What the course's tests are written with: the exercise's annotations and the checks. Clocks,
+/// sockets and a real Redis are in [dev.rediscover.lessons.fixture].
 ///
 /// ## Writing a test
 ///

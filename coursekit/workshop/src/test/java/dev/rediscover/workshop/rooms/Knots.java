@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /// Finds files of one package that know each other in a circle.
 ///
@@ -21,12 +20,12 @@ import java.util.function.Function;
 final class Knots {
   private final Map<String, Set<String>> known = new TreeMap<>();
 
-  private Knots(Iterable<JavaClass> classes, Function<JavaClass, String> layerOf) {
+  private Knots(Iterable<JavaClass> classes) {
     for (JavaClass type : classes) {
       Set<String> others = known.computeIfAbsent(file(type), _ -> new TreeSet<>());
       for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
         JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        if (layerOf.apply(target).equals(layerOf.apply(type))) {
+        if (target.getPackageName().equals(type.getPackageName())) {
           others.add(file(target));
         }
       }
@@ -35,12 +34,7 @@ final class Knots {
 
   /// The knots, each as its package and the names of its files: `blocking: KeyQueue, Waiter`.
   static Set<String> in(Iterable<JavaClass> classes) {
-    return in(classes, JavaClass::getPackageName);
-  }
-
-  /// The same within layers that may span packages.
-  static Set<String> in(Iterable<JavaClass> classes, Function<JavaClass, String> layerOf) {
-    return new Knots(classes, layerOf).all();
+    return new Knots(classes).all();
   }
 
   static String file(JavaClass type) {
