@@ -69,6 +69,7 @@
 
     <!-- Which tests run: coursekit/README.md explains these, and the execution "select-tests". -->
     <pl>${session.request.selectedProjects}</pl>
+    <started.in>${project.executionRoot} ${project.artifactId}</started.in>
     <request>${pl} ${session.userProperties}</request>
     <!-- The module's folder, with a dot for each slash, and a pattern for a -pl that names it. -->
     <module.path>none</module.path>
@@ -424,9 +425,11 @@
                   <version>[3.8,)</version>
                   <message>Rediscover is built with Maven 3.8 or later; this is Maven ${maven.version}. Please install a newer Maven.</message>
                 </requireMavenVersion>
-                <requireProfileIdsExist>
-                  <message>docs/upgrading.md has the ./course command for each former profile.</message>
-                </requireProfileIdsExist>
+                <requireJavaVersion>
+                  <version>[11,)</version>
+                  <message>Rediscover needs JDK 25. Set JAVA_HOME to it, or run ./course doctor.</message>
+                </requireJavaVersion>
+                <requireProfileIdsExist/>
                 <requireProperty>
                   <property>request</property>
                   <regex>(?s)(?!\[] .*[{ ]week=).*</regex>
@@ -444,7 +447,7 @@
                 </requireProperty>
                 <requireProperty>
                   <property>request</property>
-                  <regex>(?s)(?!.*[{ ](?!(layers|week0[12357])=(mine|solution)[,}])((?i:layers?|week[\w-]+)=|\S+=mine[,}])).*</regex>
+                  <regex>(?s)(?!.*[{ ](?!(layers|week0[12357])=(mine|solution)[,}])((?i:layers?|week[\w-]+)=|[\w.]+=mine[,}])).*</regex>
                   <regexMessage>Use -Dlayers=mine for all your earlier weeks, or one of -Dweek01, -Dweek02, -Dweek03, -Dweek05 and -Dweek07. The value is mine or solution.</regexMessage>
                 </requireProperty>
                 <requireProperty>
@@ -468,8 +471,8 @@
             <configuration>
               <rules>
                 <requireProperty>
-                  <property>session.topLevelProject.artifactId</property>
-                  <regex>rediscover</regex>
+                  <property>started.in</property>
+                  <regex>false .*|true rediscover</regex>
                   <regexMessage>Run Maven in the repository's root, and name this module there: mvn test -pl :${project.artifactId}</regexMessage>
                 </requireProperty>
                 <bannedDependencies>

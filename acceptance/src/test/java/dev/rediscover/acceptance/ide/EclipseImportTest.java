@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
-import dev.rediscover.acceptance.support.ReplacingFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +25,7 @@ final class EclipseImportTest {
   static void importClone() throws IOException {
     try (LanguageServer server = LanguageServer.start()) {
       clone = Checkout.freshClone();
-      Path replacing = ReplacingFile.addTo(clone);
       errors = server.importAndBuild(clone);
-      Files.delete(replacing);
     }
     try (Stream<Path> files = Files.walk(clone)) {
       classes =
@@ -46,10 +43,8 @@ final class EclipseImportTest {
   }
 
   @Test
-  void givenFilesAreCompiledUnlessTheLearnerReplacesThem() {
-    assertThat(classes).contains("week01-cache/target/ide/classes/" + ReplacingFile.MARKER);
+  void givenFilesAreCompiled() {
     assertThat(classes).anyMatch(file -> file.matches("week01-cache/.*/ArrayPool.class"));
-    assertThat(clone.resolve("week02-ttl-lru/target/ide/given-sources")).doesNotExist();
   }
 
   @Test

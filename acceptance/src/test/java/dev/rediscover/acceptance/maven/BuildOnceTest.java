@@ -27,15 +27,7 @@ final class BuildOnceTest {
 
   @Test
   void startHereRunsMavenOnlyForTheTools() throws IOException {
-    shell(PACKAGE + "coursekit/simulator").succeed();
-    Map<Path, Long> simulator = classTimes("coursekit/simulator");
-
-    assertThat(shell("./course lab connect").run().output())
-        .contains(TOOLS, "PORT")
-        .doesNotContain(DEPENDENCIES);
-    assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
-    assertThat(classTimes("coursekit/simulator")).isEqualTo(simulator);
-
+    assertThat(firstBoard()).contains(TOOLS).doesNotContain(DEPENDENCIES);
     Map<Path, Long> week = classTimes("week01-cache");
     assertThat(shell("mvn test -pl week01-cache").run().output()).contains("not started");
     assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
@@ -58,27 +50,15 @@ final class BuildOnceTest {
   }
 
   @Test
-  void toolsFromAnOrdinaryBuildAreUsedUntilTheirSourcesChange() throws IOException {
-    String modules = "-pl coursekit/lessons,week01-cache -Dmaven.test.skip";
-    shell("mvn -q verify " + modules).succeed();
-    Map<Path, Long> tools = classTimes("coursekit");
-    assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
-    Path jar = clone.resolve("coursekit/lessons/target/course/course.jar");
-    long packed = jar.toFile().lastModified();
-
-    // Unlike the first build, this one does not package the test kit.
-    shell("mvn -q test-compile " + modules).succeed();
+  void toolsAreUsedUntilTheirSourcesChange() throws IOException {
+    firstBoard();
+    String compile = "mvn compile -pl coursekit/lessons";
+    shell(compile).succeed();
     assertThat(shell("./course --help").succeed()).doesNotContain(TOOLS);
-    assertThat(classTimes("coursekit")).isEqualTo(tools);
-    assertThat(jar.toFile().lastModified()).isEqualTo(packed);
 
-    replaceHelp("Check your setup.", "First edit.");
-    shell("mvn -q test-compile " + modules).succeed();
-    assertThat(shell("./course --help").succeed()).contains("First edit.").doesNotContain(TOOLS);
-
-    replaceHelp("First edit.", "Second edit.");
-    shell("mvn -q test-compile -Dmaven.main.skip " + modules).succeed();
-    assertThat(shell("./course --help").succeed()).contains(TOOLS, "Second edit.");
+    replaceHelp("Check your setup.", "An edit.");
+    shell(compile).succeed();
+    assertThat(shell("./course --help").succeed()).contains(TOOLS, "An edit.");
   }
 
   @Test

@@ -48,6 +48,36 @@ final class BuildOptionsTest {
   }
 
   @Test
+  void mavenOnAnOlderJdkUsesTheInstalledOne_orSaysThatItIsMissing() {
+    String command = "mvn test -pl week01-cache -Dexercise=1.0";
+    ExternalCommand maven = onOlderJdk(command).env("JAVA25_HOME", System.getProperty("java.home"));
+    assertThat(failure(maven)).contains("not started", "next: ").doesNotContain("ERROR");
+
+    assertThat(failure(onOlderJdk(command + " -Dtoolchain.jdk.discover=false")))
+        .contains("Rediscover needs JDK 25", "./course doctor");
+  }
+
+  private static ExternalCommand onOlderJdk(String command) {
+    return MavenRelease.MAVEN_3_8
+        .shell(command)
+        .in(Checkout.freshClone())
+        .env("JAVA_HOME", JdkCopy.older());
+  }
+
+  @Test
+  void mavenAndItsTestJvmsUseTheCollectorOfTheEnvironment() {
+    String output =
+        ExternalCommand.shell("mvn" + ONE_TEST)
+            .in(CLONE)
+            .env("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC -Xlog:gc:stderr")
+            .succeed();
+
+    assertThat(output.lines().filter(line -> line.contains("] Using ")))
+        .hasSizeGreaterThan(1)
+        .allMatch(line -> line.endsWith("Using Parallel"));
+  }
+
+  @Test
   void fatalCompilerErrorKeepsItsText() throws IOException {
     Path clone = Checkout.freshClone();
     Path pom = clone.resolve("week01-cache/pom.xml");

@@ -21,9 +21,14 @@ final class JdkCopy {
   }
 
   static Path ofOlder() throws IOException {
+    return of(older());
+  }
+
+  /// The home of an installed JDK that is older than 25.
+  static Path older() {
     File[] older = new File("/usr/lib/jvm").listFiles((_, name) -> name.matches(".*-(17|21)-.*"));
     Prerequisites.require(older != null && older.length > 0, "/usr/lib/jvm has no JDK 17 or 21");
-    return of(older[0].toPath());
+    return older[0].toPath();
   }
 
   private static Path of(Path jdk) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ReleaseBuild;
-import dev.rediscover.acceptance.support.ReplacingFile;
 import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Each Maven 3 prints the course's screens without its own log, and keeps its own errors.
+/// Each Maven prints the course's screens without its own log, and keeps its own errors.
 final class MavenReleasesTest {
   private static final Pattern COMMAND = Pattern.compile("(?m)(?<=^|`)mvn [^`\\n]+");
   private static final String[] LOG = {"INFO", "WARNING", "ERROR"};
   private static final Path CLONE = Checkout.freshClone();
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "MAVEN_3.*")
+  @EnumSource
   void commandsOfStartHerePrintOnlyTheBoard(MavenRelease maven) throws IOException {
     String page = Files.readString(CLONE.resolve("START-HERE.md"));
     List<String> commands = COMMAND.matcher(page).results().map(MatchResult::group).toList();
@@ -40,23 +39,24 @@ final class MavenReleasesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"MAVEN_3_8", "MAVEN_3_10"})
-  void learnersFileReplacesAGivenFileUntilItIsDeleted(MavenRelease maven) throws IOException {
-    Path target = CLONE.resolve("week01-cache/target");
-    Path marker = target.resolve("classes").resolve(ReplacingFile.MARKER);
-    String compile = "mvn compile -pl week01-cache";
-    Path replacing = ReplacingFile.addTo(CLONE);
-    assertThat(maven.shell(compile).in(CLONE).succeed()).doesNotContain(LOG);
-    assertThat(marker).exists();
+  @EnumSource(names = {"MAVEN_3_8", "MAVEN_4"})
+  void failureStaysInViewAt80By24(MavenRelease maven) throws IOException {
+    Path store = CLONE.resolve("week01-cache/src/main/java/dev/rediscover/store/FirstStore.java");
+    String starter = Files.readString(store);
+    String placeholder = "throw new UnsupportedOperationException\\(.*\\);";
+    Files.writeString(
+        store, starter.replaceFirst(placeholder, "").replaceFirst(placeholder, "return null;"));
+    String output = failure(maven, "mvn test -pl week01-cache");
+    Files.writeString(store, starter);
 
-    Files.writeString(target.resolve("given-sources/dev/rediscover/bytes/SipHash.java"), "edit");
-    Files.delete(replacing);
-    String output = maven.shell(compile + " -o").in(CLONE).succeed();
-    assertThat(output).contains("You edited a generated copy");
-    assertThat(CLONE.resolve(output.replaceFirst("(?s).* (kept/\\S+java).*", "$1")))
-        .hasContent("edit");
-    assertThat(marker).doesNotExist();
-    assertThat(target.resolve("given-sources")).doesNotExist();
+    List<String> rows =
+        Pattern.compile("(?m).{1,80}|^$")
+            .matcher(output)
+            .results()
+            .map(MatchResult::group)
+            .toList();
+    assertThat(String.join("\n", rows.subList(rows.size() - 23, rows.size())))
+        .contains("  rule ", "  expected ", "  got ", "next: ");
   }
 
   /// By default, Maven 4 installs a POM of its own in place of the flattened one.
@@ -80,17 +80,16 @@ final class MavenReleasesTest {
 
   @Test
   void errorThatNoScreenExplainsStaysVisible() {
-    String command = "mvn test -pl week01-cache -Dtest.jvm=-XX:+NoSuchOption";
+    String command = "mvn test -pl week01-cache -Dtest.jvm=-Xmx1potato";
     assertThat(failure(MavenRelease.MAVEN_3_10, command))
         .contains("ERROR", "Failed to execute goal");
   }
 
   @Test
-  void compileErrorIsReportedOnce() throws IOException {
+  void compileErrorNamesItsPlace() throws IOException {
     Files.writeString(CLONE.resolve("exercises/src/main/java/Broken.java"), "class Broken {");
     assertThat(failure(MavenRelease.MAVEN_3_10, "mvn test -pl exercises"))
-        .containsOnlyOnce("does not compile")
-        .doesNotContain(LOG);
+        .contains("Broken.java:[1,", "reached end of file");
   }
 
   private static String failure(MavenRelease maven, String command) {

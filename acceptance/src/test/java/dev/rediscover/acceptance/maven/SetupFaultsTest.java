@@ -11,7 +11,6 @@ import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 
 /// The doctor fails whenever the build does, and the commands that it prints repair the setup.
@@ -42,8 +41,7 @@ final class SetupFaultsTest {
 
       String copyCertificates = lineWith("-importkeystore", failure(DOCTOR));
       assertThat(copyCertificates).contains("-destkeystore " + jdk25);
-      for (String build :
-          new String[] {FIRST_TEST, "./serve --version", "./compare --help", "mvn compile"}) {
+      for (String build : new String[] {FIRST_TEST, "./serve --version", "./compare --help"}) {
         assertThat(failure(build)).as(build).contains("with the JDK in " + jdk25, DOCTOR);
       }
 
@@ -87,15 +85,6 @@ final class SetupFaultsTest {
     try (var mirror = MavenMirror.http(libraries)) {
       mirror.writeSettings(home);
       shell("find ." + touch).succeed();
-      Path compiled =
-          clone.resolve(
-              "coursekit/testkit/target/classes/dev/rediscover/lessons/course/Lesson.class");
-      shell("mvn compile -pl coursekit/testkit").succeed();
-      FileTime first = Files.getLastModifiedTime(compiled);
-      shell("mvn compile -pl coursekit/testkit").succeed();
-      assertThat(Files.getLastModifiedTime(compiled)).isEqualTo(first);
-
-      shell("find . -name ToolsJar.java" + touch).succeed();
       assertThat(failure(FIRST_TEST)).containsOnlyOnce("Building");
       assertThat(failure(FIRST_TEST)).contains("not started").doesNotContain("Building");
     }

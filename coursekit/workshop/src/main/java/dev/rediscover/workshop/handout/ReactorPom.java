@@ -89,7 +89,7 @@ record ReactorPom(Path root, List<String> modules) {
     return pom.replace(IN_IDE, IN_IDE + "\n        <layers>mine</layers>");
   }
 
-  private static Model model(Path module) {
+  static Model model(Path module) {
     Path pom = module.resolve("pom.xml");
     try (InputStream in = Files.newInputStream(pom)) {
       return new MavenXpp3Reader().read(in);
