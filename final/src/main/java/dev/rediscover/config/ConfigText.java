@@ -1,9 +1,16 @@
 package dev.rediscover.config;
 
-import java.nio.charset.Charset;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Removes the byte order mark (BOM) that Windows editors and PowerShell put at the start of
@@ -12,32 +19,23 @@ import org.jspecify.annotations.NullMarked;
 /// Thread: any.
 @NullMarked
 public final class ConfigText {
-  private static final String BOM = "\uFEFF";
-
-  /// UTF-32LE precedes UTF-16LE because its BOM starts with the same two bytes.
-  private static final List<Charset> ENCODINGS =
-      List.of(
-          StandardCharsets.UTF_8,
-          StandardCharsets.UTF_32LE,
-          StandardCharsets.UTF_32BE,
-          StandardCharsets.UTF_16LE,
-          StandardCharsets.UTF_16BE);
-
   private ConfigText() {}
 
   /// Returns the content without its BOM. UTF-16 and UTF-32 are converted to UTF-8; any other
-  /// bytes are returned unchanged.
+  /// bytes are returned unchanged, because a value such as a password need not be valid UTF-8.
   public static byte[] withoutBom(byte[] bytes) {
-    for (Charset encoding : ENCODINGS) {
-      byte[] bom = BOM.getBytes(encoding);
-      if (bytes.length >= bom.length && Arrays.equals(bytes, 0, bom.length, bom, 0, bom.length)) {
-        byte[] rest = Arrays.copyOfRange(bytes, bom.length, bytes.length);
-        return encoding.equals(StandardCharsets.UTF_8)
-            ? rest
-            : new String(rest, encoding).getBytes(StandardCharsets.UTF_8);
-      }
+    try (BOMInputStream in =
+        BOMInputStream.builder()
+            .setByteArray(bytes)
+            .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+            .get()) {
+      byte[] rest = in.readAllBytes();
+      return in.hasBOM() && !in.hasBOM(UTF_8)
+          ? new String(rest, in.getBOMCharsetName()).getBytes(StandardCharsets.UTF_8)
+          : rest;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return bytes;
   }
 
   /// Splits the content at LF, CRLF or CR. Each character of the result stands for one byte, so

@@ -176,7 +176,7 @@ final class ConfigSyntaxTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
   void byteOrderMarkIsSkipped(String encoding) throws IOException {
     Charset charset = Charset.forName(encoding);
     Path included = Files.writeString(folder.resolve("b.conf"), "\uFEFFhz 7\r\n", charset);
@@ -190,6 +190,17 @@ final class ConfigSyntaxTest {
     yaml.general.hz.set("9");
     ConfigRewrite.write(yaml.file(), yaml, List.of());
     assertThat(yaml.file()).hasContent("hz: 9");
+  }
+
+  @Test
+  void bytesThatAreNotUtf8AreKept() {
+    byte[] value = {'p', (byte) 0xE4, (byte) 0xFF, 0};
+    byte[] marked = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF, 'p', (byte) 0xE4, (byte) 0xFF, 0};
+    assertThat(ConfigText.withoutBom(value)).isEqualTo(value);
+    assertThat(ConfigText.withoutBom(marked)).isEqualTo(value);
+    assertThat(ConfigText.withoutBom(new byte[] {(byte) 0xFF})).containsExactly(0xFF);
+    assertThat(ConfigText.withoutBom(new byte[] {(byte) 0xFF, (byte) 0xFE})).isEmpty();
+    assertThat(ConfigText.withoutBom(new byte[0])).isEmpty();
   }
 
   @Test
