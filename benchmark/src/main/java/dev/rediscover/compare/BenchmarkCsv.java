@@ -1,9 +1,14 @@
 package dev.rediscover.compare;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 
 /// One row of what `redis-benchmark --csv` prints: a test and its figures by the names of the head.
 record BenchmarkCsv(String test, Map<String, Double> figures) {
@@ -13,8 +18,8 @@ record BenchmarkCsv(String test, Map<String, Double> figures) {
     List<BenchmarkCsv> rows = new ArrayList<>();
     // redis-benchmark before 7.0 prints no head, and no figure but this.
     List<String> head = List.of("test", "rps");
-    for (String line : text.lines().map(String::strip).toList()) {
-      List<String> cells = cells(line);
+    for (CSVRecord record : records(text)) {
+      List<String> cells = record.toList();
       if (cells.contains("rps")) {
         head = cells;
       } else if (cells.size() == head.size()) {
@@ -40,11 +45,13 @@ record BenchmarkCsv(String test, Map<String, Double> figures) {
     return new BenchmarkCsv(cells.getFirst(), figures);
   }
 
-  /// The cells between quotes; none if the line is not `"a","b"`.
-  private static List<String> cells(String line) {
-    if (line.length() < 2 || !line.startsWith("\"") || !line.endsWith("\"")) {
-      return List.of();
+  /// The program quotes every cell, which tells its rows from its warnings.
+  private static List<CSVRecord> records(String text) {
+    List<String> rows = text.lines().map(String::strip).filter(s -> s.startsWith("\"")).toList();
+    try (CSVParser parser = CSVParser.parse(String.join("\n", rows), CSVFormat.DEFAULT)) {
+      return parser.getRecords();
+    } catch (IOException | UncheckedIOException e) {
+      throw new CannotCompare("redis-benchmark printed malformed CSV: " + text.strip());
     }
-    return List.of(line.substring(1, line.length() - 1).split("\",\""));
   }
 }

@@ -62,6 +62,13 @@ class BenchmarkCsvTest {
   }
 
   @Test
+  void parse_outputThatEndsInsideACell_isRefused() {
+    assertThatThrownBy(() -> BenchmarkCsv.parse("\"LPUSH\",\"9.0\"\n\"LRANGE_100\",\"5"))
+        .isInstanceOf(CannotCompare.class)
+        .hasMessageContaining("malformed CSV");
+  }
+
+  @Test
   void parse_noRow_saysWhatWasPrinted() {
     assertThatThrownBy(() -> BenchmarkCsv.parse("Error from server: WRONGTYPE"))
         .isInstanceOf(CannotCompare.class)
