@@ -24,6 +24,10 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>

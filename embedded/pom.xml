@@ -176,6 +176,7 @@
                 <includes>
                   <include>dev.rediscover:*</include>
                   <include>com.dynatrace.hash4j:hash4j</include>
+                  <include>commons-io:commons-io</include>
                   <include>io.netty:*</include>
                   <include>org.slf4j:slf4j-api</include>
                   <!-- Not relocated: Lua's native library looks up classes by name, and the
@@ -198,6 +199,12 @@
                     <exclude>META-INF/versions/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>commons-io:commons-io</artifact>
+                  <excludes>
+                    <exclude>META-INF/*.txt</exclude>
+                  </excludes>
+                </filter>
               </filters>
               <relocations>
                 <!-- The server's classes, because the application may also depend on final, whose
@@ -218,6 +225,10 @@
                 <relocation>
                   <pattern>io.netty</pattern>
                   <shadedPattern>${shaded}.io.netty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.io</pattern>
+                  <shadedPattern>${shaded}.org.apache.commons.io</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.slf4j</pattern>

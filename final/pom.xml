@@ -78,6 +78,11 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <!-- Byte order marks. SnakeYAML's reader rejects values that are not UTF-8. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- XXH3, for DIGEST. -->
     <dependency>
       <groupId>com.dynatrace.hash4j</groupId>

@@ -1,7 +1,7 @@
 package dev.rediscover.grader.roster;
 
 import dev.rediscover.grader.course.Refusal;
-import dev.rediscover.lessons.io.TextDecoder;
+import dev.rediscover.grader.score.InstructorFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,8 +20,9 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param header the cells of the header row
 /// @param rows the non-empty rows below it
+/// @param encodingDoubt a warning if the file's encoding had to be guessed
 @NullMarked
-record CsvTable(List<String> header, List<Row> rows) {
+record CsvTable(List<String> header, List<Row> rows, Optional<String> encodingDoubt) {
   private static final String DELIMITERS = ",;\t|";
   private static final int TITLE_ROWS_MAX = 30;
 
@@ -72,9 +73,12 @@ record CsvTable(List<String> header, List<Row> rows) {
   ///
   /// @throws IllegalArgumentException if it is not such a table
   static CsvTable read(Path file) {
-    String text = TextDecoder.read(file);
+    InstructorFile content = InstructorFile.read(file);
+    String text = content.text();
     if (text.startsWith("PK\3\4") || text.contains("\0")) {
-      throw new IllegalArgumentException("this is not a text file; save the sheet as CSV");
+      throw new IllegalArgumentException(
+          "this is not a text file, or is UTF-16 without a byte order mark;"
+              + " save the sheet as CSV UTF-8");
     }
     int best = 0;
     char delimiter = ',';
@@ -101,7 +105,11 @@ record CsvTable(List<String> header, List<Row> rows) {
     if (error.isPresent()) {
       throw new IllegalArgumentException("a quoted cell is not closed: " + error.get());
     }
-    return of(lines.get(headerIndex).cells(), lines.subList(headerIndex + 1, lines.size()));
+    List<String> header = lines.get(headerIndex).cells();
+    return new CsvTable(
+        header,
+        rows(header, lines.subList(headerIndex + 1, lines.size())),
+        content.encodingDoubt().map(doubt -> file.getFileName() + " " + doubt));
   }
 
   /// Adds the lines of a text to `lines`, and returns the error that stopped the parser.
@@ -130,7 +138,7 @@ record CsvTable(List<String> header, List<Row> rows) {
     return plain.replaceFirst("^=\"(.*)\"$", "$1").replaceFirst("^'(?=[\\d=+@-])", "");
   }
 
-  private static CsvTable of(List<String> header, List<Line> lines) {
+  private static List<Row> rows(List<String> header, List<Line> lines) {
     boolean isCanvas = header.containsAll(List.of("ID", "SIS Login ID", "Section"));
     List<Optional<Column>> columns =
         header.stream()
@@ -166,6 +174,6 @@ record CsvTable(List<String> header, List<Row> rows) {
         rows.add(new Row(line.number(), cells, line.cells()));
       }
     }
-    return new CsvTable(header, rows);
+    return rows;
   }
 }

@@ -86,6 +86,7 @@ public final class Extensions {
         if (!columns.isEmpty() && !modules.isEmpty()) {
           UnreadColumns.requireApproval(table, row);
           checkSubmission(table, row, roster);
+          checkEncoding(table, Student.of(row), roster);
           Extension extension = parse(row, columns, settings);
           extensions.grant(Student.of(row), extension, modules, roster, place);
         }
@@ -97,6 +98,16 @@ public final class Extensions {
       throw new IllegalArgumentException(String.join("\n", errors));
     }
     return extensions;
+  }
+
+  /// A garbled name would cost its student the extension.
+  private static void checkEncoding(CsvTable table, Student named, Roster roster) {
+    if (table.encodingDoubt().isPresent()
+        && named.describe().chars().anyMatch(c -> c >= 0x80)
+        && find(named, roster).isEmpty()) {
+      throw Refusal.of(
+          "\"%s\" matches no student; %s", named.describe(), table.encodingDoubt().get());
+    }
   }
 
   /// Beside a name or ID, `Submission` may mean the assignment, not the student's folder.

@@ -2,7 +2,6 @@ package dev.rediscover.grader.roster;
 
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.submission.Submission;
-import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,11 +37,7 @@ public record Roster(
       CsvTable table = CsvTable.read(file);
       var students = new ArrayList<Student>();
       var warnings = new ArrayList<>(UnreadColumns.warnInRoster(table));
-      if (TextDecoder.mayBeTurkish(file)) {
-        warnings.add(
-            file.getFileName()
-                + " was read as Windows-1252, which garbles Turkish names; save it as CSV UTF-8");
-      }
+      table.encodingDoubt().ifPresent(warnings::add);
       List<String> pointsPossible = List.of();
       List<Student> left = submissions.stream().map(one -> Student.of(one, true)).toList();
       for (CsvTable.Row row : table.rows()) {

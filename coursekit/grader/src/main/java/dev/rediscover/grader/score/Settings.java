@@ -2,7 +2,6 @@ package dev.rediscover.grader.score;
 
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.judge.Limits;
-import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -71,7 +70,7 @@ public record Settings(
   /// @throws IllegalArgumentException if it says what nobody understands
   public static Settings read(Path file) {
     try {
-      Object root = new Yaml(new Plain(file)).load(TextDecoder.read(file));
+      Object root = new Yaml(new Plain(file)).load(InstructorFile.read(file).text());
       return of(root == null ? Map.of() : map(root, "the file"));
     } catch (YAMLException e) {
       throw new IllegalArgumentException(file + " isn't YAML: " + e.getMessage(), e);

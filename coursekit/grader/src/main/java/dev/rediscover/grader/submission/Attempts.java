@@ -177,7 +177,8 @@ final class Attempts {
           used.add(file);
         }
       });
-      return new Sources(SourceFinder.texts(items), Origin.NONE, finder.notes());
+      Map<String, String> texts = SourceFinder.texts(items);
+      return new Sources(texts, Origin.NONE, finder.notes(texts));
     }
   }
 }

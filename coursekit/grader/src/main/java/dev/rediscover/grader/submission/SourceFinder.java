@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds a module's sources among the files that somebody has handed in.
 ///
@@ -69,8 +70,19 @@ final class SourceFinder {
     return candidates().stream().findFirst();
   }
 
+  /// The Java files among `texts` that were misread, and what was submitted but does not count.
+  List<String> notes(Map<String, String> texts) throws IOException {
+    List<String> misread =
+        texts.entrySet().stream()
+            .filter(file -> file.getKey().endsWith(".java"))
+            .filter(file -> file.getValue().contains("\uFFFD") || file.getValue().contains("\0"))
+            .map(file -> file.getKey() + " is not UTF-8, so some of its characters were misread.")
+            .toList();
+    return Stream.concat(misread.stream(), unused().stream()).toList();
+  }
+
   /// What was submitted but does not count, including a second copy of the module.
-  List<String> notes() throws IOException {
+  private List<String> unused() throws IOException {
     List<String> roots = candidates();
     if (roots.isEmpty()) {
       return List.of();

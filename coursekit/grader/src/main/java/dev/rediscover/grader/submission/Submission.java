@@ -272,7 +272,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
         return unreadable(
             contents.link().get() + " is a link to another folder, and no link is followed");
       }
-      return new Sources(SourceFinder.texts(items), origin(contents, items), finder.notes());
+      Map<String, String> texts = SourceFinder.texts(items);
+      return new Sources(texts, origin(contents, items), finder.notes(texts));
     } catch (IllegalArgumentException unusable) {
       return unreadable(unusable.getMessage());
     }

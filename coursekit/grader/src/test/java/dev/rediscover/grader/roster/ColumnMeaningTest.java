@@ -8,9 +8,6 @@ import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.submission.Submission;
 import dev.rediscover.grader.submission.SubmissionTime;
-import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -150,17 +147,6 @@ class ColumnMeaningTest {
         .contains(
             "roster.csv, line 5: skipped the summary row \"Total:\"",
             "extensions.csv, line 3: skipped the summary row \"Total\"");
-  }
-
-  @Test
-  void turkishCodePage_getsAWarning() throws IOException {
-    Path file = folder.resolve("roster.csv");
-    Files.writeString(file, "name;id\nAyşe Yılmaz;1", Charset.forName("windows-1254"));
-    assertThat(Roster.read(file, List.of()).warnings())
-        .singleElement()
-        .asString()
-        .contains("UTF-8");
-    assertThat(roster("name\nÞórður").warnings()).isEmpty();
   }
 
   @Test

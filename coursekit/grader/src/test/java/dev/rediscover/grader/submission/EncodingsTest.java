@@ -1,6 +1,5 @@
 package dev.rediscover.grader.submission;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Course;
@@ -8,7 +7,6 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.Settings;
-import dev.rediscover.lessons.io.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -19,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sources and settings are read the same however an editor saved them.
 class EncodingsTest {
@@ -31,16 +30,7 @@ class EncodingsTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8,false",
-    "UTF-8,true",
-    "UTF-16LE,false",
-    "UTF-16LE,true",
-    "UTF-16BE,false",
-    "UTF-16BE,true",
-    "UTF-32LE,true",
-    "windows-1252,false"
-  })
+  @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-32LE,true"})
   void sourcesAndSettings_areDecoded(Charset charset, boolean hasBom) throws IOException {
     String pom = Texts.read(WEEK.home().resolve("pom.xml"));
     Map<String, String> files =
@@ -71,11 +61,20 @@ class EncodingsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1252", "UTF-16LE", "UTF-16BE"})
+  void sourceInAnotherEncoding_getsANote(Charset charset) throws IOException {
+    Files.writeString(folder.resolve("Dict.java"), SOURCE, charset);
+    assertThat(new Submission("ann", folder).sources(WEEK).notes())
+        .containsExactly(DICT + " is not UTF-8, so some of its characters were misread.");
+  }
+
   @Test
-  void oneWindowsByteInUtf8_leavesTheRestIntact() {
-    byte[] bytes = "→ ?".getBytes(UTF_8);
-    bytes[bytes.length - 1] = (byte) 0xE9;
-    assertThat(TextDecoder.decode(bytes)).isEqualTo("→ é");
-    assertThat(TextDecoder.decode(new byte[0])).isEmpty();
+  void gradingFileInWindows1252_keepsItsNames() throws IOException {
+    String text = "assignment: Übung\r\nlate:\r\n  days:\r\n    Jürgen: 2\r\n";
+    Path file = folder.resolve("grading.yaml");
+    Settings settings = Settings.read(Files.writeString(file, text, Charset.forName("cp1252")));
+    assertThat(settings.assignment()).isEqualTo("Übung");
+    assertThat(settings.lateDays()).containsEntry("Jürgen", 2.0);
   }
 }

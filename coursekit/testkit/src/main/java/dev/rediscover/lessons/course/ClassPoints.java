@@ -35,7 +35,7 @@ public record ClassPoints(Map<String, Entry> entries) {
   /// @throws IllegalArgumentException if a line is malformed
   public static ClassPoints parse(String text) {
     var entries = new LinkedHashMap<String, Entry>();
-    for (String line : text.replaceAll("[\\h\uFEFF]+", " ").lines().map(String::strip).toList()) {
+    for (String line : text.replaceAll("\\h+", " ").lines().map(String::strip).toList()) {
       if (line.matches("\\S+ \\d{1,4} (core|optional)")) {
         String[] words = line.split(" ", -1);
         entries.put(words[0], new Entry(Integer.parseInt(words[1]), words[2].equals("optional")));

@@ -2,7 +2,7 @@ package dev.rediscover.lessons.course;
 
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
-import java.nio.charset.StandardCharsets;
+import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class CourseTests {
   private static final Pattern TOKEN =
       Pattern.compile(
-          "(?s)(?<ignored>//[^\n]*+|/\\*.*?\\*/|import\\s[\\w\\s.*]++;|\uFEFF)"
+          "(?s)(?<ignored>//[^\n]*+|/\\*.*?\\*/|import\\s[\\w\\s.*]++;)"
               + "|(?<block>\"\"\".*?(?<!\\\\)\"\"\")"
               + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]++|\\\\.)*+'|\\w++|\\S");
 
@@ -77,7 +77,7 @@ public final class CourseTests {
       return Fingerprint.of(file).substring(0, 16);
     }
     var code = new StringBuilder();
-    Matcher token = TOKEN.matcher(new String(FileBytes.read(file), StandardCharsets.UTF_8));
+    Matcher token = TOKEN.matcher(TextDecoder.read(file));
     while (token.find()) {
       if (token.group("block") != null) {
         code.append(token.group().replaceAll("[ \t]*\r?\n[ \t]*", "\n"));

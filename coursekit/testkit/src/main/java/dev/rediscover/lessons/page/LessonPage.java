@@ -1,8 +1,6 @@
 package dev.rediscover.lessons.page;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,19 +70,8 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
     return new LessonPage(markdown, markdown.title(), 1, markdown.lines().size());
   }
 
-  /// Reads a page, even if the learner's editor has saved it as UTF-16 or Latin-1.
   public static LessonPage read(Path file) {
-    try {
-      byte[] bytes = Files.readAllBytes(file);
-      String text = new String(bytes, StandardCharsets.UTF_8);
-      if (text.contains("\uFFFD")) {
-        boolean hasMark = bytes[0] == (byte) 0xFE || bytes[0] == (byte) 0xFF;
-        text = new String(bytes, hasMark ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
-      }
-      return parse(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return parse(TextDecoder.read(file));
   }
 
   public static LessonPage readOrEmpty(Path file) {

@@ -1,11 +1,11 @@
 package dev.rediscover.lessons.progress;
 
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -93,9 +93,7 @@ public enum StateFile {
   /// A file's text with malformed bytes replaced; empty if the file does not exist.
   public static String text(Path file) {
     try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-          .replace("\uFEFF", "")
-          .replace("\r\n", "\n");
+      return TextDecoder.decode(Files.readAllBytes(file));
     } catch (NoSuchFileException e) {
       return "";
     } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.rediscover.lessons.project;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.io.Fingerprint;
+import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -79,7 +80,7 @@ public record ProjectServer(String name, Path directory, String flags) {
 
   private static String selection(Path module) {
     Path file = module.resolve(SELECTION);
-    String name = Files.exists(file) ? ServerConfig.readText(file).strip() : "";
+    String name = Files.exists(file) ? TextDecoder.read(file).strip() : "";
     if (name.isEmpty()) {
       return JAVA;
     }

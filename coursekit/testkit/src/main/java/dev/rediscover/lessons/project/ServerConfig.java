@@ -1,8 +1,7 @@
 package dev.rediscover.lessons.project;
 
 import dev.rediscover.lessons.course.CourseCommand;
-import dev.rediscover.lessons.io.FileBytes;
-import java.nio.charset.StandardCharsets;
+import dev.rediscover.lessons.io.TextDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ public record ServerConfig(Path directory, List<String> build, String run, boole
       throw new ServerError(
           file + " is missing. To select another server: " + CourseCommand.of("language"));
     }
-    return parse(directory, readText(file));
+    return parse(directory, TextDecoder.read(file));
   }
 
   /// Parses the text of the file. Properties files are no option, because they drop the backslashes
@@ -84,10 +83,5 @@ public record ServerConfig(Path directory, List<String> build, String run, boole
   /// The run command with the path of its program. Call it after the build.
   public List<String> argv() {
     return Executables.ofThisMachine().resolve(run, directory);
-  }
-
-  /// Reads a small text file. Windows editors may put a byte order mark in front.
-  static String readText(Path file) {
-    return new String(FileBytes.read(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
   }
 }

@@ -2,12 +2,14 @@ package dev.rediscover.lessons.source;
 
 import dev.rediscover.lessons.course.ModuleSources;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.ByteOrderMark;
 import org.jspecify.annotations.NullMarked;
 
 /// Explains a source file that `javac` cannot decode. Some Windows editors save such files.
@@ -39,14 +41,18 @@ public final class SourceEncoding {
 
   /// One line with the remedy, or empty if the file is UTF-8 without a byte order mark.
   public static Optional<String> problem(String name, byte[] content) {
-    String text = new String(content, StandardCharsets.UTF_8);
-    if (text.startsWith("\uFEFF")) {
+    Optional<String> notUtf8 =
+        Optional.of(name + " is not UTF-8: save it with the encoding UTF-8.");
+    String text;
+    try {
+      text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+    } catch (CharacterCodingException e) {
+      return notUtf8;
+    }
+    if (text.indexOf(ByteOrderMark.UTF_BOM) == 0) {
       return Optional.of(name + " starts with a byte order mark: save it as UTF-8 without BOM.");
     }
-    // UTF-16 without a byte order mark is valid UTF-8, but every other byte is zero.
-    boolean isUtf16 = content.length > 1 && (content[0] == 0 || content[1] == 0);
-    return isUtf16 || !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), content)
-        ? Optional.of(name + " is not UTF-8: save it with the encoding UTF-8.")
-        : Optional.empty();
+    // ASCII text in UTF-16 is valid UTF-8, but one byte of its first character is zero.
+    return text.lastIndexOf('\0', 1) >= 0 ? notUtf8 : Optional.empty();
   }
 }

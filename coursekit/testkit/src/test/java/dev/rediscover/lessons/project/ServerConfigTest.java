@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.project;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +34,12 @@ class ServerConfigTest {
     write("course.conf", "\uFEFF# comment\r\n\r\nrun=bin\\server --x=1\r\nraft = java\r\n");
     assertThat(ServerConfig.read(folder))
         .isEqualTo(new ServerConfig(folder, List.of(), "bin\\server --x=1", true));
+  }
+
+  @Test
+  void fileFromWindowsPowerShell_isRead() throws IOException {
+    Files.writeString(folder.resolve("course.conf"), "\uFEFFrun = sérver\r\n", UTF_16LE);
+    assertThat(ServerConfig.read(folder).run()).isEqualTo("sérver");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.course.SharedRaft;
 import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.project.OptionalStages;
 import dev.rediscover.workshop.hunt.Hunts;
 import java.nio.charset.StandardCharsets;
@@ -238,7 +239,7 @@ final class HandoutFiles {
       for (int week = 1; week <= settings.week(); week++) {
         Path page = module.weekFolder(week).resolve("README.md");
         if (files.containsKey(pathOf(page))) {
-          String title = Texts.read(page).lines().findFirst().orElseThrow().substring(2);
+          String title = TextDecoder.read(page).lines().findFirst().orElseThrow().substring(2);
           weeks.append(String.format(Locale.ROOT, "- [%s](%s)\n", title, pathOf(page)));
         }
       }
@@ -250,7 +251,7 @@ final class HandoutFiles {
     var pages = new TreeMap<String, String>();
     files.forEach((path, bytes) -> {
       if (path.endsWith(".md")) {
-        pages.put(path, new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"));
+        pages.put(path, TextDecoder.decode(bytes));
       }
     });
     CorePathPages.edit(pages, points);

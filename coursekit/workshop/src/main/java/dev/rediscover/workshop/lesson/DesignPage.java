@@ -5,6 +5,7 @@ import dev.rediscover.grader.course.Problem;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.DesignTrack;
 import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ public final class DesignPage {
   /// @param labs the tests of each lab
   public static List<Problem> checkAll(CourseModule module, Map<String, List<String>> labs) {
     var problems = new ArrayList<Problem>();
-    String list = Files.exists(module.lesson()) ? Texts.read(module.lesson()) : "";
+    String list = Files.exists(module.lesson()) ? TextDecoder.read(module.lesson()) : "";
     var ids = new TreeSet<>(labs.keySet());
     DesignTrack.pages(module.root()).forEach(page -> ids.add(DesignTrack.idOf(page)));
     for (String id : ids) {
@@ -73,7 +74,8 @@ public final class DesignPage {
         problems.add(Problem.at(name, "the lab has no page"));
         continue;
       }
-      problems.addAll(check(name, id, Texts.read(page), labs.getOrDefault(id, List.of()).size()));
+      problems.addAll(
+          check(name, id, TextDecoder.read(page), labs.getOrDefault(id, List.of()).size()));
       if (ExercisePages.filesToEdit(page).isEmpty()) {
         problems.add(Problem.at(name, "expected a line `Edit:` with links into src/main"));
       }

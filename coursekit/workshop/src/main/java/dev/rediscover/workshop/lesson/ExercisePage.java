@@ -1,7 +1,6 @@
 package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 public record ExercisePage(String id, String name, LessonPage content) {
   /// Reads a page of a module.
   public static ExercisePage read(CourseModule module, String id, Path file) {
-    return new ExercisePage(id, module.show(file), LessonPage.parse(Texts.read(file)));
+    return new ExercisePage(id, module.show(file), LessonPage.read(file));
   }
 
   /// Warm-ups, predictions and bug hunts need no diagram or example, and only one hint.

@@ -5,6 +5,7 @@ import dev.rediscover.grader.course.Problem;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.page.ToDoList;
@@ -55,7 +56,7 @@ public final class LessonCheck {
     if (!Files.exists(module.lesson())) {
       return List.of(Problem.at(check.page, "the page is missing"));
     }
-    String text = Texts.read(module.lesson());
+    String text = TextDecoder.read(module.lesson());
     if (module.isDrills()) {
       for (String id : tree.exercises().keySet()) {
         var drill = new LessonCheck(module, tree, tests, module.drill(id));

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.grader.course.Problem;
 import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.page.Markdown;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +49,7 @@ public final class LinkCheck {
   }
 
   private Markdown page(Path file) {
-    return pages.computeIfAbsent(file, path -> Markdown.read(Texts.read(path)));
+    return pages.computeIfAbsent(file, path -> Markdown.read(TextDecoder.read(path)));
   }
 
   private void follow(Path file) {

@@ -3,7 +3,7 @@ package dev.rediscover.workshop.lesson;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Problem;
-import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.page.LessonPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class NavigationCheck {
             Stream.of(WeekLinks.INTRODUCTION, WeekLinks.WRAP_UP).map(folder::resolve),
             exercises.stream())
         .filter(Files::exists)
-        .forEach(page -> texts.put(String.valueOf(page.getFileName()), Texts.read(page)));
+        .forEach(page -> texts.put(String.valueOf(page.getFileName()), TextDecoder.read(page)));
     var links = new WeekLinks(texts);
     Path before =
         pageOf(module, week - 1, WeekLinks.WRAP_UP).orElse(module.root().resolve("START-HERE.md"));

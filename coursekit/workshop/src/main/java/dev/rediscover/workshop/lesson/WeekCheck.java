@@ -2,8 +2,8 @@ package dev.rediscover.workshop.lesson;
 
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Problem;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.page.LessonPage;
 import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ final class WeekCheck {
   static List<Problem> checkOverview(CourseModule module, Collection<Integer> weeks) {
     var problems = new ArrayList<Problem>();
     String name = module.show(module.lesson());
-    Markdown page = Markdown.read(Texts.read(module.lesson()));
+    Markdown page = Markdown.read(TextDecoder.read(module.lesson()));
     if (page.words() > OVERVIEW_WORDS_MAX) {
       String text =
           "the overview has " + page.words() + " words; the limit is " + OVERVIEW_WORDS_MAX;
@@ -53,7 +53,7 @@ final class WeekCheck {
     List<Path> chain = exercises.stream().map(each -> module.root().resolve(each.name())).toList();
     for (Path file : ExercisePages.markdownIn(folder)) {
       String name = module.show(file);
-      String text = Texts.read(file);
+      String text = TextDecoder.read(file);
       LessonPage page = LessonPage.parse(text);
       problems.addAll(InterviewAnswers.checkSections(name, page));
       if (file.endsWith("README.md")) {
