@@ -19,6 +19,8 @@ export default {
   srcDir: 'target/pages',
   outDir: 'target/site',
   cacheDir: 'target/cache',
+  // A dead link in a learner's progress log must not stop the build. tests/links.js rejects it.
+  ignoreDeadLinks: true,
   // Keeps the sidebar's data in one shared file instead of in every page.
   metaChunk: true,
   vite: {

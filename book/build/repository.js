@@ -2,7 +2,9 @@
 
 import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs';
 import {dirname, join, posix} from 'node:path';
+import querystring from 'node:querystring';
 import {fileURLToPath} from 'node:url';
+import {coursePages} from './contents.js';
 import {headings, targets} from './markdown.js';
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -43,9 +45,10 @@ function fileOf(path) {
   return path.replace(/^\.github\//, '').replace(/(^|\/)README\.md$/, '$1index.md');
 }
 
-/** Every Markdown file: `{path, text, title, headings, file, exercise}`, where `file` is the page that it becomes. */
-export const pages = files()
-  .filter(path => path.endsWith('.md') && !path.startsWith(ARCHIVE_CONTENTS))
+const linkedPaths = path => targets(read(path)).flatMap(({to}) => resolve(path, to) ?? []);
+
+/** The course's Markdown files: `{path, text, title, headings, file, exercise}`, where `file` is the page that it becomes. */
+export const pages = coursePages(files().filter(path => path.endsWith('.md') && !path.startsWith(ARCHIVE_CONTENTS)), linkedPaths)
   .map(path => {
     const text = read(path);
     const all = headings(text);
@@ -102,7 +105,7 @@ export const exercisesOn = new Map();
 for (const page of pages) {
   for (const {to} of targets(page.text)) {
     const path = resolve(page.path, to);
-    if (!path || !exists(path) || pageOf.has(path) || pageOf.has(`${path}/README.md`)) {
+    if (!path || !exists(path) || pageOf.has(path) || pageOf.has(posix.join(path, 'README.md'))) {
       continue;
     }
     if (page.exercise || drills.includes(page) || designs.includes(page)) {
@@ -110,7 +113,7 @@ for (const page of pages) {
     }
     if (isFolder(path)) {
       linked.folders.add(path);
-      files(path).filter(file => !PICTURE.test(file)).forEach(file => linked.code.add(file));
+      files(path).filter(file => !PICTURE.test(file) && !file.endsWith('.md')).forEach(file => linked.code.add(file));
     } else {
       (PICTURE.test(path) ? linked.pictures : linked.code).add(path);
     }
@@ -139,11 +142,13 @@ export function resolve(from, target) {
   if (/^([a-z][a-z+.-]*:|\/\/|#)/i.test(target)) {
     return null;
   }
-  return posix.normalize(posix.join(posix.dirname(from), decodeURI(target.replace(/[?#].*$/, '')))).replace(/\/$/, '');
+  // Unlike decodeURI, this accepts a stray percent sign.
+  const path = posix.join(posix.dirname(from), querystring.unescape(target.replace(/[?#].*$/, ''))).replace(/\/$/, '');
+  return /^\.\.(\/|$)/.test(path) ? null : path;
 }
 
 /**
- * Where a link of a page leads in the book. One that leads nowhere stays as it is, and fails the build.
+ * Where a link of a page leads in the book. One that leads nowhere stays as it is, and fails `tests/links.js`.
  * @param from the path of the page's Markdown
  * @param text the words of the link: `Dict.find` leads to the method
  */

@@ -1,39 +1,20 @@
 // Every link of every page leads somewhere, to the very heading or line that it names.
 
 import assert from 'node:assert/strict';
-import {existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {mkdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {test} from 'node:test';
 import {linksOf, sidebar, weeks} from '../build/course.js';
 import {ROOT, exercisePages, files, link, pages, read} from '../build/repository.js';
+import {checkLinks} from './dead-links.js';
 
 const SITE = join(ROOT, 'book/target/site');
 const BASE = process.env.BASE ?? '/';
 
 test('no link of the book is dead', () => {
-  const ids = new Map();
-  const links = [];
-  for (const file of readdirSync(SITE, {recursive: true}).map(path => path.replaceAll('\\', '/')).filter(path => path.endsWith('.html'))) {
-    const html = readFileSync(join(SITE, file), 'utf8');
-    ids.set(BASE + file, new Set([...html.matchAll(/\sid="([^"]+)"/g)].map(match => match[1])));
-    for (const [, to] of html.matchAll(/<(?:a|img)\b[^>]*?\s(?:href|src)="([^"]+)"/g)) {
-      links.push({file, to});
-    }
-  }
-  assert.ok(links.length > 1000, `only ${links.length} links were found`);
-  const dead = links.filter(({file, to}) => {
-    const {origin, pathname, hash} = new URL(to.replaceAll('&amp;', '&'), `http://book${BASE}${file}`);
-    if (origin !== 'http://book') {
-      return false;
-    }
-    const path = decodeURIComponent(pathname).replace(/\/$/, '/index.html');
-    const anchor = decodeURIComponent(hash.slice(1));
-    if (ids.has(path)) {
-      return anchor && !ids.get(path).has(anchor);
-    }
-    return !path.startsWith(BASE) || !existsSync(join(SITE, path.slice(BASE.length)));
-  });
-  assert.deepEqual([...new Set(dead.map(({file, to}) => `${file}: ${to}`))], []);
+  const {count, dead} = checkLinks(SITE, BASE);
+  assert.ok(count > 1000, `only ${count} links were found`);
+  assert.deepEqual(dead, []);
 });
 
 test('the sidebar lists every page once, and each week with its exercises in the order of the course', () => {
