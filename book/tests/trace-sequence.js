@@ -90,3 +90,21 @@ test('markup in a message or a state stays text', async () => {
   assert.equal(await page.textContent('.arrow'), '<img>');
   assert.equal(await page.locator('img').count(), 0);
 });
+
+test('the rows are one tab stop, in which the up and down arrows move', async () => {
+  const page = await lostWrite(PHONE);
+  const focused = page.locator('#rows :focus');
+  await page.locator('#rows [aria-current=true]').focus();
+  const [first, second] = await page
+    .locator('#rows [aria-current=true], #rows [aria-current=true] + *').allTextContents();
+  await page.keyboard.press('Tab');
+  assert.equal(await focused.count(), 0);
+  await page.keyboard.press('Shift+Tab');
+  assert.equal(await focused.textContent(), first);
+  for (const [key, text] of [['ArrowDown', second], ['ArrowUp', first]]) {
+    await page.keyboard.press(key);
+    assert.equal(await page.textContent('#rows [aria-current=true]:focus'), text);
+  }
+  await page.keyboard.press('Shift+Tab');
+  assert.equal(await focused.count(), 0);
+});

@@ -67,9 +67,20 @@ globalThis.sequenceDiagram = ({steps, isViolated, isSkipped, activeFaults, chang
     made.classList.toggle("chain", chain.has(at));
     made.classList.toggle("violation", isViolated && at === steps.length - 1);
     made.setAttribute("aria-current", at === current);
+    // The diagram is one tab stop, and the arrow keys move within it.
+    made.tabIndex = at === current ? 0 : -1;
     made.onclick = () => show(at);
     return made;
   }
+
+  byId("rows").onkeydown = event => {
+    const {previousElementSibling: ArrowUp, nextElementSibling: ArrowDown} = event.target;
+    const neighbors = {ArrowUp, ArrowDown};
+    if (event.key in neighbors) {
+      event.preventDefault();
+      neighbors[event.key]?.click();
+    }
+  };
 
   // The lanes from one row to the next, and a rule across them at an event of the whole cluster.
   function lanes(at, next, {x, y}) {
