@@ -19,6 +19,7 @@ const WEEK_TOPICS = {
 const OTHERS = {
   'START-HERE.md': ['start here', 'getting started', 'get started', 'quick start', 'quickstart', 'setup', 'set up'],
   'docs/install.md': ['install', 'installation', 'installing', 'how to install', 'download'],
+  'docs/grading.md': ['grading', 'grade', 'how to grade'],
   'docs/syllabus.md#two-weeks-of-interview-preparation':
     ['interview plan', 'two-week plan', '2-week plan', 'interview prep', 'interview preparation'],
   'docs/syllabus.md#eight-weeks-of-self-study': ['study plan', 'self-study', 'eight-week plan', '8-week plan'],

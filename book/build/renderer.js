@@ -3,7 +3,9 @@
 import {address, designs, exercisePages, isFigure, link} from './repository.js';
 import {demoFrame} from './demos.js';
 import {draw, isDrawing} from './drawing.js';
+import {sizeAttributes} from './images.js';
 import {drawRace, isRace} from './race.js';
+import {insertReference} from './reference.js';
 
 const HTML = new Set(('a abbr b blockquote br code dd del details div dl dt em figure h1 h2 h3 h4 hr i img ins kbd li ol p pre '
   + 'small span strong sub summary sup table tbody td th thead tr u ul').split(' '));
@@ -31,6 +33,7 @@ export function inTheBook(md, base) {
       tokens.splice(tokens.findIndex(({tag}) => tag === 'h2'), 0, Object.assign(new Token('html_block', '', 0), {content: ALL_ANSWERS}));
     }
   });
+  md.core.ruler.push('reference', state => insertReference(state, base));
   md.core.ruler.push('links', state => {
     const source = state.env.frontmatter?.source;
     if (source) {
@@ -104,13 +107,15 @@ function walk(token, source, base) {
       const href = address(source, child.attrGet('href'), words);
       const isAlone = href.startsWith('/code/');
       child.attrSet('href', isAlone ? base + href.slice(1) : href);
-      if (isAlone) {
-        // A page of its own, not one that the book's script can show.
+      if (isAlone || !URL.canParse(href, 'http://book')) {
+        // A page of its own, not one that the book's script can show. VitePress also leaves such a
+        // link unparsed, so an address like http://localhost:PORT cannot fail the build.
         child.attrSet('target', '_self');
       }
     } else if (child.type === 'image') {
       const src = address(source, child.attrGet('src'));
       child.attrSet('src', src.replace(/^\/(?!\/)/, base));
+      sizeAttributes(src.slice(1)).forEach(([name, value]) => child.attrSet(name, value));
       if (isFigure(src.slice(1))) {
         child.attrJoin('class', 'figure');
       }

@@ -3,6 +3,7 @@
 import {targets} from './markdown.js';
 import {askedAs, namesOf} from './names.js';
 import {DESIGN, exercisePages, link, pageOf, resolve} from './repository.js';
+import {otherForms} from './word-forms.js';
 
 /** The terms that a section teaches, by its address: an exercise's title, glossary entries, and a design's other names. */
 const taught = new Map();
@@ -44,11 +45,14 @@ export const searchOptions = base => ({
   _render: indexedHtml,
   miniSearch: {
     options: {
-      fields: ['title', 'titles', 'text', 'terms', 'names'],
+      fields: ['title', 'titles', 'text', 'terms', 'names', 'forms'],
       storeFields: ['title', 'titles', 'names'],
       // Runs only during the build.
       extractField: (section, field) => {
         const id = section.id.slice(base.length - 1);
+        if (field === 'forms') {
+          return section.titles.length === 0 ? otherForms(section.title) : undefined;
+        }
         return field === 'names' ? namesOf(id) : field === 'terms' ? taught.get(id) : section[field];
       },
       // An exercise number such as 1.2 is one token.
@@ -56,14 +60,17 @@ export const searchOptions = base => ({
     },
     searchOptions: {
       combineWith: 'AND',
-      boost: {terms: 16, title: 4, text: 2, titles: 1},
+      boost: {terms: 16, title: 4, text: 2, titles: 1, forms: 1},
       fuzzy: term => (/\d/.test(term) || term.length < 6 ? false : 0.2),
       // Otherwise 7.2 would also find 7.21.
       prefix: term => !/^p?\d+\.\d+$/.test(term),
       // MiniSearch shows the whole query only to this function, which runs before boostDocument.
-      boostTerm: (_term, _index, terms) => {
-        globalThis.searchQuery = terms.join(' ');
-        return 1;
+      tokenize: query => {
+        const words = query.toLowerCase().match(/(?:[^\n\r\p{Z}\p{P}]|(?<=\d)\.(?=\d))+/gu) ?? [];
+        globalThis.searchQuery = words.join(' ');
+        // Every term must match, so drop the words that only turn the query into a question.
+        const terms = words.filter(word => !/^(a|an|are|can|do|does|how|i|is|to|what|why)$/.test(word));
+        return terms.length > 0 ? terms : words;
       },
       boostDocument: (id, _term, {names}) => {
         if (names?.split(',').includes(globalThis.searchQuery)) {

@@ -43,6 +43,24 @@ test('the search lists a week, plan or drill first for its usual names', () => v
   await page.locator('.VPLocalSearchBox .result[href^="/docs/install.html"]').first().waitFor();
 }));
 
+test('the search finds a page by another form of its title, and by a question', () => visit('/', {}, async page => {
+  await started(page);
+  await page.keyboard.press('Control+k');
+  const input = page.locator('.VPLocalSearchBox input');
+  const results = page.locator('.VPLocalSearchBox .result');
+  for (const [query, name] of Object.entries({
+    'rate limiting': 'rate-limiter-service', 'how to grade': 'grading', 'url shortening': 'url-shortener',
+    'what is a quorum': '5.5-replication-and-quorums', 'settings': 'settings',
+  })) {
+    await input.fill('');
+    await results.first().waitFor({state: 'detached'});
+    await input.fill(query);
+    await page.locator('.VPLocalSearchBox :is(.result, .no-results)').first().waitFor();
+    const best = await results.evaluateAll(list => list.slice(0, 3).map(({pathname}) => pathname));
+    assert.ok(best.some(path => path.endsWith(`/${name}.html`)), `${query} finds ${best}`);
+  }
+}));
+
 test('every drill has names from interviews, and no other page has claimed them', () => {
   const rows = askedAs('exercises');
   assert.ok(rows.length > 20);
@@ -64,7 +82,7 @@ test('the sidebar lists the drills in the order of their index', () => visit('/e
   assert.deepEqual(listed.filter(href => rows.includes(href)), rows);
 }));
 
-test('a design opens and closes all its answers, but not the hints of its lab', () => visit(link(designs[0]), {}, async page => {
+test('a design opens and closes all its answers, but not the hints or solution of its lab', () => visit(link(designs[0]), {}, async page => {
   await started(page);
   const summaries = state => page.locator(`.vp-doc details${state} > summary`).allTextContents();
   for (const design of designs.slice(0, 2)) {
@@ -72,7 +90,7 @@ test('a design opens and closes all its answers, but not the hints of its lab', 
     await page.getByRole('button', {name: 'Open all answers'}).click();
     assert.ok((await summaries('[open]')).includes('Model answer'));
     const closed = await summaries(':not([open])');
-    assert.deepEqual(closed, design.text.match(/(?<=<summary>)Hint [^<]*/g));
+    assert.deepEqual(closed, [...design.text.match(/(?<=<summary>)Hint [^<]*/g), 'Reference solution']);
   }
   await page.getByRole('button', {name: 'Close all answers'}).click();
   assert.deepEqual(await summaries('[open]'), []);

@@ -3,6 +3,7 @@ import DefaultTheme from 'vitepress/theme';
 import {toggleAnswers} from './answers.js';
 import Board from './Board.vue';
 import {renderDiagrams} from './diagrams.js';
+import {keepPlace} from './place.js';
 import './style.css';
 import './race.css';
 
@@ -37,7 +38,12 @@ export default {
     if (!import.meta.env.SSR) {
       printOnWhite();
       addEventListener('click', toggleAnswers);
-      router.onAfterRouteChange = () => redirectToExercise(siteData.value.themeConfig.sidebar);
+      const {leave, arrive} = keepPlace();
+      router.onBeforeRouteChange = leave;
+      router.onAfterRouteChange = () => {
+        redirectToExercise(siteData.value.themeConfig.sidebar);
+        return arrive();
+      };
     }
   },
 };

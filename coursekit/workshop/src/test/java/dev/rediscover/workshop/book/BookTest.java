@@ -20,8 +20,11 @@ final class BookTest {
         "tests/finding.js",
         "tests/kills.js",
         "tests/links.js",
+        "tests/moving.js",
+        "tests/pages.js",
         "tests/points.js",
         "tests/reader.js",
+        "tests/reference.js",
         "tests/trace-colors.js",
         "tests/trace-sequence.js");
   }
