@@ -1,5 +1,7 @@
 package dev.rediscover.compare;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,9 +31,8 @@ final class EtcdWriter implements WriteLoad.Writer {
   static int leader(int firstPort, int members) throws IOException {
     for (int port = firstPort; port < firstPort + members; port++) {
       try (EtcdWriter member = new EtcdWriter(port)) {
-        String status = member.call("/v3/maintenance/status", "{}");
-        String own = status.replaceAll("(?s).*\"member_id\":\"(\\d+)\".*", "$1");
-        if (status.contains("\"leader\":\"" + own + "\"")) {
+        JsonObject status = member.status();
+        if (status.getAsJsonObject("header").get("member_id").equals(status.get("leader"))) {
           return port;
         }
       }
@@ -41,8 +42,11 @@ final class EtcdWriter implements WriteLoad.Writer {
 
   /// The version that this member reports.
   String version() throws IOException {
-    return call("/v3/maintenance/status", "{}")
-        .replaceAll("(?s).*\"version\":\"([^\"]+)\".*", "$1");
+    return status().get("version").getAsString();
+  }
+
+  private JsonObject status() throws IOException {
+    return JsonParser.parseString(call("/v3/maintenance/status", "{}")).getAsJsonObject();
   }
 
   @Override

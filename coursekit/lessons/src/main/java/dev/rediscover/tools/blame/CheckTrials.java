@@ -1,12 +1,12 @@
 package dev.rediscover.tools.blame;
 
 import dev.rediscover.lessons.board.ProgressNotes;
+import dev.rediscover.lessons.board.SavedBoard;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.lessons.io.Unchecked;
-import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.tools.runner.TrialRunner;
 import dev.rediscover.tools.serve.ClassSet;
 import dev.rediscover.tools.serve.TestProgress;
@@ -27,15 +27,11 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds the failing checks of a workspace, and repeats the latest one on substituted classes.
 @NullMarked
 final class CheckTrials implements AutoCloseable {
-  private static final Pattern FAILED =
-      Pattern.compile("\"test\": \"([^\"]+)\", \"outcome\": \"(wrong|timed out|crashed)\"");
-
   private final Path scratch;
   private final TrialRunner runner;
   private final List<String> untried;
@@ -75,8 +71,7 @@ final class CheckTrials implements AutoCloseable {
 
   /// The checks that failed in a module's last run, in the order of its screens.
   static List<String> failedLast(Path module) {
-    String board = StateFile.text(module.resolve("target/board.json"));
-    return FAILED.matcher(board).results().map(found -> found.group(1)).toList();
+    return SavedBoard.read(module.resolve("target/board.json")).failedChecks();
   }
 
   /// Finds the next failing check, beginning with those of the last run.

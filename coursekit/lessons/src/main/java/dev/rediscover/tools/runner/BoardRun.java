@@ -1,6 +1,6 @@
 package dev.rediscover.tools.runner;
 
-import dev.rediscover.lessons.board.Json;
+import dev.rediscover.lessons.board.SavedBoard;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.lessons.io.Unchecked;
@@ -11,7 +11,6 @@ import dev.rediscover.tools.worker.Processes;
 import dev.rediscover.tools.worker.TestResult;
 import dev.rediscover.tools.worker.WorkerFailed;
 import dev.rediscover.tools.worker.WorkerProcess;
-import dev.rediscover.tools.workspace.Place;
 import dev.rediscover.tools.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -142,7 +141,7 @@ public final class BoardRun implements AutoCloseable {
     // Only the board knows of optional exercises, and of a test that called System.exit.
     Path board = board(workspace);
     return Files.exists(board)
-        ? Json.isSuccess(Place.read(board))
+        ? SavedBoard.read(board).isSuccess()
         : results.stream().noneMatch(result -> result.isRed() || result.isUnjudged());
   }
 

@@ -79,7 +79,7 @@ class RunVerdictTest {
 
   private String board(Class<?> tests, TestSelection selection, boolean succeeds) {
     RunResult run = ToyLauncher.run(tests, selection, module);
-    assertThat(Json.isSuccess(Json.of(run))).isEqualTo(succeeds);
+    assertThat(SavedBoard.parse(Json.of(run)).isSuccess()).isEqualTo(succeeds);
     return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
   }
 

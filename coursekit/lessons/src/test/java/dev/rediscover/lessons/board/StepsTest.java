@@ -146,9 +146,8 @@ class StepsTest {
         .contains("so far: 0 of 2 exercises, 0 of 4 points")
         .contains("next: 7.2.2 Commit read week07-raft/week7/7.2-replication.md#step-2-commit")
         .contains("edit Commit.advance week07-raft/Commit.java:1 test ./course test 7.2.2");
-    assertThat(Json.of(run))
-        .contains("\"id\": \"7.2\", \"state\": \"begun\"")
-        .doesNotContain("\"points\": 3");
+    assertThat(SavedBoard.parse(Json.of(run)).states()).containsEntry("7.2", "begun");
+    assertThat(Json.of(run)).doesNotContain("\"points\": 3");
   }
 
   @Test

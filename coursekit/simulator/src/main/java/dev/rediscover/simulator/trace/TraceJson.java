@@ -1,14 +1,14 @@
 package dev.rediscover.simulator.trace;
 
+import com.google.gson.stream.JsonWriter;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.simulator.NodeView;
-import java.util.Collection;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// Encodes a trace as the JSON that `viewer.js` reads. Texts and cells repeat from step to step, so
@@ -18,95 +18,92 @@ public final class TraceJson {
   private final Map<String, Integer> texts = new LinkedHashMap<>();
   private final Map<NodeView.Cell, Integer> cells = new LinkedHashMap<>();
   private final Map<Integer, Integer> indexById = new HashMap<>();
+  private final JsonWriter json;
 
-  private TraceJson() {}
+  private TraceJson(JsonWriter json) {
+    this.json = json;
+  }
 
   /// The result has no `<`, so it is safe inside a `script` element.
   public static String of(Trace trace, int nodes, boolean isViolated) {
-    var json = new TraceJson();
-    trace.steps().forEach(step -> json.indexById.put(step.id, json.indexById.size()));
-    String steps = array(trace.steps(), json::step);
-    return String.format(
-        Locale.ROOT,
-        "{\"nodes\":%d,\"isViolated\":%b,\"isLog\":%b,\"isLogInferred\":%b,\n"
-            + "\"violatedIndex\":%d,\"faults\":%s,\n\"steps\":%s,\n\"cells\":%s,\n\"texts\":%s}",
-        nodes,
-        isViolated,
-        trace.display().isLog(),
-        trace.display().isLogInferred(),
-        trace.display().violatedIndex(),
-        array(
-            trace.periods(),
-            each -> tuple(each.from(), each.until(), quoted(each.text()), each.isolated())),
-        steps,
-        array(json.cells.keySet(), TraceJson::cell),
-        array(json.texts.keySet(), TraceJson::quoted));
+    var text = new StringWriter();
+    var json = new JsonWriter(text);
+    json.setHtmlSafe(true);
+    Unchecked.run(() -> new TraceJson(json).write(trace, nodes, isViolated));
+    return text.toString();
   }
 
-  private String step(TraceStep step) {
-    return tuple(
-        step.time,
-        indexById.getOrDefault(step.cause, -1),
-        step.isRoutine() ? 1 : 0,
-        array(step.rows, this::row),
-        array(step.views.entrySet(), each -> view(each.getKey(), each.getValue())),
-        step.causeRow,
-        array(
-            step.messages.stream().filter(each -> each.fate != TraceStep.Fate.DELIVERED).toList(),
-            TraceJson::undelivered));
+  private void write(Trace trace, int nodes, boolean isViolated) throws IOException {
+    trace.steps().forEach(step -> indexById.put(step.id, indexById.size()));
+    json.beginObject();
+    json.name("nodes").value(nodes);
+    json.name("isViolated").value(isViolated);
+    json.name("isLog").value(trace.display().isLog());
+    json.name("isLogInferred").value(trace.display().isLogInferred());
+    json.name("violatedIndex").value(trace.display().violatedIndex());
+    json.name("faults");
+    tuples(
+        trace.periods(),
+        each ->
+            json.value(each.from()).value(each.until()).value(each.text()).value(each.isolated()));
+    // The steps fill the tables of cells and texts, so they come first.
+    json.name("steps");
+    tuples(trace.steps(), this::step);
+    json.name("cells");
+    tuples(cells.keySet(), this::cell);
+    json.name("texts").beginArray();
+    for (String text : texts.keySet()) {
+      json.value(text);
+    }
+    json.endArray().endObject();
   }
 
-  private static String undelivered(TraceStep.Message message) {
-    return tuple(message.row, message.to, message.fate == TraceStep.Fate.LOST);
+  private void step(TraceStep step) throws IOException {
+    json.value(step.time).value(indexById.getOrDefault(step.cause, -1));
+    json.value(step.isRoutine() ? 1 : 0);
+    tuples(step.rows, this::row);
+    tuples(step.views.entrySet(), each -> view(each.getKey(), each.getValue()));
+    json.value(step.causeRow);
+    tuples(
+        step.messages.stream().filter(each -> each.fate != TraceStep.Fate.DELIVERED).toList(),
+        each -> json.value(each.row).value(each.to).value(each.fate == TraceStep.Fate.LOST));
   }
 
-  private String row(TraceStep.Row row) {
+  private void row(TraceStep.Row row) throws IOException {
     String kind = row.kind().name().toLowerCase(Locale.ROOT);
-    return tuple(row.node(), index(texts, kind), index(texts, row.sentence()));
+    json.value(row.node()).value(index(texts, kind)).value(index(texts, row.sentence()));
   }
 
-  private String view(int node, NodeView view) {
-    return tuple(
-        node,
-        index(texts, view.role()),
-        index(texts, view.detail()),
-        array(view.cells(), cell -> index(cells, cell)));
+  private void view(int node, NodeView view) throws IOException {
+    json.value(node).value(index(texts, view.role())).value(index(texts, view.detail()));
+    json.beginArray();
+    for (NodeView.Cell cell : view.cells()) {
+      json.value(index(cells, cell));
+    }
+    json.endArray();
   }
 
-  private static String cell(NodeView.Cell cell) {
-    return tuple(
-        cell.from(),
-        cell.to(),
-        quoted(cell.label()),
-        quoted(cell.note()),
-        cell.color(),
-        cell.isSettled());
+  private void cell(NodeView.Cell cell) throws IOException {
+    json.value(cell.from()).value(cell.to()).value(cell.label()).value(cell.note());
+    json.value(cell.color()).value(cell.isSettled());
   }
 
   private static <T> int index(Map<T, Integer> table, T value) {
     return table.computeIfAbsent(value, _ -> table.size());
   }
 
-  private static String tuple(Object... values) {
-    return array(List.of(values), value -> value);
-  }
-
-  private static <T> String array(Collection<T> values, Function<T, Object> encoder) {
-    return values.stream()
-        .map(value -> encoder.apply(value).toString())
-        .collect(Collectors.joining(",", "[", "]"));
-  }
-
-  private static String quoted(String text) {
-    var out = new StringBuilder("\"");
-    for (int i = 0; i < text.length(); i++) {
-      char letter = text.charAt(i);
-      if (letter < ' ' || "\"\\<".indexOf(letter) >= 0 || Character.isSurrogate(letter)) {
-        out.append(String.format(Locale.ROOT, "\\u%04x", (int) letter));
-      } else {
-        out.append(letter);
-      }
+  /// Writes an array that has one array of fields for each value.
+  private <T> void tuples(Iterable<T> values, Fields<T> fields) throws IOException {
+    json.beginArray();
+    for (T value : values) {
+      json.beginArray();
+      fields.write(value);
+      json.endArray();
     }
-    return out.append('"').toString();
+    json.endArray();
+  }
+
+  private interface Fields<T> {
+    void write(T value) throws IOException;
   }
 }

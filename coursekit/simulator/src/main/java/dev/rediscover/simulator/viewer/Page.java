@@ -5,6 +5,7 @@ import dev.rediscover.simulator.run.RunResult;
 import dev.rediscover.simulator.trace.Trace;
 import dev.rediscover.simulator.trace.TraceJson;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,8 @@ public final class Page {
 
   public void write(Path file) throws IOException {
     Files.createDirectories(file.getParent());
-    Files.writeString(file, html());
+    // Unlike writeString, getBytes accepts half of a surrogate pair, as in a shortened text.
+    Files.write(file, html().getBytes(StandardCharsets.UTF_8));
   }
 
   String html() {

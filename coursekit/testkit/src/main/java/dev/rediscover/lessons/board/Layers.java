@@ -6,16 +6,16 @@ import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.Syllabus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Whose earlier weeks are under the tested module: the reference, or the learner's own with
 /// `-Dlayers=mine`.
@@ -25,9 +25,6 @@ import java.util.regex.Pattern;
 /// @param mine the folders of the layers that are the learner's: `week01-cache`
 public record Layers(String flags, List<String> mine) {
   static final Layers REFERENCE = new Layers("", List.of());
-
-  private static final Pattern STATE =
-      Pattern.compile("\"id\": \"([^\"]+)\", \"state\": \"([^\"]+)\"");
 
   /// The modules that can be layers. The option of each is its name up to the hyphen.
   public static final List<String> MODULES =
@@ -91,16 +88,16 @@ public record Layers(String flags, List<String> mine) {
       if (isOlder(board, ModuleSources.of(module))) {
         return Optional.of("has changed since it was tested");
       }
-      String text = Files.readString(board);
-      boolean isGreen = text.contains("\"success\": true") || text.contains("\"green\": true");
-      Optional<String> open = isGreen ? Optional.empty() : firstOpen(text);
+      SavedBoard saved = SavedBoard.read(board);
+      boolean isGreen = saved.isSuccess() || saved.isGreen();
+      Optional<String> open = isGreen ? Optional.empty() : firstOpen(saved);
       if (open.isPresent()) {
         return open;
       }
-      return text.contains("\"partial\": true") && !isCodeDone(module)
+      return saved.isPartial() && !isCodeDone(module)
           ? Optional.of("was only partly tested")
           : Optional.empty();
-    } catch (IOException unreadable) {
+    } catch (IOException | UncheckedIOException unreadable) {
       return Optional.of("could not be read (" + unreadable.getMessage() + ")");
     }
   }
@@ -128,13 +125,13 @@ public record Layers(String flags, List<String> mine) {
 
   /// The first exercise that is not done, or nothing if only predictions and bug hunts are left: no
   /// code stands on those.
-  private static Optional<String> firstOpen(String board) {
-    Matcher state = STATE.matcher(board);
+  private static Optional<String> firstOpen(SavedBoard board) {
     boolean hasQuestions = false;
-    while (state.find()) {
-      if (!state.group(2).equals("done") && !state.group(2).equals("skipped")) {
-        if (!ExerciseId.isQuestion(state.group(1))) {
-          return Optional.of("is not green (" + state.group(1) + " " + state.group(2) + ")");
+    for (Map.Entry<String, String> exercise : board.states().entrySet()) {
+      String state = exercise.getValue();
+      if (!exercise.getKey().isEmpty() && !state.equals("done") && !state.equals("skipped")) {
+        if (!ExerciseId.isQuestion(exercise.getKey())) {
+          return Optional.of("is not green (" + exercise.getKey() + " " + state + ")");
         }
         hasQuestions = true;
       }

@@ -342,8 +342,23 @@ class BoardTest {
     assertThat(Json.of(run(WEEK, true, Toys.Mixed.class)))
         .contains("\"module\": \"week01-cache\"", "\"green\": false")
         .contains("\"points\": 2,", "\"pointsMax\": 8,")
-        .contains("{\"id\": \"1.4\", \"state\": \"waits for\", \"waitsFor\": \"1.3\"")
-        .contains("{\"test\": \"Toys$Mixed#put_wrong_tells\", \"outcome\": \"wrong\"");
+        .containsIgnoringWhitespaces(
+            "{\"id\": \"1.4\", \"state\": \"waits for\", \"waitsFor\": \"1.3\"")
+        .containsIgnoringWhitespaces(
+            "{\"test\": \"Toys$Mixed#put_wrong_tells\", \"outcome\": \"wrong\"");
+  }
+
+  @Test
+  void json_isReadBack_unlessItIsTruncated() {
+    String json = Json.of(run(WEEK, true, Toys.Mixed.class));
+    assertThat(SavedBoard.parse(json).states()).containsEntry("1.4", "waits for");
+    assertThat(SavedBoard.parse(json).failedChecks())
+        .contains("Toys$Mixed#put_wrong_tells")
+        .hasSize(json.split("\"outcome\": \"(wrong|crashed|timed out)\"", -1).length - 1);
+    for (String damaged : List.of("", "[]", json.substring(0, json.length() / 2))) {
+      assertThat(SavedBoard.parse(damaged).failedChecks()).isEmpty();
+      assertThat(SavedBoard.parse(damaged).isSuccess()).isFalse();
+    }
   }
 
   @Test

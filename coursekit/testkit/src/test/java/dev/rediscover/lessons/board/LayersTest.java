@@ -64,6 +64,14 @@ class LayersTest {
   }
 
   @Test
+  void warnings_reformattedBoard_isReadTheSame() throws IOException {
+    tested("{\"green\":true}");
+    assertThat(MINE.warnings(repository)).isEmpty();
+    tested("{\"exercises\":[{\"state\":\"wrong\",\"id\":\"1.2\"}]}");
+    assertThat(MINE.warnings(repository).getFirst()).endsWith("is not green (1.2 wrong):");
+  }
+
+  @Test
   void warnings_aWeekWhosePredictionsAreLeft_none() throws IOException {
     tested(
         """

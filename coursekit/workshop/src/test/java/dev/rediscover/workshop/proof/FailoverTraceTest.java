@@ -2,6 +2,10 @@ package dev.rediscover.workshop.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
@@ -22,21 +26,34 @@ class FailoverTraceTest {
       "dev.rediscover.cluster.ConfigurationPropagationTest"
           + "#primaryThatStaysDown_isReplacedByMajorityVote";
   private static final Pattern PAGE = Pattern.compile("promotion-\\d+\\.html");
+  private static final Pattern TRACE = Pattern.compile("id=\"trace\">([^<]*)</script>");
 
-  /// The start of a step in `TraceJson`: whether it is routine, and the index of its event's text.
-  private static final Pattern STEP =
-      Pattern.compile("\\[\\d+,-?\\d+,([01]),\\[\\[-?\\d+,\\d+,(\\d+)]");
+  // The positions of these fields in the steps and rows that `TraceJson` writes.
+  private static final int IS_ROUTINE = 2;
+  private static final int ROWS = 3;
+  private static final int TEXT = 2;
 
   @Test
   void candidateThatKeepsOldVotes_hasNoVoteInARoutineStep() {
     String page = traceWithout("votesReceived.clear();");
-    List<String> texts = List.of(page.substring(page.indexOf("\"texts\":")).split("\",\"", -1));
+    String json = TRACE.matcher(page).results().findFirst().orElseThrow().group(1);
+    JsonObject trace = JsonParser.parseString(json).getAsJsonObject();
+    JsonArray texts = trace.getAsJsonArray("texts");
 
-    assertThat(STEP.matcher(page).results())
-        .filteredOn(step -> texts.get(Integer.parseInt(step.group(2))).contains("AUTH_ACK"))
-        .extracting(step -> step.group(1))
+    assertThat(trace.getAsJsonArray("steps"))
+        .filteredOn(step -> texts.get(event(step)).getAsString().contains("AUTH_ACK"))
+        .extracting(step -> at(step, IS_ROUTINE).getAsInt())
         .hasSizeGreaterThan(1)
-        .containsOnly("0");
+        .containsOnly(0);
+  }
+
+  /// The index of the text of a step's first row.
+  private static int event(JsonElement step) {
+    return at(at(at(step, ROWS), 0), TEXT).getAsInt();
+  }
+
+  private static JsonElement at(JsonElement tuple, int index) {
+    return tuple.getAsJsonArray().get(index);
   }
 
   private static String traceWithout(String statement) {
