@@ -6,12 +6,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /// The flags of `./course serve --own-raft`.
 ///
@@ -23,34 +23,42 @@ public record OwnRaftOptions(int port, Path directory) {
 
   private static final int PORT_MAX = 65_535;
 
-  /// Parses the flags, as `--name value` or `--name=value`.
-  public static OwnRaftOptions parse(Path root, List<String> flags) {
-    var values =
-        new HashMap<>(
-            Map.of("--port", "7001", "--dir", root.resolve("data/mine/own-raft").toString()));
-    var words = new ArrayDeque<>(flags);
-    words.removeIf(FLAG::equals);
-    while (!words.isEmpty()) {
-      String[] flag = words.remove().split("=", 2);
-      if (!values.containsKey(flag[0])) {
-        throw new ServerError(
-            FLAG + " starts three nodes and takes only --port and --dir, not " + flag[0] + ".");
-      }
-      String value = flag.length == 2 ? flag[1] : words.poll();
-      if (value == null || value.isEmpty() || value.startsWith("--")) {
-        throw new ServerError(flag[0] + " needs a value.");
-      }
-      values.put(flag[0], value);
+  private static final class Flags {
+    @Option(names = FLAG)
+    boolean isOwnRaft;
+
+    @Option(names = "--port", paramLabel = "PORT")
+    int port = 7001;
+
+    @Option(names = "--dir", paramLabel = "DIR")
+    String directory;
+
+    Flags(Path root) {
+      directory = root.resolve("data/mine/own-raft").toString();
     }
-    return new OwnRaftOptions(
-        parsePort(values.getOrDefault("--port", "")), Path.of(values.getOrDefault("--dir", "")));
   }
 
-  private static int parsePort(String text) {
-    if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > PORT_MAX) {
-      throw new ServerError("--port needs a number from 1 to " + PORT_MAX + ", not " + text + ".");
+  /// Parses the flags, as `--name value` or `--name=value`.
+  public static OwnRaftOptions parse(Path root, List<String> words) {
+    var flags = new Flags(root);
+    try {
+      new CommandLine(flags)
+          .setExpandAtFiles(false)
+          .setOverwrittenOptionsAllowed(true)
+          .setUnmatchedOptionsAllowedAsOptionParameters(false)
+          .parseArgs(words.toArray(String[]::new));
+    } catch (ParameterException e) {
+      throw new ServerError(
+          e.getMessage() + "\n" + FLAG + " starts three nodes and takes only --port and --dir.");
     }
-    return Integer.parseInt(text);
+    if (flags.port < 1 || flags.port > PORT_MAX) {
+      throw new ServerError(
+          "--port needs a number from 1 to " + PORT_MAX + ", not " + flags.port + ".");
+    }
+    if (flags.directory.isEmpty()) {
+      throw new ServerError("--dir needs a value.");
+    }
+    return new OwnRaftOptions(flags.port, Path.of(flags.directory));
   }
 
   /// Skips the ports that are in use, as `./serve --raft` does.

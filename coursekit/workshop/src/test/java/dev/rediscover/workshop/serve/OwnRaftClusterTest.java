@@ -193,13 +193,25 @@ class OwnRaftClusterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--raft 3, not --raft",
-    "--port, needs a value",
+    "--raft 3, takes only --port and --dir",
+    "--port, Missing required parameter for option '--port'",
+    "--port=x, is not an int",
+    "--port=0, from 1 to 65535",
     "--port=70000, from 1 to 65535",
-    "--dir --port 1, needs a value"
+    "--dir=, --dir needs a value",
+    "--dir --raft, Unknown option: '--raft'",
+    "--dir --port 1, Expected parameter for option '--dir'"
   })
   void badFlags_areRefused(String flags, String message) {
     assertThatThrownBy(() -> OwnRaftOptions.parse(root, List.of(flags.split(" ", -1))))
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void flags_haveDefaults_andTakeBothSpellings() {
+    assertThat(OwnRaftOptions.parse(root, List.of("--own-raft")))
+        .isEqualTo(new OwnRaftOptions(7001, root.resolve("data/mine/own-raft")));
+    assertThat(OwnRaftOptions.parse(root, List.of("--port=7100", "--own-raft", "--dir", "@a=b")))
+        .isEqualTo(new OwnRaftOptions(7100, Path.of("@a=b")));
   }
 }
