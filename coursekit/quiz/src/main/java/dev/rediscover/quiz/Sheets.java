@@ -1,5 +1,7 @@
 package dev.rediscover.quiz;
 
+import static org.apache.commons.text.StringEscapeUtils.escapeXml10;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -73,7 +75,9 @@ record Sheets(List<Generator> generators, long seed, List<List<Question>> drawn)
     html.append("</thead>\n");
     for (int sheet = 1; sheet <= drawn.size(); sheet++) {
       html.append("<tr><th>" + sheet + "<td>" + code(sheet));
-      drawn.get(sheet - 1).forEach(question -> html.append("<td>" + escaped(question.answer())));
+      drawn
+          .get(sheet - 1)
+          .forEach(question -> html.append("<td>" + escapeXml10(question.answer())));
       html.append("</tr>\n");
     }
     return document("Key", html + "</table>", "", Sheets::solved);
@@ -91,7 +95,7 @@ record Sheets(List<Generator> generators, long seed, List<List<Question>> drawn)
 
   private static String solved(Generator generator, Question question) {
     String order = generator.form().isSet() ? " (in any order)" : "";
-    return ("<p>Answer: <b>" + escaped(question.answer()) + "</b>" + order + "</p>")
+    return ("<p>Answer: <b>" + escapeXml10(question.answer()) + "</b>" + order + "</p>")
         + html("  " + String.join("\n  ", question.steps()))
         + html("If " + generator.misconception() + ", the answer would be: " + question.mistaken())
         + html("Lesson: " + generator.lesson());
@@ -118,13 +122,9 @@ record Sheets(List<Generator> generators, long seed, List<List<Question>> drawn)
   }
 
   private static String html(String text) {
-    return escaped(text)
+    return escapeXml10(text)
         .lines()
         .map(line -> line.startsWith(" ") ? "<pre>" + line + "</pre>\n" : "<p>" + line + "</p>\n")
         .collect(Collectors.joining());
-  }
-
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 }

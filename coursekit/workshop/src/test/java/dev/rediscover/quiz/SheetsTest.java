@@ -1,5 +1,6 @@
 package dev.rediscover.quiz;
 
+import static org.apache.commons.text.StringEscapeUtils.unescapeXml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,10 +28,10 @@ class SheetsTest {
       assertThat(solved[sheet]).startsWith("<h1>Sheet " + sheet);
       for (Generator generator : week) {
         Question question = generator.question(SEED, sheet);
-        assertThat(asked[sheet])
+        assertThat(unescapeXml(asked[sheet]))
             .containsSubsequence(question.text().lines().toList())
             .doesNotContain(question.steps());
-        assertThat(solved[sheet])
+        assertThat(unescapeXml(solved[sheet]))
             .contains("<b>" + question.answer() + "</b>")
             .containsSubsequence(question.steps());
       }

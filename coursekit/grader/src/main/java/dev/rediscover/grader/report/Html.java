@@ -1,6 +1,7 @@
 package dev.rediscover.grader.report;
 
 import java.util.Locale;
+import org.apache.commons.text.StringEscapeUtils;
 
 /// A page that needs nothing but itself: no script, no font, no other file.
 final class Html {
@@ -64,10 +65,7 @@ final class Html {
 
   /// A text as it must stand between tags and in quoted attributes.
   static String text(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
+    return StringEscapeUtils.escapeXml10(text);
   }
 
   /// A state as a class of the style.

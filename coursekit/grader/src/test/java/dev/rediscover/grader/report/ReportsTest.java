@@ -210,7 +210,7 @@ class ReportsTest {
             List.of());
     Reports.write(folder, all, Settings.USUAL, none, new TestCode(List.of()));
     assertThat(Texts.read(folder.resolve("index.html")))
-        .contains("ben: 0 points in week01-toy, where no test ran: it's &lt;odd&gt;")
+        .contains("ben: 0 points in week01-toy, where no test ran: it&apos;s &lt;odd&gt;")
         .contains("<a href=\"learners/ann/index.html\" dir=\"auto\">ann</a>")
         .contains("1 of 6");
     assertThat(Texts.read(folder.resolve("learners/ann/index.html")))

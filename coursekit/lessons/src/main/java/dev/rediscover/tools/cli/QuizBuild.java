@@ -3,6 +3,7 @@ package dev.rediscover.tools.cli;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.text.StringEscapeUtils;
 import org.jspecify.annotations.NullMarked;
 
 /// Compiles `coursekit/quiz` for some weeks. It is not a Maven module, because that would need the
@@ -28,6 +31,9 @@ final class QuizBuild {
     Path reference = catalog.reference(catalog.moduleOfWeek(weeks.last()));
     var classPath = new ArrayList<>(List.of(reference.resolve("target/classes")));
     classPath.addAll(build.record(reference, false).runtimeLibraries());
+    // The printed sheets need Commons Text, which needs Commons Lang.
+    classPath.add(JavaCommand.locationOf(StringEscapeUtils.class));
+    classPath.add(JavaCommand.locationOf(StringUtils.class));
 
     var sources = new TreeMap<String, String>();
     for (Path file : Fingerprint.files(catalog.root().resolve("coursekit/quiz/src/main/java"))) {

@@ -3,6 +3,7 @@ package dev.rediscover.simulator.viewer;
 import dev.rediscover.lessons.io.FileBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import org.apache.commons.text.StringEscapeUtils;
 
 /// Writes HTML: whatever comes from outside is escaped here.
 final class Html {
@@ -28,20 +29,9 @@ final class Html {
     return this;
   }
 
+  /// Shows each control character as a dot, because the escaper would drop it.
   static String escaped(String text) {
-    var escaped = new StringBuilder();
-    text.codePoints()
-        .forEach(point -> {
-          switch (point) {
-            case '&' -> escaped.append("&amp;");
-            case '<' -> escaped.append("&lt;");
-            case '>' -> escaped.append("&gt;");
-            case '"' -> escaped.append("&quot;");
-            case '\'' -> escaped.append("&#39;");
-            default -> escaped.appendCodePoint(Character.isISOControl(point) ? 0xb7 : point);
-          }
-        });
-    return escaped.toString();
+    return StringEscapeUtils.escapeXml10(text.replaceAll("\\p{Cc}", "·"));
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apache.commons.text.StringEscapeUtils;
 
 /// A line chart as SVG: a few series over the same named places on the x axis.
 ///
@@ -151,10 +152,9 @@ public final class LineChart {
 
   private static void text(
       StringBuilder out, double x, double y, String anchor, String more, String words) {
-    String escaped = words.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     String gap = more.isEmpty() ? "" : " ";
     add(out, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\"%s%s>", x, y, anchor, gap, more);
-    out.append(escaped).append("</text>\n");
+    out.append(StringEscapeUtils.escapeXml10(words)).append("</text>\n");
   }
 
   private double x(int place) {

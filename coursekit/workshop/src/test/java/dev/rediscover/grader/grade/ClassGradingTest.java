@@ -101,7 +101,8 @@ class ClassGradingTest {
     assertThat(states(0)).containsExactly("done", "done", "done", "done", broken);
     assertThat(states(3)).containsExactly(broken, broken, broken, broken, "done");
     assertThat(report("learners/doejane_12/index.html"))
-        .containsPattern("1\\.3 does not compile</h3>\n<pre>.*Counter.java:47: ';' expected");
+        .containsPattern(
+            "1\\.3 does not compile</h3>\n<pre>.*Counter.java:47: &apos;;&apos; expected");
   }
 
   @Test

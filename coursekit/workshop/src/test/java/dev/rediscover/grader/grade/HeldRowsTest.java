@@ -139,7 +139,7 @@ class HeldRowsTest {
         .containsSubsequence(
             "Held back",
             "jo.jar is neither",
-            "work.rar can't be read",
+            "work.rar can&apos;t be read",
             "the branch work may improve 1.4",
             "later commit date than author date",
             "graded code is not committed",
@@ -153,6 +153,10 @@ class HeldRowsTest {
     CourseModule module = course.taught().getFirst();
     try (var kit = new Kit(module, module.testClasses(), jars)) {
       assertThat(kit.isTaken("org/junit/jupiter/api/Test")).isTrue();
+      assertThat(kit.isTaken("com/google/gson/stream/JsonWriter")).isTrue();
+      assertThat(kit.isTaken("org/apache/commons/io/file/PathUtils")).isTrue();
+      assertThat(kit.isTaken("org/apache/commons/text/StringEscapeUtils")).isTrue();
+      assertThat(kit.isTaken("org/apache/commons/lang3/StringUtils")).isTrue();
       assertThat(kit.isTaken("org/apache/commons/compress/archivers/tar/TarFile")).isFalse();
     }
   }

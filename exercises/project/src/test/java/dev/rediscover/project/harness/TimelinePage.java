@@ -1,6 +1,7 @@
 package dev.rediscover.project.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.commons.text.StringEscapeUtils.escapeXml10;
 
 import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.simulator.Simulation;
@@ -103,7 +104,7 @@ final class TimelinePage {
     add("</head>\n<body>\n<main>\n<header>\n<h1>Timeline of a failed check</h1>\n<dl>\n");
     for (CheckFailed.Row row : verdict) {
       // The timeline replaces the table that follows the first paragraph of an anomaly.
-      String text = escape(row.text().split("\n\n", 2)[0]);
+      String text = escapeXml10(row.text().split("\n\n", 2)[0]);
       add("<dt>%s</dt><dd class=\"%1$s\">%s</dd>\n", row.label(), text);
     }
     add("</dl>\n<p class=\"note\">Time runs downward, one step per row. A blue bar lasts from a ");
@@ -118,7 +119,7 @@ final class TimelinePage {
       String label = isClient(lane) ? lane.split("/", 2)[0] : lane;
       add(
           "<span style=\"left: %dpx\" title=\"%s\">%s</span>",
-          x(lane), escape(lane), escape(label));
+          x(lane), escapeXml10(lane), escapeXml10(label));
     }
     add("</div>\n<div class=\"diagram\" style=\"min-width: %dpx\">\n", width + 240);
     for (Repeats.Line line : lines) {
@@ -143,7 +144,7 @@ final class TimelinePage {
         line.isSummary() ? "gap" : step.kind() == Step.Kind.NOTE ? "" : style,
         indent,
         id,
-        escape(line.text()),
+        escapeXml10(line.text()),
         transcript.seconds(step));
   }
 
@@ -216,10 +217,6 @@ final class TimelinePage {
   @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the learner's class path.
   private void add(String format, Object... arguments) {
     html.append(String.format(Locale.ROOT, format, arguments));
-  }
-
-  private static String escape(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
   }
 
   private static String resource(String name) throws IOException {

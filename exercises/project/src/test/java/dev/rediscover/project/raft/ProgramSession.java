@@ -1,6 +1,7 @@
 package dev.rediscover.project.raft;
 
 import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.project.harness.OutputExcerpt;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageRun;
@@ -17,11 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The conversation with one process of a [RaftProgram], under time limits.
 final class ProgramSession implements AutoCloseable {
@@ -65,7 +64,7 @@ final class ProgramSession implements AutoCloseable {
     try {
       process = new PipedProcess(command.confined(argv), command.directory());
     } catch (IOException e) {
-      deleteDirectory();
+      TemporaryFiles.delete(directory);
       throw new TimingFault(
           "a running process", "cannot start it: " + e.getMessage(), "--server names a program");
     }
@@ -194,15 +193,7 @@ final class ProgramSession implements AutoCloseable {
     if (!isClosed) {
       isClosed = true;
       process.close();
-      deleteDirectory();
-    }
-  }
-
-  private void deleteDirectory() {
-    try (Stream<Path> files = Files.walk(directory)) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (IOException | UncheckedIOException e) {
-      // A leftover temporary directory must not hide the result of a check.
+      TemporaryFiles.delete(directory);
     }
   }
 }

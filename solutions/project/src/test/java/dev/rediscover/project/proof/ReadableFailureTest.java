@@ -197,7 +197,7 @@ class ReadableFailureTest {
     assertThat(page).contains("class=\"outage\"", ">n1</span>", ">c4</span>").doesNotContain("<b>");
     assertThat(page.lines().filter(line -> line.contains("row marked")))
         .hasSize(4)
-        .anyMatch(line -> line.contains("SET k &lt;b>58"))
+        .anyMatch(line -> line.contains("SET k &lt;b&gt;58"))
         .anyMatch(line -> line.contains("c4/n2 > GET k"));
   }
 
