@@ -1,6 +1,7 @@
 package dev.rediscover.simulator;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
 import dev.rediscover.simulator.run.Broken;
@@ -65,17 +66,17 @@ public final class BrokenInvariant extends AssertionError implements Told {
     Broken broken = result.broken();
     var rows = new ArrayList<CheckFailed.Row>();
     if (!steps.isEmpty()) {
-      rows.add(new CheckFailed.Row("did", told(steps)));
+      rows.add(new CheckFailed.Row(Kind.DID, told(steps)));
     }
     if (!event.isEmpty()) {
       rows.add(new CheckFailed.Row("event", event));
     }
-    rows.add(new CheckFailed.Row("expected", broken.violation().expected()));
+    rows.add(new CheckFailed.Row(Kind.EXPECTED, broken.violation().expected()));
     String when = ", " + Time.text(result.time()) + " into the run of seed " + result.seed();
-    rows.add(new CheckFailed.Row("got", broken.violation().got() + when));
-    rows.add(new CheckFailed.Row("rule", broken.rule()));
+    rows.add(new CheckFailed.Row(Kind.GOT, broken.violation().got() + when));
+    rows.add(new CheckFailed.Row(Kind.RULE, broken.rule()));
     if (page != null) {
-      rows.add(new CheckFailed.Row("picture", fromTheRoot(page)));
+      rows.add(new CheckFailed.Row(Kind.PICTURE, fromTheRoot(page)));
     }
     return rows;
   }

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.io.Unchecked;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,9 +51,6 @@ public final class Check {
   private static final Map<Throwable, List<CheckFailed.Row>> STORIES =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  /// The label of the row that [#lookAt(String)] adds.
-  public static final String LOOK_AT = "look at";
-
   private static final AtomicReference<String> ADVICE = new AtomicReference<>();
 
   private final String rule;
@@ -98,9 +96,9 @@ public final class Check {
     List<CheckFailed.Row> kept = STORIES.get(thrown);
     List<CheckFailed.Row> story = kept == null ? lastStory() : kept;
     // A Told failure has its own steps and rule, and lacks only the drawing and the advice.
-    List<String> lacking = List.of(FailureDrawing.LABEL, LOOK_AT);
+    List<Kind> lacking = List.of(Kind.STATE, Kind.LOOK_AT);
     return thrown instanceof Told
-        ? story.stream().filter(row -> lacking.contains(row.label())).toList()
+        ? story.stream().filter(row -> lacking.contains(row.kind())).toList()
         : story;
   }
 
@@ -110,7 +108,7 @@ public final class Check {
     FailureDrawing.row().ifPresent(rows::add);
     String advice = ADVICE.get();
     if (advice != null) {
-      rows.add(new CheckFailed.Row(LOOK_AT, advice));
+      rows.add(new CheckFailed.Row(Kind.LOOK_AT, advice));
     }
     return rows;
   }
@@ -120,7 +118,7 @@ public final class Check {
       return before("after");
     }
     var rows = new ArrayList<CheckFailed.Row>(before("did"));
-    rows.add(new CheckFailed.Row("rule", rule));
+    rows.add(new CheckFailed.Row(Kind.RULE, rule));
     return rows;
   }
 
@@ -205,7 +203,7 @@ public final class Check {
       }
       var rows = new ArrayList<CheckFailed.Row>(before("did"));
       rows.addAll(Message.rows(thrown));
-      rows.add(new CheckFailed.Row("rule", rule));
+      rows.add(new CheckFailed.Row(Kind.RULE, rule));
       throw new CheckFailed(rows, null, null, thrown);
     }
   }
@@ -266,18 +264,18 @@ public final class Check {
     if (earlier > 0) {
       told.addFirst("… " + earlier + " earlier steps");
     }
-    return List.of(new CheckFailed.Row(label, Layout.steps(told)));
+    return List.of(new CheckFailed.Row(Kind.DID, label, Layout.steps(told)));
   }
 
   private CheckFailed failed(String expected, String got, Object actual, Throwable cause) {
     var rows = new ArrayList<CheckFailed.Row>(before("did"));
-    rows.add(new CheckFailed.Row("expected", expected));
-    rows.add(new CheckFailed.Row("got", got));
+    rows.add(new CheckFailed.Row(Kind.EXPECTED, expected));
+    rows.add(new CheckFailed.Row(Kind.GOT, got));
     if (accepts == null) {
       Difference.between(expectedValue, actual)
-          .ifPresent(first -> rows.add(new CheckFailed.Row(Difference.LABEL, first)));
+          .ifPresent(first -> rows.add(new CheckFailed.Row(Kind.DIFF, first)));
     }
-    rows.add(new CheckFailed.Row("rule", rule));
+    rows.add(new CheckFailed.Row(Kind.RULE, rule));
     return new CheckFailed(rows, accepts == null ? expectedValue : expected, actual, cause);
   }
 }

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Describes the first difference between two lists, sets, maps or long texts.
 @NullMarked
 public final class Difference {
-  /// The label of the row that shows it.
-  public static final String LABEL = "diff";
-
   /// Shorter texts are easy to compare by eye.
   private static final int LONG_TEXT = 30;
 

@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.CheckFailed.Kind;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -11,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// Thread: any.
 @NullMarked
 public final class FailureDrawing {
-  /// The label of the drawing's row.
-  public static final String LABEL = "state";
-
   /// Soft, so that a structure that has filled the heap can be collected.
   private static volatile @Nullable SoftReference<Supplier<String>> current;
 
@@ -33,7 +31,7 @@ public final class FailureDrawing {
   static Optional<CheckFailed.Row> row() {
     return Optional.ofNullable(current)
         .map(SoftReference::get)
-        .map(drawing -> new CheckFailed.Row(LABEL, text(drawing)));
+        .map(drawing -> new CheckFailed.Row(Kind.STATE, text(drawing)));
   }
 
   private static String text(Supplier<String> drawing) {

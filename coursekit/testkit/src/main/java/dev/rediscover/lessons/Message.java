@@ -1,5 +1,6 @@
 package dev.rediscover.lessons;
 
+import dev.rediscover.lessons.CheckFailed.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -38,16 +39,16 @@ public final class Message {
     String text = thrown.getMessage() == null ? "" : thrown.getMessage().strip();
     if (!(thrown instanceof AssertionError)) {
       text = thrown.getClass().getSimpleName() + (text.isEmpty() ? "" : ": " + text);
-      rows.add(new CheckFailed.Row("got", firstLines(text)));
+      rows.add(new CheckFailed.Row(Kind.GOT, firstLines(text)));
       return rows;
     }
     Matcher actions = ACTIONS.matcher(text);
     if (actions.lookingAt() && thrown.getCause() != null) {
       List<String> steps = actions.group(1).strip().lines().map(String::strip).toList();
       if (!steps.isEmpty()) {
-        rows.add(new CheckFailed.Row("did", Layout.steps(last(LINES_MAX, steps))));
+        rows.add(new CheckFailed.Row(Kind.DID, Layout.steps(last(LINES_MAX, steps))));
       }
-      rows(thrown.getCause()).stream().filter(row -> !row.label().equals("did")).forEach(rows::add);
+      rows(thrown.getCause()).stream().filter(row -> row.kind() != Kind.DID).forEach(rows::add);
       return rows;
     }
     String rule = "";
@@ -59,17 +60,17 @@ public final class Message {
     Matcher assertj = ASSERTJ.matcher(text);
     Matcher junit = JUNIT.matcher(text);
     if (assertj.matches()) {
-      rows.add(new CheckFailed.Row("expected", firstLines(assertj.group(1))));
-      rows.add(new CheckFailed.Row("got", firstLines(assertj.group(2))));
+      rows.add(new CheckFailed.Row(Kind.EXPECTED, firstLines(assertj.group(1))));
+      rows.add(new CheckFailed.Row(Kind.GOT, firstLines(assertj.group(2))));
     } else if (junit.matches()) {
-      rows.add(new CheckFailed.Row("expected", firstLines(junit.group(2))));
-      rows.add(new CheckFailed.Row("got", firstLines(junit.group(3))));
+      rows.add(new CheckFailed.Row(Kind.EXPECTED, firstLines(junit.group(2))));
+      rows.add(new CheckFailed.Row(Kind.GOT, firstLines(junit.group(3))));
       rule = junit.group(1) == null ? rule : junit.group(1);
     } else if (!text.isEmpty()) {
-      rows.add(new CheckFailed.Row("says", firstLines(text)));
+      rows.add(new CheckFailed.Row(Kind.GOT, "says", firstLines(text)));
     }
     if (!rule.isEmpty()) {
-      rows.add(new CheckFailed.Row("rule", rule));
+      rows.add(new CheckFailed.Row(Kind.RULE, rule));
     }
     return rows;
   }

@@ -3,6 +3,7 @@ package dev.rediscover.lessons.board;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
@@ -96,7 +97,7 @@ class StepsTest {
 
     @Override
     public List<CheckFailed.Row> rows() {
-      return List.of(new CheckFailed.Row("rule", "Log Matching"));
+      return List.of(new CheckFailed.Row(Kind.RULE, "Log Matching"));
     }
 
     @Override

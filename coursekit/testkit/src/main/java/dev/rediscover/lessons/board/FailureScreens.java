@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.Difference;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Message;
@@ -161,17 +162,14 @@ record FailureScreens(
       return story.crash(check);
     }
     List<CheckFailed.Row> rows = Message.rows(check.thrown());
-    return row(rows, Difference.LABEL)
+    return row(rows, Kind.DIFF)
         .map(diff -> failure.exercise().id() + " " + Difference.withoutPosition(diff))
-        .or(() -> row(rows, "rule"))
+        .or(() -> row(rows, Kind.RULE))
         .orElse(check.testName());
   }
 
-  private static Optional<String> row(List<CheckFailed.Row> rows, String label) {
-    return rows.stream()
-        .filter(r -> r.label().equals(label))
-        .map(CheckFailed.Row::text)
-        .findFirst();
+  private static Optional<String> row(List<CheckFailed.Row> rows, Kind kind) {
+    return rows.stream().filter(r -> r.kind() == kind).map(CheckFailed.Row::text).findFirst();
   }
 
   private static String more(int count) {

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -25,14 +26,14 @@ record Headline(String text, List<CheckFailed.Row> rows) {
   /// Of several rules the last is the check's own, and the others describe its assertions.
   private static Headline withRule(String title, List<CheckFailed.Row> rows) {
     var rest = new ArrayList<>(rows);
-    rest.removeIf(row -> row.label().equals("rule") && row.text().isBlank());
+    rest.removeIf(row -> row.kind() == Kind.RULE && row.text().isBlank());
     String rule =
         rest.reversed().stream()
-            .filter(row -> row.label().equals("rule"))
+            .filter(row -> row.kind() == Kind.RULE)
             .map(CheckFailed.Row::text)
             .findFirst()
             .orElse(title);
-    rest.removeIf(new CheckFailed.Row("rule", rule)::equals);
+    rest.removeIf(new CheckFailed.Row(Kind.RULE, rule)::equals);
     return new Headline(rule, rest);
   }
 

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.progress.ExerciseSources;
@@ -37,10 +38,10 @@ record LearnerLine(StackTraceElement frame, String code, boolean callsGivenCode)
   /// Quotes the line, and says what to look for if the kind of failure suggests a cause.
   List<CheckFailed.Row> rows(Throwable thrown) {
     var rows = new ArrayList<CheckFailed.Row>();
-    rows.add(new CheckFailed.Row("line " + frame.getLineNumber(), code));
+    rows.add(new CheckFailed.Row(Kind.NOTE, "line " + frame.getLineNumber(), code));
     String cause = likelyCause(thrown);
     if (!cause.isEmpty()) {
-      rows.add(new CheckFailed.Row("look for", cause));
+      rows.add(new CheckFailed.Row(Kind.NOTE, "look for", cause));
     }
     return rows;
   }

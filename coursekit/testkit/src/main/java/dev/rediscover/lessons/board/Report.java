@@ -1,12 +1,12 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.Check;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.CheckFailed.Row;
-import dev.rediscover.lessons.Difference;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Show;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,15 +20,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Report(List<String> evidence, List<String> verdict) {
   /// The rows that state the result. The verdict quotes the start of one that is too tall.
-  private static final Set<String> RESULTS =
-      Set.of("rule", "testing", "expected", "got", "says", Difference.LABEL);
+  private static final Set<Kind> RESULTS =
+      EnumSet.of(Kind.RULE, Kind.EXPECTED, Kind.GOT, Kind.DIFF);
 
   /// The rows of advice, which the verdict always has in full.
-  private static final String ADVICE = Check.LOOK_AT + "|look for|line \\d+|note";
+  private static final Set<Kind> ADVICE = EnumSet.of(Kind.LOOK_AT, Kind.NOTE);
 
   /// The evidence begins with the test's name, and ends with what the learner's program printed.
-  private static final Map<String, Integer> POSITIONS =
-      Map.of("check", -1, "output", 1, "stderr", 1);
+  private static final Map<Kind, Integer> POSITIONS = Map.of(Kind.CHECK, -1, Kind.OUTPUT, 1);
 
   private static final String HEADING = "Evidence for the failure below:";
   private static final String QUOTE_END = " … (in full above)";
@@ -56,7 +55,7 @@ record Report(List<String> evidence, List<String> verdict) {
     var shown = new ArrayList<>(kept);
     List<Row> tallestFirst =
         kept.stream()
-            .filter(row -> RESULTS.contains(row.label()))
+            .filter(row -> RESULTS.contains(row.kind()))
             .sorted(Comparator.comparingInt(row -> -screen.height(Layout.row(row))))
             .toList();
     for (int rows = 2; rows >= 1; rows--) {
@@ -70,7 +69,7 @@ record Report(List<String> evidence, List<String> verdict) {
     Stream<String> evidence =
         details.stream()
             .filter(row -> !shown.contains(row))
-            .sorted(Comparator.comparingInt(row -> POSITIONS.getOrDefault(row.label(), 0)))
+            .sorted(Comparator.comparingInt(row -> POSITIONS.getOrDefault(row.kind(), 0)))
             .map(Layout::row);
     return new Report(
         Stream.concat(Stream.of(HEADING), evidence).toList(),
@@ -78,7 +77,7 @@ record Report(List<String> evidence, List<String> verdict) {
   }
 
   private static boolean isVerdict(Row row) {
-    return RESULTS.contains(row.label()) || row.label().matches(ADVICE);
+    return RESULTS.contains(row.kind()) || ADVICE.contains(row.kind());
   }
 
   /// The start of a row's first line, which ends with a whole word if it can.
@@ -89,7 +88,8 @@ record Report(List<String> evidence, List<String> verdict) {
       int blank = line.lastIndexOf(' ', room);
       line = line.substring(0, blank > room / 2 ? blank : room);
     }
-    return new Row(row.label(), line + (rows == 1 ? QUOTE_END : "\n" + QUOTE_END.strip()));
+    return new Row(
+        row.kind(), row.label(), line + (rows == 1 ? QUOTE_END : "\n" + QUOTE_END.strip()));
   }
 
   List<String> lines() {

@@ -1,8 +1,7 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
-import dev.rediscover.lessons.FailureDrawing;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Message;
 import dev.rediscover.lessons.Outcome;
@@ -64,7 +63,7 @@ public final class Story {
     Throwable thrown = check.thrown();
     List<CheckFailed.Row> rows =
         check.outcome() == Outcome.TIMED_OUT
-            ? List.of(new CheckFailed.Row("got", "timeout: " + timeout(thrown)))
+            ? List.of(new CheckFailed.Row(Kind.GOT, "timeout: " + timeout(thrown)))
             : Message.rows(thrown);
     String method = suspect(thrown);
     var headline = Headline.of(check, withStory(check.story(), rows), method);
@@ -87,7 +86,8 @@ public final class Story {
     Optional<String> checklist = suspects(check).flatMap(signpost::checklistRow);
     if (check.outcome() == Outcome.CRASHED && checklist.isPresent()) {
       // The crash came before the rule was judged, and may have nothing to do with it.
-      details.replaceAll(row -> isRule(row) ? new CheckFailed.Row("testing", row.text()) : row);
+      details.replaceAll(
+          row -> isRule(row) ? new CheckFailed.Row(Kind.RULE, "testing", row.text()) : row);
     }
     if (run.learners() && !exercise.id().isEmpty()) {
       lines.addAll(Prerequisites.of(run, lesson, layers, signpost.own()).row(layers));
@@ -108,7 +108,7 @@ public final class Story {
     String flags = layers.flags() + own(thrown);
     String replay = CourseCommand.replay(run.module(), signpost.own(), check.testName(), flags);
     lines.add(Layout.row("replay", replay));
-    details.add(new CheckFailed.Row("check", place(thrown, check)));
+    details.add(new CheckFailed.Row(Kind.CHECK, place(thrown, check)));
     String title = Layout.headline(head, headline.text(), tail);
     return run.learners()
         ? Report.fitted(title, details, lines, screen, rowsMax)
@@ -119,7 +119,7 @@ public final class Story {
   private static List<CheckFailed.Row> withStory(
       List<CheckFailed.Row> story, List<CheckFailed.Row> rows) {
     var all = new ArrayList<CheckFailed.Row>();
-    if (rows.stream().noneMatch(row -> row.label().equals("did"))) {
+    if (rows.stream().noneMatch(row -> row.kind() == Kind.DID)) {
       story.stream().filter(row -> !isRule(row) && !isDiagnosis(row)).forEach(all::add);
     }
     all.addAll(rows);
@@ -143,15 +143,15 @@ public final class Story {
   }
 
   private static boolean isDiagnosis(CheckFailed.Row row) {
-    return row.label().equals(FailureDrawing.LABEL) || isAdvice(row);
+    return row.kind() == Kind.STATE || isAdvice(row);
   }
 
   private static boolean isAdvice(CheckFailed.Row row) {
-    return row.label().equals(Check.LOOK_AT);
+    return row.kind() == Kind.LOOK_AT;
   }
 
   private static boolean isRule(CheckFailed.Row row) {
-    return row.label().equals("rule");
+    return row.kind() == Kind.RULE;
   }
 
   private Optional<LearnerLine> learnerLine(Throwable thrown) {

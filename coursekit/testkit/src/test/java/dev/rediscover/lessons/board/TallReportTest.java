@@ -3,6 +3,7 @@ package dev.rediscover.lessons.board;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.CheckFailed.Row;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,23 +68,24 @@ class TallReportTest {
     return String.join("\n", rows.subList(Math.max(0, rows.size() - 23), rows.size()));
   }
 
-  private static Row row(String label, int lines) {
+  private static Row row(Kind kind, int lines) {
+    String label = kind.name().toLowerCase(Locale.ROOT);
     return new Row(
-        label, IntStream.range(0, lines).mapToObj(i -> label + " " + i).collect(joining("\n")));
+        kind, IntStream.range(0, lines).mapToObj(i -> label + " " + i).collect(joining("\n")));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 9, 60})
   void everyRowIsPrinted_andTheVerdictStaysInView(int lines) throws IOException {
     Row[] rows = {
-      row("did", lines),
-      row("output", lines),
-      row("expected", lines),
-      new Row("got", "a long value ".repeat(5 * lines)),
-      row("diff", 2),
-      row("state", lines),
-      new Row("note", ADVICE),
-      new Row("rule", "one vote per term")
+      row(Kind.DID, lines),
+      row(Kind.OUTPUT, lines),
+      row(Kind.EXPECTED, lines),
+      new Row(Kind.GOT, "a long value ".repeat(5 * lines)),
+      row(Kind.DIFF, 2),
+      row(Kind.STATE, lines),
+      new Row(Kind.NOTE, ADVICE),
+      new Row(Kind.RULE, "one vote per term")
     };
     String output = output("week07-raft", "7.1", rows);
     assertThat(List.of(rows).subList(0, 7))
@@ -94,14 +97,28 @@ class TallReportTest {
 
   @Test
   void evidence_precedesTheRule_andEndsWithTheServersOutput() throws IOException {
-    Row[] rows = {row("did", 9), row("got", 1), row("output", 9), row("state", 9), row("rule", 1)};
+    Row[] rows = {
+      row(Kind.DID, 9), row(Kind.GOT, 1), row(Kind.OUTPUT, 9), row(Kind.STATE, 9), row(Kind.RULE, 1)
+    };
     assertThat(output("week07-raft", "7.1", rows))
         .containsSubsequence("  check  ", "did 0", "state 0", "output 8\n✗ 7.1  rule 0", "got 0");
   }
 
   @Test
+  void kind_decidesWhereARowGoes_whateverItsLabel() throws IOException {
+    Row[] rows = {
+      new Row(Kind.NOTE, "try", "advice"),
+      new Row("note", "evidence"),
+      row(Kind.DID, 40),
+      row(Kind.RULE, 1)
+    };
+    assertThat(output("week07-raft", "7.1", rows))
+        .containsSubsequence("note      evidence", "✗ 7.1  rule 0", "try       advice");
+  }
+
+  @Test
   void reportThatFits_beginsWithItsRule_andNamesEveryMethodToEdit() throws IOException {
-    assertThat(output("week07-raft", "7.1", row("did", 9), row("got", 1), row("rule", 1)))
+    assertThat(output("week07-raft", "7.1", row(Kind.DID, 9), row(Kind.GOT, 1), row(Kind.RULE, 1)))
         .startsWith("\n✗ 7.1  rule 0")
         .containsSubsequence("did 0", "got 0", "  check  ", "replay", Layout.row("edit", METHODS));
   }
@@ -122,7 +139,7 @@ class TallReportTest {
       Files.createDirectories(root.resolve("solutions").resolve(module).resolve("src/main"));
     }
     Files.writeString(Files.createDirectories(root.resolve(module)).resolve("README.md"), "");
-    assertThat(output(module, id, row("got", 1)).lines().filter(line -> line.contains("blame")))
+    assertThat(output(module, id, row(Kind.GOT, 1)).lines().filter(line -> line.contains("blame")))
         .isEqualTo(isOffered ? List.of("  blame     ./course blame " + id) : List.of());
   }
 }

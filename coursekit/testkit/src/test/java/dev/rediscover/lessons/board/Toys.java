@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Check;
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SmallTests;
@@ -226,8 +227,8 @@ class Toys {
       @Override
       public List<CheckFailed.Row> rows() {
         return List.of(
-            new CheckFailed.Row("did", "node 1 crashes"),
-            new CheckFailed.Row("rule", "nothing is lost"));
+            new CheckFailed.Row(Kind.DID, "node 1 crashes"),
+            new CheckFailed.Row(Kind.RULE, "nothing is lost"));
       }
 
       @Override

@@ -4,6 +4,7 @@ import static dev.rediscover.project.harness.Expected.PONG;
 
 import dev.rediscover.history.Anomaly;
 import dev.rediscover.lessons.CheckFailed;
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.fixture.WaitLimit;
 import java.time.Duration;
@@ -207,13 +208,13 @@ public final class StageRun implements AutoCloseable {
     hasFailed = true;
     List<CheckFailed.Row> verdict =
         List.of(
-            new CheckFailed.Row("expected", expected),
-            new CheckFailed.Row("got", got),
-            new CheckFailed.Row("rule", rule));
-    var rows = new ArrayList<>(List.of(new CheckFailed.Row("did", transcript.summary())));
+            new CheckFailed.Row(Kind.EXPECTED, expected),
+            new CheckFailed.Row(Kind.GOT, got),
+            new CheckFailed.Row(Kind.RULE, rule));
+    var rows = new ArrayList<>(List.of(new CheckFailed.Row(Kind.DID, transcript.summary())));
     rows.addAll(verdict);
     List<StageServer> used = servers.stream().filter(StageServer::isUsed).toList();
-    used.forEach(server -> rows.add(new CheckFailed.Row("output", server.report())));
+    used.forEach(server -> rows.add(new CheckFailed.Row(Kind.OUTPUT, server.report())));
     rows.addAll(hints.rows(used, transcript, got));
     String timeout = System.getProperty("timeout", "");
     timeout = timeout.isEmpty() ? "" : " -Dtimeout=" + timeout;
@@ -221,7 +222,7 @@ public final class StageRun implements AutoCloseable {
     // When concurrent clients fail together, the check reports the first.
     if (failedThread == null || failedThread.equals(Thread.currentThread())) {
       failedThread = Thread.currentThread();
-      var heading = new ArrayList<>(List.of(new CheckFailed.Row("check", check)));
+      var heading = new ArrayList<>(List.of(new CheckFailed.Row(Kind.CHECK, check)));
       heading.addAll(verdict);
       heading.add(new CheckFailed.Row("seed", CourseCommand.options(flags).strip()));
       files = FailureFiles.save(heading, transcript, used);

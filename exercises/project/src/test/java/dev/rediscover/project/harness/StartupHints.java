@@ -1,5 +1,6 @@
 package dev.rediscover.project.harness;
 
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.CheckFailed.Row;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -47,7 +48,7 @@ final class StartupHints {
       if (missesInline || server.isStartingForTheFirstTime()) {
         Row command = new Row("command", server.commandLine());
         String startup = got.contains(ONLY_IPV6) ? BIND : FLAGS;
-        Row note = new Row("note", missesInline ? INLINE : startup);
+        Row note = new Row(Kind.NOTE, missesInline ? INLINE : startup);
         return NOT_EXECUTED.matcher(got).find() ? List.of(command) : List.of(command, note);
       }
     }

@@ -1,5 +1,6 @@
 package dev.rediscover.project.raft;
 
+import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.CheckFailed.Row;
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
@@ -44,9 +45,9 @@ final class ProgramFailure extends AssertionError implements Told {
     switch (failure) {
       case ProgramFault fault -> addFault(rows, fault, "", transcript);
       case BrokenInvariant run when run.getCause() instanceof ProgramFault fault -> {
-        run.rows().stream().filter(row -> row.label().equals("did")).forEach(rows::add);
+        run.rows().stream().filter(row -> row.kind() == Kind.DID).forEach(rows::add);
         addFault(rows, fault, ", in the run of seed " + run.seed(), transcript);
-        run.rows().stream().filter(row -> row.label().equals("picture")).forEach(rows::add);
+        run.rows().stream().filter(row -> row.kind() == Kind.PICTURE).forEach(rows::add);
       }
       case Told told -> rows.addAll(told.rows());
       default -> {
@@ -54,7 +55,7 @@ final class ProgramFailure extends AssertionError implements Told {
       }
     }
     if (!errors.isBlank()) {
-      rows.add(new Row("stderr", tail(errors)));
+      rows.add(new Row(Kind.OUTPUT, "stderr", tail(errors)));
     }
     if (failure instanceof TimingFault.NoGreeting) {
       rows.add(new Row("command", session.commandLine()));
@@ -68,9 +69,9 @@ final class ProgramFailure extends AssertionError implements Told {
     if (!transcript.isEmpty()) {
       rows.add(new Row("lines", transcript));
     }
-    rows.add(new Row("expected", fault.expected));
-    rows.add(new Row("got", fault.getMessage() + when));
-    rows.add(new Row("rule", fault.rule));
+    rows.add(new Row(Kind.EXPECTED, fault.expected));
+    rows.add(new Row(Kind.GOT, fault.getMessage() + when));
+    rows.add(new Row(Kind.RULE, fault.rule));
   }
 
   private static String tail(String errors) {
