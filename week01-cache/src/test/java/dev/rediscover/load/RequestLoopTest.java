@@ -125,7 +125,7 @@ class RequestLoopTest {
         .did("10,000 requests, answered in 100 us", "one stall of 100 ms")
         .expectThat(
             "100,000 to 101,000 ns", Long.class, got -> got >= 100 * MICRO && got < 101 * MICRO)
-        .got(closed.percentile(99.9), "ns: p99.9");
+        .measured(closed.percentile(99.9), "ns: p99.9");
     LatencyHistogram atARate = CoordinatedOmission.atARate();
     rule("an open loop charges a stall to every request that was due during it")
         .did("10,000 requests, one due each ms, answered in 100 us", "one stall of 100 ms")
@@ -133,7 +133,7 @@ class RequestLoopTest {
             "85,000,000 to 100,000,000 ns",
             Long.class,
             got -> got > 85 * MILLI && got < 100 * MILLI)
-        .got(atARate.percentile(99.9), "ns: p99.9");
+        .measured(atARate.percentile(99.9), "ns: p99.9");
   }
 
   @Test

@@ -178,11 +178,11 @@ class LineReaderTest {
     rule("the reader stops reading once a line exceeds the limit")
         .did("limit 65536 bytes", "a stream of x without an end")
         .expectThat("at most 128 KiB", Long.class, read -> read <= 2 * LineReader.LINE_BYTES_MAX)
-        .got(endless.read, "bytes read");
+        .measured(endless.read, "bytes read");
     rule("the buffer grows on demand, to at most lineBytesMax + 1 bytes")
         .did("limit 65536 bytes", "a stream of x without an end")
         .expectThat("at most 64 KiB and a little", Integer.class, ask -> ask <= 70_000)
-        .got(endless.largest, "bytes asked for by one read");
+        .measured(endless.largest, "bytes asked for by one read");
   }
 
   @LargeTest
@@ -226,7 +226,7 @@ class LineReaderTest {
     rule("fill reclaims consumed bytes by compacting the buffer before it grows it")
         .did("limit 100 bytes", "100,000 times PING")
         .expectThat("at most 101 bytes", Integer.class, bytes -> bytes <= 101)
-        .got(room, "bytes in the buffer");
+        .measured(room, "bytes in the buffer");
   }
 
   /// Gives as many bytes as are asked for.

@@ -260,7 +260,7 @@ class KeyspaceTest {
     rule("APPEND extends the value in place with resizeValue and does not copy it each time")
         .did("5000 times: APPEND log, 100 bytes, which is half a megabyte in the end")
         .expectThat("less than 8 MiB allocated", Long.class, bytes -> bytes < 8 << 20)
-        .got(threads.getCurrentThreadAllocatedBytes() - before, "bytes allocated");
+        .measured(threads.getCurrentThreadAllocatedBytes() - before, "bytes allocated");
   }
 
   @Test

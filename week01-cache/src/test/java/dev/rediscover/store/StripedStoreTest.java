@@ -4,7 +4,6 @@ import static dev.rediscover.lessons.Check.rule;
 import static dev.rediscover.store.Act.bytes;
 
 import dev.rediscover.bytes.SipHash;
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.Exercise;
 import java.util.Arrays;
 import java.util.List;
@@ -101,7 +100,7 @@ class StripedStoreTest extends StoreContract {
       rule("the stripe and the bucket come from different bits of the hash")
           .did("SET user:0 .. user:7999, 8 stripes", "inspect the table of stripe " + stripe)
           .expectThat("a longest chain of at most 12 keys", Integer.class, longest -> longest <= 12)
-          .got(longestChain(keyspaces[stripe]), "keys in one bucket");
+          .measured(longestChain(keyspaces[stripe]), "keys in one bucket");
     }
   }
 

@@ -76,7 +76,7 @@ class AllocationTest {
             "less than 1 byte for each command: " + TIMES + " bytes",
             Long.class,
             sum -> sum < TIMES)
-        .got(bytes, "bytes for " + TIMES + " commands");
+        .measured(bytes, "bytes for " + TIMES + " commands");
   }
 
   @Test

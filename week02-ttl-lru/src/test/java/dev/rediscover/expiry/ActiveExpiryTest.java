@@ -105,7 +105,7 @@ class ActiveExpiryTest {
     rule("a sweep continues only while more than 10 % of a round's samples had expired")
         .did(dead + " expired keys of 20", "one sweep")
         .expect(looks, looks == 20 ? "10 % is not more" : "20, then the 17 that are left")
-        .got(db.clockReads, "calls of isDead");
+        .measured(db.clockReads, "calls of isDead");
   }
 
   @Test
@@ -177,7 +177,7 @@ class ActiveExpiryTest {
     rule("the expired share is that of the keys actually sampled, without rounding")
         .did("2 expired keys of 19, which is 10.5 %", "one sweep")
         .expect(19 + 17, "two rounds")
-        .got(db.clockReads, "calls of isDead");
+        .measured(db.clockReads, "calls of isDead");
     rule("every round passes its own result to remember, even if it removed nothing")
         .did("a round with 2 expired keys of 19", "a round with 0 of 17", "stalePercent()")
         .expectThat("0.5", Double.class, percent -> Math.abs(percent - 0.5) < 1e-9)

@@ -124,7 +124,7 @@ class TimingWheelTest {
     rule("an overdue deadline goes into the current slot of wheel 0")
         .did("the current tick is 70", "PEXPIREAT grape, in tick 62", "sweep")
         .expect(1)
-        .got(wheel.sweep(FakeNanos.looks(100)), "keys removed");
+        .measured(wheel.sweep(FakeNanos.looks(100)), "keys removed");
     wheel.checkInvariants();
   }
 

@@ -73,7 +73,7 @@ class RespReaderBaseTest {
       rule("release drops the reader's array when no bytes are pending")
           .did("feed " + Show.show(last) + ", which ends a line", "release")
           .expect(0)
-          .got(reader.keptBytes(), "bytes kept");
+          .measured(reader.keptBytes(), "bytes kept");
     }
   }
 

@@ -165,7 +165,7 @@ class RespReaderInlineTest {
     rule("readInline splits a line in place, without allocating a copy")
         .did("feed 100 GETs of a 1,000-byte key, twice; the second time counts")
         .expectThat("less than 16 KiB allocated", Long.class, allocated -> allocated < 16 << 10)
-        .got(Allocation.of(batch), "bytes allocated");
+        .measured(Allocation.of(batch), "bytes allocated");
   }
 
   @Test

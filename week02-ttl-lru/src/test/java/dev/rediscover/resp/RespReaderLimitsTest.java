@@ -279,7 +279,7 @@ class RespReaderLimitsTest {
       rule("memory is allocated for bytes received, never for an announced length")
           .did("feed " + Show.show(head))
           .expectThat("less than 64 KiB allocated", Long.class, bytes -> bytes < 64 << 10)
-          .got(allocated, "bytes allocated");
+          .measured(allocated, "bytes allocated");
     }
   }
 
@@ -301,7 +301,7 @@ class RespReaderLimitsTest {
     rule("memory is allocated for bytes received, never for an announced length")
         .did("feed *1, release", "feed $16777216, release")
         .expectThat("less than 64 KiB allocated", Long.class, bytes -> bytes < 64 << 10)
-        .got(Allocation.of(twoReads), "bytes allocated");
+        .measured(Allocation.of(twoReads), "bytes allocated");
   }
 
   @Test
@@ -324,7 +324,7 @@ class RespReaderLimitsTest {
     rule("release does not copy bytes that are already at the front of the reader's own array")
         .did("feed the header of a 1 MiB argument, then 1023 reads of 1 KiB")
         .expectThat("less than 8 MiB allocated", Long.class, bytes -> bytes < 8 << 20)
-        .got(allocated, "bytes allocated");
+        .measured(allocated, "bytes allocated");
   }
 
   @Test
@@ -354,7 +354,7 @@ class RespReaderLimitsTest {
     rule("release discards consumed bytes even if a partial command always remains")
         .did("feed 17 MiB of SETs in pieces of 1 KiB that end in the middle of one")
         .expectThat("less than 32 MiB allocated", Long.class, bytes -> bytes < 32 << 20)
-        .got(allocated, "bytes allocated");
+        .measured(allocated, "bytes allocated");
   }
 
   @Test

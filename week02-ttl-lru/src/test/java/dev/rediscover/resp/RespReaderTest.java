@@ -228,7 +228,7 @@ class RespReaderTest {
     rule("release drops the reader's array when no bytes are pending")
         .did("feed the rest", "next", "release")
         .expect(0)
-        .got(reader.keptBytes(), "bytes kept");
+        .measured(reader.keptBytes(), "bytes kept");
   }
 
   @Test
@@ -320,6 +320,6 @@ class RespReaderTest {
     rule("parsing complete commands allocates nothing")
         .did("feed 64 times SET and a PING, 1000 times over")
         .expectThat("less than 64 KiB allocated", Long.class, bytesOf -> bytesOf < 64 << 10)
-        .got(allocated, "bytes allocated");
+        .measured(allocated, "bytes allocated");
   }
 }

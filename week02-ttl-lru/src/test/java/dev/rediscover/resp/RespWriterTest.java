@@ -431,7 +431,7 @@ class RespWriterTest {
     rule("the buffer grows by doubling, so appends take amortized constant time")
         .did("20000 times integer(123456789)")
         .expectThat("less than 2 MB allocated", Long.class, bytes -> bytes < 2_000_000)
-        .got(allocated, "bytes allocated");
+        .measured(allocated, "bytes allocated");
     rule("growing the buffer preserves its contents")
         .did("size()")
         .expect(240_000)
@@ -508,7 +508,7 @@ class RespWriterTest {
     rule("writing ASCII replies into a warmed-up buffer allocates nothing")
         .did("bulk, integer, simple, error, nil 64 times, then clear(); 500 times over")
         .expectThat("less than 64 KiB allocated", Long.class, bytes -> bytes < 64 << 10)
-        .got(allocated, "bytes allocated");
+        .measured(allocated, "bytes allocated");
   }
 
   @Test

@@ -60,7 +60,7 @@ class PowerLossTest {
       rule("with appendfsync everysec, a power loss loses at most 2 s of acknowledged writes")
           .did(life.story())
           .expectThat("2,000 ms at most", Long.class, millis -> millis <= 2000)
-          .got(lost, "ms between the first and the last lost write");
+          .measured(lost, "ms between the first and the last lost write");
     }
   }
 

@@ -11,7 +11,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// One check and its story: the rule that is judged, what was done, what must come and what came.
 ///
@@ -23,18 +22,13 @@ import java.util.regex.Pattern;
 /// ```
 ///
 /// The rule says what must hold, never how to repair it. A check that ends without one of
-/// [#got(Object)], [#holds(Work)] or [Thrown#by(Callable)] judges nothing, so end it with one.
+/// [#got(Object)], [#measured(Number, String)], [#holds(Work)] or [Thrown#by(Callable)] judges
+/// nothing, so end it with one.
 ///
 /// Thread: the test's.
 public final class Check {
   /// Longer stories are cut at the front.
   private static final int STEPS_MAX = 12;
-
-  /// The start of a note that says what a number counts, and so follows it without a comma.
-  private static final Pattern UNIT =
-      Pattern.compile(
-          "(bits|bytes|ms|times|calls|comparisons|operations|syncs|requests|keys|elements|records"
-              + "|false positives|found|completed|of)\\b");
 
   /// Something that a check runs.
   @FunctionalInterface
@@ -168,6 +162,15 @@ public final class Check {
 
   /// As [#got(Object)], with a few words on it for the reader.
   public void got(Object actual, String note) {
+    judge(actual, note.isEmpty() ? "" : ", " + note);
+  }
+
+  /// As [#got(Object)], for a number that is shown with its unit: `48 bytes per key`.
+  public void measured(Number amount, String unit) {
+    judge(amount, " " + unit);
+  }
+
+  private void judge(Object actual, String suffix) {
     if (expectedText == null) {
       throw new IllegalStateException("call expect() before got()");
     }
@@ -179,8 +182,7 @@ public final class Check {
     }
     boolean typed = accepts == null && Show.show(expectedValue).equals(Show.show(actual));
     String came = typed ? Show.showWithType(actual) : Show.show(actual);
-    String separator = actual instanceof Number && UNIT.matcher(note).lookingAt() ? " " : ", ";
-    throw failed(expected(typed), note.isEmpty() ? came : came + separator + note, actual, null);
+    throw failed(expected(typed), came + suffix, actual, null);
   }
 
   private String expected(boolean typed) {

@@ -30,6 +30,7 @@
 /// - For lists, sets, maps and long strings, `.expect(value)` adds a `diff` row with the first
 ///   difference: `missing: "ack 5" (item 2)`. Pass raw strings; CRLF is printed as `\r\n`.
 /// - `.expectThat("a TTL of 90 to 100", Long.class, ttl -> ttl >= 90 && ttl <= 100).got(ttl)`.
+/// - `.measured(48, "bytes per key")` is `.got(48)` for a number with a unit.
 /// - `.expectThrown(RespError.class, "ERR syntax error").by(() -> parse("SET"))`.
 /// - `.holds(() -> assertThat(list).containsExactly(1, 2))` runs any AssertJ assertion under the rule.
 /// - Keep a `Check` in a variable and call `did(…)` as a long scenario goes on: the last twelve

@@ -35,11 +35,11 @@ class CheckTest {
   }
 
   @Test
-  void got_aNumberWithAUnit_hasNoCommaBetweenThem() {
-    assertThat(message(() -> rule("small").expect(1).got(480212, "bytes per key")))
+  void unit_followsItsNumberWithoutAComma_unlikeANote() {
+    assertThat(message(() -> rule("small").expect(1).measured(480212, "bytes per key")))
         .contains("got       480212 bytes per key");
-    assertThat(message(() -> rule("small").expect(1).got(2, "the size")))
-        .contains("got       2, the size");
+    assertThat(message(() -> rule("small").expect(1).got(2, "keys must be unique")))
+        .contains("got       2, keys must be unique");
   }
 
   @Test

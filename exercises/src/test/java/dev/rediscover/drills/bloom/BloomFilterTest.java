@@ -94,7 +94,7 @@ class BloomFilterTest {
     check
         .did("query 100,000 absent elements")
         .expect(0, "it is nearly empty")
-        .got(wrong, "false positives");
+        .measured(wrong, "false positives");
   }
 
   @Test
@@ -113,14 +113,14 @@ class BloomFilterTest {
     var filter = new BloomFilter(100_000_000, 0.00003);
     check
         .expectThat("about 2,168 million", Long.class, n -> n > 2.16e9 && n < 2.19e9)
-        .got(filter.bits(), "bits");
+        .measured(filter.bits(), "bits");
     check.did("add 200,000 elements");
     new SplittableRandom(1).longs(200_000).forEach(filter::add);
     long found = new SplittableRandom(1).longs(1_000).filter(filter::mayHave).count();
-    check.did("query 1,000 of them").expect(1_000L).got(found, "found");
+    check.did("query 1,000 of them").expect(1_000L).measured(found, "found");
     long wrong = new SplittableRandom(2).longs(500_000).filter(filter::mayHave).count();
     check.did("query 500,000 absent elements");
-    check.expectThat("at most 5", Long.class, n -> n <= 5).got(wrong, "false positives");
+    check.expectThat("at most 5", Long.class, n -> n <= 5).measured(wrong, "false positives");
   }
 
   @LargeTest
@@ -132,6 +132,6 @@ class BloomFilterTest {
     rule("the filter stores m bits, and neither a byte per bit nor the elements")
         .did("100,000 elements at 1%, for which m bits are 120,000 bytes", "add them")
         .expectThat("at most 300,000 bytes", Long.class, bytes -> bytes <= 300_000)
-        .got(Footprint.of(filter), "bytes");
+        .measured(Footprint.of(filter), "bytes");
   }
 }

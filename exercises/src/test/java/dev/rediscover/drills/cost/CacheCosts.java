@@ -38,7 +38,7 @@ public record CacheCosts(IntFunction<Cache> create) {
     rule("memory is O(capacity), however many calls there were")
         .did("capacity 4", "20,000 times: get one key, put a new key")
         .expectThat("at most " + limit + " bytes", Long.class, bytes -> bytes <= limit)
-        .got(Footprint.of(cache.instance()), "bytes");
+        .measured(Footprint.of(cache.instance()), "bytes");
   }
 
   private Cache filled(int capacity) {

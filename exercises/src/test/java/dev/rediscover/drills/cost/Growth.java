@@ -70,7 +70,7 @@ public enum Growth {
         .did(String.format(Locale.ROOT, "n = %d takes %d operations per %s", SMALL, small, unit))
         .did(String.format(Locale.ROOT, "repeat with n = %,d", LARGE))
         .expectThat("at most " + limit, Long.class, each -> each <= limit)
-        .got(cost.at(LARGE, limit), "operations per " + unit + ", including those in the JDK");
+        .measured(cost.at(LARGE, limit), "operations per " + unit + ", including those in the JDK");
   }
 
   /// Stops as soon as the average must exceed the limit, so that a slow solution fails quickly.

@@ -79,7 +79,7 @@ class DatabaseTest {
     }
     check.did("5,000 times: create a record, delete its field, read a missing record");
     check.expectThat("at most " + limit + " bytes", Long.class, bytes -> bytes <= limit);
-    check.got(Footprint.of(db), "bytes");
+    check.measured(Footprint.of(db), "bytes");
   }
 
   @LargeTest

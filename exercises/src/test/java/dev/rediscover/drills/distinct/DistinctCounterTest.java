@@ -142,11 +142,11 @@ class DistinctCounterTest {
     rule("add takes O(1) time, so it cannot visit all registers")
         .did("add 1,000 hashes")
         .expectThat("at most 1,000 operations per call", Long.class, each -> each <= 1_000)
-        .got(operations / 1_000, "operations per call");
+        .measured(operations / 1_000, "operations per call");
     random.longs(50_000).forEach(counter::add);
     rule("memory does not grow with the cardinality")
         .did("add 51,000 hashes")
         .expectThat("at most 100,000 bytes", Long.class, bytes -> bytes <= 100_000)
-        .got(Footprint.of(counter), "bytes");
+        .measured(Footprint.of(counter), "bytes");
   }
 }

@@ -251,7 +251,7 @@ class IntSetTest {
     rule("an element takes 4 to 8 bytes, so it cannot be boxed")
         .did("add 10,000 numbers")
         .expectThat("at most 10 bytes per element", Long.class, each -> each <= 10)
-        .got(Footprint.of(multiples(1, 10_000)) / 10_000, "bytes per element");
+        .measured(Footprint.of(multiples(1, 10_000)) / 10_000, "bytes per element");
   }
 
   private static IntSet multiples(int factor, int count) {

@@ -175,7 +175,7 @@ class LruCacheTest {
     check
         .did("capacity 20,000", "put 40,000 keys")
         .expectThat("at most 10 comparisons of keys per call", Long.class, each -> each <= 10)
-        .got(Key.comparisons / (2 * capacity), "comparisons per call");
+        .measured(Key.comparisons / (2 * capacity), "comparisons per call");
     var random = new Random(1);
     Key.comparisons = 0;
     for (int i = 0; i < 3_000; i++) {
@@ -184,7 +184,7 @@ class LruCacheTest {
     }
     check
         .did("get and put random cached keys")
-        .got(Key.comparisons / 6_000, "comparisons per call");
+        .measured(Key.comparisons / 6_000, "comparisons per call");
   }
 
   @LargeTest

@@ -235,7 +235,7 @@ class BoundedQueueTest {
     for (int i = 0; i < calls.size(); i++) {
       check
           .expectThat("at most 3 further wakeups", Long.class, more -> more <= 3)
-          .got(waiting.get(i).waits() - before.get(i), "times, in " + calls.get(i));
+          .measured(waiting.get(i).waits() - before.get(i), "times, in " + calls.get(i));
       check
           .expect("waits", "nothing has changed")
           .got(waiting.get(i).state(), "in " + calls.get(i));

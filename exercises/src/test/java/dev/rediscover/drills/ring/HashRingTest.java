@@ -97,7 +97,7 @@ class HashRingTest {
     rule("each node has pointsPerNode virtual nodes, which balance the load")
         .did("4 nodes with 200 virtual nodes each", "ask for 40,000 keys")
         .expectThat("at most 12,500 keys per node", Integer.class, most -> most <= 12_500)
-        .got(Collections.max(counts.values()), "keys on the fullest node");
+        .measured(Collections.max(counts.values()), "keys on the fullest node");
   }
 
   @Test

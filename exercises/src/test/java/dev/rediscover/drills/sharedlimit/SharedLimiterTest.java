@@ -197,7 +197,7 @@ class SharedLimiterTest {
     rule("all servers together never allow more requests than the bank has granted")
         .did("4 servers, a bank with 60 tokens", "requests to the servers " + requests)
         .expectThat("at most 60", Integer.class, count -> count <= 60)
-        .got(yes, "requests allowed");
+        .measured(yes, "requests allowed");
   }
 
   @Provide

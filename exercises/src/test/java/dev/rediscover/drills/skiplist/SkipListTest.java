@@ -223,7 +223,7 @@ class SkipListTest {
     rule("add, contains, rank and remove make O(log n) comparisons")
         .did(step)
         .expectThat("at most 100 comparisons per key", Long.class, each -> each <= COMPARISONS_MAX)
-        .got(comparisons / MANY, "comparisons per key");
+        .measured(comparisons / MANY, "comparisons per key");
   }
 
   @LargeTest
@@ -239,14 +239,14 @@ class SkipListTest {
       for (int key = from; key < from + MANY; key++) {
         list.add(key);
       }
-      check.got(comparisons / MANY, "comparisons per key");
+      check.measured(comparisons / MANY, "comparisons per key");
     }
     comparisons = 0;
     check.did("ask for the rank of each");
     for (int key = 0; key < MOST; key++) {
       list.rank(key);
     }
-    check.got(comparisons / MOST, "comparisons per key");
+    check.measured(comparisons / MOST, "comparisons per key");
   }
 
   // A walk over the lowest level needs no comparison. But so many walks do not end: the time limit
@@ -299,7 +299,7 @@ class SkipListTest {
           .did(
               "the generator returns the same value 100 times", "add 0 to 9,999", "look for 10,000")
           .expectThat("at most 400 comparisons", Long.class, all -> all <= 400)
-          .got(comparisons, "comparisons");
+          .measured(comparisons, "comparisons");
     }
   }
 
@@ -314,7 +314,7 @@ class SkipListTest {
     rule("node heights come from the given random generator, so runs are reproducible")
         .did("add 0 to 99")
         .expectThat("the generator was called", Integer.class, left -> left < LuckyDice.THROWS)
-        .got(dice.left, "of its first 100 values are unused");
+        .measured(dice.left, "of its first 100 values are unused");
   }
 
   @LargeTest
@@ -357,7 +357,7 @@ class SkipListTest {
     rule("a node has only as many links as its height, which is two on average")
         .did("add 5,000 keys")
         .expectThat("at most 140 bytes per key", Long.class, each -> each <= 140)
-        .got(Footprint.of(withKeys(5_000)) / 5_000, "bytes per key");
+        .measured(Footprint.of(withKeys(5_000)) / 5_000, "bytes per key");
   }
 
   /// Says the same for a hundred throws, then what comes.

@@ -137,7 +137,7 @@ class StripedMapTest {
     rule("a slow update blocks only the keys of its own stripe")
         .did("16 stripes", "one thread is inside update", "64 threads update other keys")
         .expectThat("at least 40 complete", Integer.class, count -> count >= 40)
-        .got(gotThrough(IntStream.range(0, 65).boxed().toList()), "completed");
+        .measured(gotThrough(IntStream.range(0, 65).boxed().toList()), "completed");
   }
 
   @Test
@@ -147,7 +147,8 @@ class StripedMapTest {
         .did("16 stripes", "keys 0, 65536, 131072 …")
         .did("one thread is inside update", "64 threads update other keys")
         .expectThat("at least 40 complete", Integer.class, count -> count >= 40)
-        .got(gotThrough(IntStream.range(0, 65).map(i -> i << 16).boxed().toList()), "completed");
+        .measured(
+            gotThrough(IntStream.range(0, 65).map(i -> i << 16).boxed().toList()), "completed");
   }
 
   @Test

@@ -222,7 +222,7 @@ class TopKTest {
     rule("largest needs O(k) memory, so it cannot collect the stream")
         .did("the 3 largest of 2,000", "collect the garbage before the last element")
         .expectThat("at most 100 elements", Long.class, count -> count <= 100)
-        .got(retained.get(), "elements still in memory");
+        .measured(retained.get(), "elements still in memory");
   }
 
   @Property(tries = 500, afterFailure = AfterFailureMode.PREVIOUS_SEED)

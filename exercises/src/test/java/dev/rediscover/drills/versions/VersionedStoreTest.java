@@ -212,7 +212,7 @@ class VersionedStoreTest {
     check.did("put and delete 5,000 keys");
     compact(10_001, 5_000);
     check.expectThat("at most " + limit + " bytes", Long.class, bytes -> bytes <= limit);
-    check.got(Footprint.of(store), "bytes");
+    check.measured(Footprint.of(store), "bytes");
   }
 
   @LargeTest

@@ -87,10 +87,10 @@ class WriteAheadLogTest {
           .got(isBeginning, "found " + found);
       check
           .expectThat("no fewer records than with one byte less", Integer.class, fewest(last))
-          .got(found.size(), "records");
+          .measured(found.size(), "records");
       last = found.size();
     }
-    check.expect(3, "in the whole file").got(last, "records");
+    check.expect(3, "in the whole file").measured(last, "records");
   }
 
   private static Predicate<Integer> fewest(int count) {
@@ -198,7 +198,7 @@ class WriteAheadLogTest {
     rule("every byte of a record is verified")
         .did("append alpha and a record of 100,000 bytes", "flip a bit in its middle", "open")
         .expect(1, "only alpha")
-        .got(open().size(), "records");
+        .measured(open().size(), "records");
   }
 
   @LargeTest
@@ -212,11 +212,11 @@ class WriteAheadLogTest {
       rule("an append writes only its own record, and syncs once")
           .did("append 100,000 bytes", "append 10 bytes")
           .expectThat("at most 1 sync", Integer.class, syncs -> syncs <= 1)
-          .got(channel.syncs(), "syncs");
+          .measured(channel.syncs(), "syncs");
       rule("an append writes only its own record, and syncs once")
           .did("append 100,000 bytes", "append 10 bytes")
           .expectThat("at most 10,000 bytes", Long.class, bytes -> bytes <= 10_000)
-          .got(channel.writtenBytes(), "bytes written");
+          .measured(channel.writtenBytes(), "bytes written");
     }
   }
 
@@ -229,7 +229,7 @@ class WriteAheadLogTest {
     rule("recovery makes one pass, so its cost per record does not grow with the log")
         .did("recover 4 records of 1,000 bytes", "recover 32 such records")
         .expectThat("at most " + limit, Long.class, each -> each <= limit)
-        .got(recoveryCostPerRecord(logs.resolve("long"), 32), "operations per record");
+        .measured(recoveryCostPerRecord(logs.resolve("long"), 32), "operations per record");
   }
 
   private static long recoveryCostPerRecord(Path file, int records) throws IOException {

@@ -415,7 +415,7 @@ class WindowCounterTest {
 
   private void expectLittleMemory() {
     check.expectThat("at most 100,000 bytes", Long.class, bytes -> bytes <= 100_000);
-    check.got(Footprint.of(counter), "bytes");
+    check.measured(Footprint.of(counter), "bytes");
   }
 
   private void advance(long seconds) {
