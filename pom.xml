@@ -198,6 +198,12 @@
         <version>1.14.1</version>
       </dependency>
       <dependency>
+        <!-- Commons Text needs a later version than Commons Compress does. -->
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.20.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>2.7</version>

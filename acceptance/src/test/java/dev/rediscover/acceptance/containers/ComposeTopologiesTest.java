@@ -3,6 +3,8 @@ package dev.rediscover.acceptance.containers;
 import static dev.rediscover.acceptance.containers.ContainerNetwork.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.Prerequisites;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -150,10 +153,15 @@ class ComposeTopologiesTest {
   /// Prometheus scrapes all members, has every metric of the alerts, and fills every panel.
   private static void assertMonitored(ComposeProject project) throws IOException {
     List<String> metrics =
-        find("redis_\\w+", "alerts.yml").stream().map(MatchResult::group).toList();
+        Pattern.compile("redis_\\w+")
+            .matcher(monitoring("alerts.yml"))
+            .results()
+            .map(MatchResult::group)
+            .toList();
     List<String> panels =
-        find("\"expr\": \"((?:[^\"\\\\]|\\\\.)+)\"", "grafana/dashboard.json").stream()
-            .map(match -> match.group(1).replace("\\\"", "\""))
+        children(JsonParser.parseString(monitoring("grafana/dashboard.json")), "panels")
+            .flatMap(panel -> children(panel, "targets"))
+            .map(target -> target.getAsJsonObject().get("expr").getAsString())
             .toList();
     assertThat(metrics).isNotEmpty();
     assertThat(panels).isNotEmpty();
@@ -164,9 +172,12 @@ class ComposeTopologiesTest {
     }
   }
 
-  private static List<MatchResult> find(String regex, String file) throws IOException {
-    String text = Files.readString(Checkout.root().resolve("deploy/monitoring").resolve(file));
-    return Pattern.compile(regex).matcher(text).results().toList();
+  private static String monitoring(String file) throws IOException {
+    return Files.readString(Checkout.root().resolve("deploy/monitoring").resolve(file));
+  }
+
+  private static Stream<JsonElement> children(JsonElement parent, String name) {
+    return parent.getAsJsonObject().getAsJsonArray(name).asList().stream();
   }
 
   private static boolean hasData(ComposeProject project, String query) {

@@ -45,6 +45,8 @@ final class Build {
     BuildRecord record = record(module, withTests);
     var properties = new TreeMap<>(record.testProperties());
     properties.putAll(options);
+    List<Path> jars = record.runtimeLibraries().stream().map(Path::getFileName).toList();
+    properties.put(Workspace.RUNTIME_JARS, jars.toString());
     // The worker that runs the tests is in the tools, on which a week does not depend.
     var libraries = new LinkedHashSet<>(record.testLibraries());
     libraries.addAll(ToolsJar.classFolders(catalog.root()));

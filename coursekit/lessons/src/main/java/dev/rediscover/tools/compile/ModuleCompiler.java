@@ -27,7 +27,9 @@ public final class ModuleCompiler {
 
   /// The libraries that Maven hides from main sources.
   private static final Pattern TEST_LIBRARY =
-      Pattern.compile("(junit|opentest4j|assertj|jqwik|lincheck|jmh|byte-buddy|kotlin)-.*\\.jar");
+      Pattern.compile(
+          "(junit|opentest4j|assertj|jqwik|lincheck|jmh|byte-buddy|kotlin"
+              + "|gson|commons-(io|text|lang3))-.*\\.jar");
 
   private final Workspace workspace;
 
@@ -119,7 +121,10 @@ public final class ModuleCompiler {
       Path other = library.getParent().getParent();
       return !isWeek(other) || other.getFileName().compareTo(module.getFileName()) < 0;
     }
-    return !TEST_LIBRARY.matcher(String.valueOf(library.getFileName())).matches();
+    String name = String.valueOf(library.getFileName());
+    // The module may depend on such a library itself.
+    return !TEST_LIBRARY.matcher(name).matches()
+        || workspace.property(Workspace.RUNTIME_JARS).contains(name);
   }
 
   private static String context(List<Path> classPath, Map<Path, String> stamps) {

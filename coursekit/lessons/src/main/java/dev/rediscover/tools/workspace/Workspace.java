@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Workspace(
     Path root, Path module, List<Path> libraries, Map<String, String> properties) {
+  /// The property that lists the file names of the libraries that the module's main code has.
+  public static final String RUNTIME_JARS = "rediscover.runtime.jars";
+
   /// Normalizes the paths, because the runner compares them.
   public Workspace {
     root = root.toAbsolutePath().normalize();

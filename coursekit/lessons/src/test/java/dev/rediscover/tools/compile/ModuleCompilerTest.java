@@ -167,6 +167,21 @@ class ModuleCompilerTest {
   }
 
   @Test
+  void compile_hidesTheTestKitsLibrariesFromMainSources_asMavenDoes() {
+    for (String type :
+        List.of(
+            "org.apache.commons.io.FileUtils",
+            "org.apache.commons.lang3.StringUtils",
+            "org.apache.commons.text.WordUtils",
+            "com.google.gson.Gson")) {
+      source("week01-toy/src/main:A", "class A { " + type + " field; }");
+      assertThat(compile(workspace("week01-toy"))).as(type).isNotEmpty();
+    }
+    Workspace withGson = workspace("week01-toy").with(Workspace.RUNTIME_JARS, libraries.toString());
+    assertThat(compile(withGson)).isEmpty();
+  }
+
+  @Test
   void compile_ofAnError_isItsScreen() {
     var toy = new ToyRepository(folder);
     ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "1 + befor"));
