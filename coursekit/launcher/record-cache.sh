@@ -4,7 +4,7 @@
 # See aot-cache.sh.
 # shellcheck disable=SC2154 source=/dev/null
 set -eu
-here=$(CDPATH='' cd -P -- "$(dirname -- "$0")/.." && pwd -P)
+here=$(CDPATH='' cd -P -- "$(dirname -- "$0")/../.." && pwd -P)
 . "$here/coursekit/launcher/find-jdk25.sh"
 . "$here/coursekit/launcher/build-server.sh"
 . "$here/coursekit/launcher/aot-cache.sh"

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FinalFieldOptionTest {
   @Test
   void theToolsGetTheOptionOfTheRootPom() {
-    assertThat(FileBytes.resourceLines(FileBytes.class, "final-fields.txt"))
+    assertThat(FileBytes.resourceLines(FileBytes.class, "/dev/rediscover/lessons/final-fields.txt"))
         .containsExactly("--enable-final-field-mutation=ALL-UNNAMED");
   }
 
