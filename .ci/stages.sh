@@ -5,13 +5,24 @@ default_stages=(test lint server course journeys project proofs)
 release_stages=(long acceptance grading mutants compatibility publishing)
 stages=("${default_stages[@]}" "${release_stages[@]}")
 
-# The workers share the cores, so a test gets more time before it counts as hung.
-proof_options=(-Pcourse -Dworkers=4 -Dlimit=90)
+# Makes Maven save the class path with which `prove` runs.
+save_class_path=(dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/prove.txt)
 
 # Maven on JDK 25 compiles in its own JVM, instead of starting javac for each module.
 maven() {
   echo "== mvn $*"
   JAVA_HOME=$jdk mvn -B "$@"
+}
+
+# Runs the program of `./course author prove` on Maven's build and its test reports. ./course itself
+# would make all of the learner's tools inputs of each proof, and start Maven twice more.
+prove() {
+  local target=$PWD/coursekit/workshop/target
+  echo "== prove --only $1"
+  # The workers share the cores, so a test gets more time before it counts as hung.
+  CLASSPATH=$target/classes:$(cat "$target/prove.txt") PATH=$jdk/bin:$PATH LANG=${LANG:-C.UTF-8} \
+    java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC dev.rediscover.workshop.proof.Prove \
+    --workers 4 --limit 90 --only "$1"
 }
 
 with_python() {
@@ -62,7 +73,7 @@ has_report() {
 }
 
 run_mutants() {
-  maven -q verify -pl coursekit/workshop -DskipTests "${proof_options[@]}" "-Dproof=$1" &&
+  maven -q verify -pl coursekit/workshop -DskipTests "${save_class_path[@]}" && prove "$1" &&
     find . -path '*/target/course/kills/*' -o -path '*/target/simulation/*.html' |
     tar -czf "$scratch/report" -T -
 }
@@ -79,12 +90,13 @@ run_tests() {
     return
   elif [ -n "$1" ]; then
     modules+=,coursekit/workshop
-    options+=("${proof_options[@]}" "-Dproof=${1// /,}")
+    options+=("${save_class_path[@]}")
   fi
   # Many of the server's tests wait for timeouts, so they get more JVMs than there are cores. The
   # order starts the longest one, web.PageTest, first.
-  maven verify -pl "$modules" "${options[@]}" -DforkCount=2 -Dfinal.forks=4 \
-    -Dsurefire.runOrder=reversealphabetical -Dmaven.test.redirectTestOutputToFile
+  maven verify -T1 -pl "$modules" "${options[@]}" -DforkCount=2 -Dfinal.forks=4 \
+    -Dsurefire.runOrder=reversealphabetical -Dmaven.test.redirectTestOutputToFile || return
+  if [ -n "$1" ]; then prove "${1// /,}"; fi
 }
 
 lint_scripts() {
@@ -92,7 +104,7 @@ lint_scripts() {
 }
 
 lint_java() {
-  maven -q test-compile -Plint
+  JAVA_HOME=$jdk ./course author lint
 }
 
 install_page_tests() {

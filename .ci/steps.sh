@@ -27,7 +27,7 @@ base=(
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
 # The course proof, with the parts of the grader that it uses.
 prover=(
-  "${base[@]}" "$lessons/"{worker,source,history,build/Git.java,cli/Labs.java}
+  "${base[@]}" "$lessons/"{options,worker,source,history,build/Git.java,cli/Labs.java}
   coursekit/workshop/src/main/resources/logback.xml
   "$grader/"{course,mutant,workbench} "$workshop/"{hunt,lesson,proof,starter}
 )

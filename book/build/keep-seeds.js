@@ -1,4 +1,4 @@
-// `npm run kills` saves the measurements of `-Pseeds`, because the proof does not repeat them.
+// `npm run kills` saves the measurements of `./course author seeds`, because the proof does not repeat them.
 
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -7,4 +7,4 @@ import {readReport} from './report.js';
 
 const measured = readReport().messages.filter(({text}) => entries(text).some(({rates}) => rates));
 measured.forEach(({name, text}) => writeFileSync(join(SEEDS, name), text));
-console.log(`Results of -Pseeds saved in ${SEEDS}: ${measured.map(({name}) => name).join(', ') || 'none'}.`);
+console.log(`Results of ./course author seeds saved in ${SEEDS}: ${measured.map(({name}) => name).join(', ') || 'none'}.`);

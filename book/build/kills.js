@@ -8,7 +8,7 @@ import {testsOf} from './tests.js';
 
 const LISTS = join(ROOT, 'coursekit/workshop/src/main/resources/mutants');
 export const SEEDS = join(ROOT, 'book/seeds');
-export const PROVE = 'mvn -q verify -Pcourse -pl coursekit/workshop -DskipTests -Dproof=mutants';
+export const PROVE = './course author prove --only mutants';
 
 const DEATHS = {wrong: 'an assertion fails', crash: 'the code under test throws an exception', timeout: 'the test times out'};
 
@@ -102,7 +102,7 @@ ${rows.join('\n')}
 
 Some mutants are also run in a simulated cluster. Their **seeds to kill** figure is the average number of seeded runs until one violates an invariant. A dash means that none of 300 runs did, so the mutant needs a dedicated test.
 
-\`mvn verify -Pcourse\` fails if a listed mutant survives its test. Mutants that no test kills are explained in [Surviving mutants](../coursekit/workshop/survivors.md).
+\`./course author prove\` fails if a listed mutant survives its test. Mutants that no test kills are explained in [Surviving mutants](../coursekit/workshop/survivors.md).
 `};
 }
 

@@ -24,7 +24,7 @@ const pages = () => killPages(all, readReport(checkout)).map(({file, text}) => `
 
 test('without a report, the pages list the mutants and link to no trace', () => {
   const text = pages();
-  for (const part of ['Killed by', 'Seeds to kill: ', '| not run |', '-Dproof=mutants']) {
+  for (const part of ['Killed by', 'Seeds to kill: ', '| not run |', 'prove --only mutants']) {
     assert.ok(text.includes(part), part);
   }
   assert.doesNotMatch(text, /runs\/|class="says"/);

@@ -1,4 +1,4 @@
-# What solutions are worth: copy this file, change it, and name it with -Dgrading=FILE.
+# What solutions are worth: copy this file, change it, and name it with --grading FILE.
 # Everything may be left out. Points may change after a run: the stored test results are reused.
 
 # What an exercise is worth, where it isn't what the course says.
@@ -25,7 +25,7 @@ late:
   percent-per-day: 10
   # How to read 3/2/2027 in a CSV file: day-first or month-first. Without this, such a date is an error.
   # date-order: day-first
-  # How many days late a student is, whatever the files say. See also -Dextensions=FILE.
+  # How many days late a student is, whatever the files say. See also --extensions FILE.
   days:
     ann: 0
 

@@ -34,5 +34,12 @@
       <artifactId>jline-terminal-ffm</artifactId>
       <version>4.6.0</version>
     </dependency>
+    <dependency>
+      <!-- Generates the harness of a benchmark, for ./course lab. -->
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-generator-annprocess</artifactId>
+      <version>${jmh.version}</version>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 </project>

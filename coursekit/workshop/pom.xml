@@ -70,7 +70,7 @@
       <version>3.11</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Changes the solutions in many small ways: -Ppit. -->
+    <!-- Changes the solutions in many small ways: ./course author pit. -->
     <dependency>
       <groupId>org.pitest</groupId>
       <artifactId>pitest-entry</artifactId>
@@ -163,6 +163,13 @@
           <groupId>com.uber.nullaway</groupId>
           <artifactId>nullaway</artifactId>
           <version>0.14.4</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- To compile ./course lab, whose module does not pass it on. -->
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>jmh-generator-annprocess</artifactId>
+          <version>${jmh.version}</version>
           <scope>test</scope>
         </dependency>
         <!-- To compile the start-up benchmark and the Spring Boot example. -->

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Replaces .ci/setup.sh in ToyCheckout. The tests control it with environment variables:
 #   MACHINE   the description of the machine
-#   FAIL_ON   Maven fails if its arguments contain this text
+#   FAIL_ON   Maven and the proof fail if their arguments contain this text
 #   DURING    a command that runs during each step's tests, and fails them by failing
 jdk=/none
 tools=/none
@@ -27,10 +27,6 @@ mvn() {
   [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]] || { eval "${DURING:-}"; return 1; }
   case $* in
     *' package -DskipTests') return ;;
-    *-Dproof=mutants:*)
-      mkdir -p coursekit/workshop/target/course/kills
-      touch "coursekit/workshop/target/course/kills/${*: -1}"
-      ;;
     '-B -q -T2 test-compile')
       for module in final week01-cache; do
         mkdir -p $module/target/{maven-status,classes}
@@ -41,6 +37,20 @@ mvn() {
     *-Dsurefire.includesFile=*) cat "$scratch/includes" >>"$TMPDIR/tests-run" ;;
   esac
   eval "${DURING:-}"
+}
+
+# This Maven saves no class path for the proof.
+cat() {
+  [[ ${1:-} == */prove.txt ]] || command cat "$@"
+}
+
+# The proof.
+java() {
+  [[ -z ${FAIL_ON:-} || $* != *"$FAIL_ON"* ]] || return 1
+  if [[ ${*: -1} == mutants:* ]]; then
+    mkdir -p coursekit/workshop/target/course/kills
+    touch "coursekit/workshop/target/course/kills/${*: -1}"
+  fi
 }
 
 # Writes a Surefire report with a class name, its seconds and its content.

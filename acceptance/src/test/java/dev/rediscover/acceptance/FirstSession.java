@@ -72,8 +72,7 @@ final class FirstSession {
     runYourOwnRedis();
     assertThat(commands).isEmpty();
 
-    // Maven's options reach the same code, in the quoted form that the pages use.
-    assertThat(type("mvn -B \"-Dreset=1.0\"").succeed()).contains("was reset to the starter");
+    assertThat(type("./course reset 1.0").succeed()).contains("was reset to the starter");
     assertThat(store).hasContent(starter);
     CommandResult again = type("./course test 1.0").run();
     assertThat(again.output()).contains("not started").doesNotContain("Building");

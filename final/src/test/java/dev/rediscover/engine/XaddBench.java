@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /// The engine's time per XADD, which must not depend on the number of idle consumer groups.
 ///
-/// `mvn -q test-compile -pl final -Dbench=XaddBench`
+/// `./course lab xadd-bench`
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -8,7 +8,7 @@ import java.util.Random;
 /// A program that reads damaged payloads of all types: see [DamagedPayload]. It ends with the first one
 /// that is neither refused nor usable, and says its number.
 ///
-/// `mvn -q test-compile -pl final -Dlab=dev.rediscover.rdb.PayloadFuzz "-Dargs=10000000 1"` reads ten
+/// `./course lab payload-fuzz 10000000 1` reads ten
 /// million, made of seed 1; `7..8` in the place of the number reads number 7 alone.
 public final class PayloadFuzz {
   private static final int[] TYPES = {

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 /// the slot's primary and replica, and [ClusterAudit] checks the other nodes.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.ClusterRounds "-Dargs=50"
+/// ./course lab cluster-rounds 50
 /// ```
 ///
 /// Thread: one, besides its clients'.

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /// and counts the acknowledged writes that are gone.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.KillRounds "-Dargs=always 1000"
+/// ./course lab kill-rounds always 1000
 /// ```
 ///
 /// Thread: one, besides its clients'.

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 /// round. In each round one dies, is replaced if it was a primary, and comes back with nothing but its map.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.MixedRounds "-Dargs=20"
+/// ./course lab mixed-rounds 20
 /// ```
 ///
 /// Thread: one.

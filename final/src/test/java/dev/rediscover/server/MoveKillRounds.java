@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 /// middle, starts it again, and looks whether each acknowledged write is there.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.MoveKillRounds "-Dargs=50"
+/// ./course lab move-kill-rounds 50
 /// ```
 ///
 /// Thread: one, besides its clients'.

@@ -15,7 +15,7 @@ import java.time.Duration;
 /// safe, tears the last write and reorders names. Then it counts the acknowledged writes that are gone.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.PowerRounds "-Dargs=always 1000"
+/// ./course lab power-rounds always 1000
 /// ```
 ///
 /// Thread: one, besides its clients'.

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// after each round. See [RaftFaultRun] for a round and [RaftFault] for the faults.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.RaftRounds "-Dargs=50"
+/// ./course lab raft-rounds 50
 /// ```
 ///
 /// The arguments are `ROUNDS [SEED [ELECTION_TIMEOUT [FAULT ...]]]`, and these options:

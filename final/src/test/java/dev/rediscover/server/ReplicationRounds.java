@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 /// replaces a lost primary. In such a round only the writes that WAIT confirmed must survive.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.ReplicationRounds "-Dargs=50"
+/// ./course lab replication-rounds 50
 /// ```
 ///
 /// Thread: one, besides its clients'.

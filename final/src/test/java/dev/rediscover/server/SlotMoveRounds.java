@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 /// that was acknowledged must be there afterwards, and the replica must have it, too.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.SlotMoveRounds "-Dargs=50"
+/// ./course lab slot-move-rounds 50
 /// ```
 ///
 /// Thread: one, besides its clients'.

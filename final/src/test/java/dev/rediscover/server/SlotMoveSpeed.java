@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// and read meanwhile. The nodes run as `./serve` starts them.
 ///
 /// ```
-/// mvn -q test-compile -pl final -Dlab=dev.rediscover.server.SlotMoveSpeed "-Dargs=1000000 1000 1 6"
+/// ./course lab slot-move-speed 1000000 1000 1 6
 /// ```
 ///
 /// Thread: one, besides its clients'.

@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 /// overwritten. Three layouts, a JVM each.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week01-cache -Dlab=dev.rediscover.store.LayoutLab
+/// ./course lab --reference layout
 /// ```
 ///
 /// In your own module it measures your own `Dict`, as soon as 1.1 and 1.2 are done.

@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /// How many calls a second the stores answer to 1, 2 and 4 threads: nine GETs for each SET, of 100,000
 /// keys of 16 bytes with values of 32.
 ///
-/// `mvn -q test-compile -pl solutions/week01-cache -Dbench=StoreBench` takes about two minutes.
+/// `./course lab --reference store-bench` takes about two minutes.
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /// six capacities; writes a table of each and draws it into `images/`.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week02-ttl-lru -Dlab=dev.rediscover.eviction.HitRatioLab
+/// ./course lab --reference hit-ratio
 /// ```
 ///
 /// Everything is seeded: each run writes the same numbers (Caffeine's differ by up to a point). In

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 /// eviction, a million keys, each picked at random.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week02-ttl-lru -Dlab=dev.rediscover.eviction.TouchLab
+/// ./course lab --reference touch
 /// ```
 public final class TouchLab {
   private static final int KEYS = 1_000_000;

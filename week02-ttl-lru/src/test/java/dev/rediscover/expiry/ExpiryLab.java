@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 /// All times are CPU times of the lab's thread, so that a busy machine changes them little.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week02-ttl-lru -Dlab=dev.rediscover.expiry.ExpiryLab
+/// ./course lab --reference expiry
 /// ```
 ///
 /// In your own module it measures your own code, as soon as 2.1 to 2.3 are done.

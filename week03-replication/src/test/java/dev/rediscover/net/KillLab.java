@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// acknowledged and are gone.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week03-replication -Dlab=dev.rediscover.net.KillLab "-Dargs=always 40"
+/// ./course lab --reference kill always 40
 /// ```
 ///
 /// Instead of `always`: `everysec`, `no`, or `buffered`, a log that keeps bytes in the process.

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// What the log costs: a wait for the disk, and an entry under each policy.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week03-replication -Dlab=dev.rediscover.persistence.LogLab
+/// ./course lab --reference log
 /// ```
 final class LogLab {
   private static final int SYNCS = 300;

@@ -9,7 +9,7 @@ import java.util.Locale;
 /// Shows what a log holds, entry by entry, and how far it counts.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week03-replication -Dlab=dev.rediscover.persistence.LogPrinter -Dargs=first.aof
+/// ./course lab --reference log-printer first.aof
 /// ```
 final class LogPrinter {
   private static final int SHOWN = 20;

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 /// keys themselves.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week03-replication -Dlab=dev.rediscover.persistence.SnapshotLab
+/// ./course lab --reference snapshot
 /// ```
 final class SnapshotLab {
   private static final int KEYS = 1_000_000;

@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 /// table of each and draws it into `images/`.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week03-replication -Dlab=dev.rediscover.replication.DetectorLab
+/// ./course lab --reference detector
 /// ```
 ///
 /// Everything is seeded and in virtual time: each run writes the same numbers.

@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 /// Whole clusters of the week's nodes in the simulator, for longer than a test should take.
 ///
 /// ```
-/// mvn -q test-compile -pl solutions/week03-replication -Dlab=dev.rediscover.replication.ReplicationLab \
-///     "-Dargs=run 100000 2"      so many seeds of each scenario, on two threads
-///     "-Dargs=wait 20000"        what WAIT is worth, whoever is chosen at a failover
-///     "-Dargs=rates 20000"       how many seeds it takes to find what is wrong here
+/// ./course lab --reference replication \
+///     run 100000 2      so many seeds of each scenario, on two threads
+///     wait 20000        what WAIT is worth, whoever is chosen at a failover
+///     rates 20000       how many seeds it takes to find what is wrong here
 /// ```
 final class ReplicationLab {
   private ReplicationLab() {}

@@ -8,7 +8,7 @@ import java.util.List;
 /// Three nodes that share the 16,384 slots: a cluster made of what you've written in six weeks.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.net.SlotCluster
+/// ./course lab slot-cluster
 /// ```
 ///
 /// Thread: any.

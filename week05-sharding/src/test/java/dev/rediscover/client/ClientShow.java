@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.LongAdder;
 /// Writes and reads through a cluster, while one of its nodes is killed:
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.client.ClientShow
+/// ./course lab client-show
 /// ```
 ///
-/// It starts six real redis-servers for that. With `-Dargs=127.0.0.1:7000` it uses the cluster that this node belongs
+/// It starts six real redis-servers for that. With the argument `127.0.0.1:7000` it uses the cluster that this node belongs
 /// to, and you do the killing.
 public final class ClientShow {
   private static final int THREADS = 8;

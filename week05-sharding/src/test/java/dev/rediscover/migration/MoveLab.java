@@ -7,7 +7,7 @@ import java.util.Map;
 /// Moves slots with as many seeds as you like.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.migration.MoveLab "-Dargs=100000 2"
+/// ./course lab move 100000 2
 /// ```
 ///
 /// The arguments are how many seeds, and how many threads share them. With `rates` and a number it says how

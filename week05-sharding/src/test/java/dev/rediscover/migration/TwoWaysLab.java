@@ -17,7 +17,7 @@ import java.util.Set;
 /// Moves a slot with 200 keys while clients use it, once in each way, and measures what the clients notice.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.migration.TwoWaysLab
+/// ./course lab two-ways
 /// ```
 public final class TwoWaysLab {
   private static final int SEEDS = 20;

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 /// A slot goes around your cluster, while your client writes to it:
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.net.SlotMoveShow
+/// ./course lab slot-move-show
 /// ```
 public final class SlotMoveShow {
   private static final int SLOT = 2324;

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 /// mixed. Prints two tables and draws the first one into `images/`.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.sharding.BalanceLab
+/// ./course lab balance
 /// ```
 ///
 /// Everything is seeded: each run writes the same numbers.

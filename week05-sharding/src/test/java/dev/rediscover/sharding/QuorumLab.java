@@ -6,7 +6,7 @@ import java.util.Locale;
 /// What readers see of three copies on a bad network, for each pair of levels.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.sharding.QuorumLab "-Dargs=1000"
+/// ./course lab quorum 1000
 /// ```
 ///
 /// The argument is how many seeds run for each pair; 1,000 if there is none.

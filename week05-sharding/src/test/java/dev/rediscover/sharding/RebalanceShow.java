@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /// Plans three changes of a cluster, one after the other, and shows what each of them moves.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.sharding.RebalanceShow
+/// ./course lab rebalance-show
 /// ```
 public final class RebalanceShow {
   private static final int SLOTS_A_MARK = 256;

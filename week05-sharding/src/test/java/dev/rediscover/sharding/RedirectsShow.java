@@ -5,7 +5,7 @@ import java.util.Locale;
 /// What clients are told while a slot moves: your own answers, in one table.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.sharding.RedirectsShow
+/// ./course lab redirects-show
 /// ```
 public final class RedirectsShow {
   private static final String LINE = "%-22s %-14s %-14s %-14s %-14s%n";

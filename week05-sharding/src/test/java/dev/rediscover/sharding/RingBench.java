@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /// How long it takes to find the owner of a key among 1,000 nodes, with 128 places each where there are
 /// places. The keys come in random order, and their hashes are known.
 ///
-/// `mvn -q test-compile -pl solutions/week05-sharding "-Dbench=RingBench -prof gc"` takes a minute and tells
+/// `./course lab --reference ring-bench -prof gc` takes a minute and tells
 /// also what is allocated.
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

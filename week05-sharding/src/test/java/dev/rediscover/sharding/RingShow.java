@@ -10,7 +10,7 @@ import java.util.Locale;
 /// capitals. The same as a picture is in `target/ring.svg`.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.sharding.RingShow "-Dargs=8"
+/// ./course lab ring-show 8
 /// ```
 ///
 /// The argument is how many places a node has; 8 if there is none.

@@ -13,7 +13,7 @@ import java.util.function.Function;
 /// one leaves, and how long it takes to find an owner among 1,000 nodes.
 ///
 /// ```
-/// mvn -q test-compile -pl week05-sharding -Dlab=dev.rediscover.sharding.RivalsLab
+/// ./course lab rivals
 /// ```
 ///
 /// Everything is seeded: each run writes the same numbers, but for the times. They are the thread's processor

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Three servers keep six groups, and your code spreads their leaders:
 ///
 /// ```
-/// mvn -q test-compile -pl week07-raft -Dlab=dev.rediscover.consensus.GroupsShow
+/// ./course lab groups-show
 /// ```
 public final class GroupsShow {
   private static final int SERVERS = 3;

@@ -26,10 +26,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// What an OK costs: the same writes to your nodes of the weeks 3, 4 and 8, by turns.
 ///
 /// ```
-/// mvn -q test-compile -pl week07-raft -Dlab=dev.rediscover.net.PriceLab
+/// ./course lab price
 /// ```
 ///
-/// `-Dargs=1` measures with one client and not with 64.
+/// The argument `1` measures with one client and not with 64.
 public final class PriceLab {
   private static final int CLIENTS = 64;
   private static final int TURNS = 4;

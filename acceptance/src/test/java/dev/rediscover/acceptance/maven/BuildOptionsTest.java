@@ -90,8 +90,7 @@ final class BuildOptionsTest {
   @ParameterizedTest
   @EnumSource(names = {"MAVEN_3_8", "MAVEN_4"})
   void benchmarkOfUnsolvedCodeNamesTheExercise(MavenRelease maven) {
-    String command =
-        "mvn -q test-compile -pl week01-cache '-Dbench=StoreBench.threads1 -f 1 -wi 0 -i 1 -r 9ms'";
+    String command = "./course lab store-bench -e 'threads[^1]' -f 1 -wi 0 -i 1 -r 9ms";
     assertThat(failure(maven.shell(command).in(CLONE)))
         .containsPattern("so solve exercises? 1\\.\\d")
         .doesNotContain("Exception", "\tat ", "ERROR");

@@ -64,7 +64,7 @@ final class RefusedDownloadTest {
         "mvn -q test -Dmaven.main.skip -Dmaven.test.skip -pl $(echo week0* | tr ' ' ,)";
     MavenRelease.MAVEN_3_9.shell(download).in(clone).succeed();
 
-    assertThat(MavenRelease.MAVEN_3_9.shell("mvn -o -Ddoctor").in(clone).succeed())
+    assertThat(MavenRelease.MAVEN_3_9.shell("MAVEN_ARGS=-o ./course doctor").in(clone).succeed())
         .contains("--  downloads", "you can work offline");
   }
 

@@ -1,7 +1,7 @@
 package dev.rediscover.simulator;
 
-/// Runs many seeds of the sample scenario, for makers of the simulator: `mvn -q test-compile -pl
-/// coursekit/simulator -Dlab=dev.rediscover.simulator.RegisterLab "-Dargs=200000 2"`.
+/// Runs many seeds of the sample scenario, for makers of the simulator:
+/// `./course lab register 200000 2`.
 public final class RegisterLab {
   private RegisterLab() {}
 

@@ -25,7 +25,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 /// page:
 ///
 /// ```
-/// mvn -q test-compile -pl week07-raft -Dlab=dev.rediscover.consensus.FirstGroup
+/// ./course lab first-group
 /// ```
 public final class FirstGroup {
   private static final List<Long> NUMBERS = List.of(5L, 7L, 30L);

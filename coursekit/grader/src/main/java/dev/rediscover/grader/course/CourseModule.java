@@ -23,7 +23,7 @@ import java.util.TreeMap;
 public record CourseModule(
     Path root, String name, int firstWeek, int lastWeek, List<CourseModule> below) {
 
-  /// The short name, as in `-Dweek=week01` and `mutants/week01.txt`.
+  /// The short name, as in `./course author prove week01` and `mutants/week01.txt`.
   public String key() {
     if (isProject()) {
       return "project";

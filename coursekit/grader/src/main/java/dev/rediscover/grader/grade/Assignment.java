@@ -23,9 +23,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Assignment(
     List<CourseModule> modules, int week, Predicate<String> isGraded, ClassRules rules) {
-  /// The options that [#of] reads.
-  static final List<String> OPTIONS = List.of("week", "track", "from", "stage");
-
   /// No leading zero, because `week03` is the module with weeks 3 and 4.
   private static final Pattern NUMBER = Pattern.compile("(?:week)?([1-9]\\d?)");
 

@@ -2,7 +2,7 @@ package dev.rediscover.grader.grade;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.judge.Kit;
@@ -14,6 +14,8 @@ import dev.rediscover.lessons.course.SharedRaft;
 import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.TextDecoder;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.GradeOptions;
 import dev.rediscover.tools.worker.WorkerPool;
 import java.io.IOException;
 import java.io.Writer;
@@ -31,7 +33,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Builds the zip file that Gradescope turns into an autograder: `-Pgradescope`.
+/// Builds the zip file that Gradescope turns into an autograder, for `--gradescope`.
 ///
 /// It holds the compiled grader, its libraries and the graded modules, so that grading needs
 /// neither Maven nor a network.
@@ -50,33 +52,30 @@ public final class AutograderPackage {
     this.zip = zip;
   }
 
-  /// Builds the package that the system properties describe.
+  /// Builds the package that the [GradeOptions] describe.
   public static void main(String[] args) throws IOException {
-    Path root = Path.of(Options.text("course.root", "."));
+    GradeOptions options = Arguments.parse(new GradeOptions(), args);
     try {
-      Course course = Course.at(root);
-      var options = new Properties();
-      options.setProperty("cohort", Options.text("cohort", ""));
-      for (String name : Assignment.OPTIONS) {
-        options.setProperty(name, Options.text(name, ""));
-      }
-      Options.warnIfGiven("Gradescope has its own", "roster", "extensions");
-      Path file = Options.path(course.root(), Options.needed("autograder"));
-      build(course, options, Grade.optionalFile(course, "grading"), file);
+      Properties stored = Grade.selection(options);
+      stored.setProperty("cohort", options.cohort());
+      Grade.warnIfGiven("--roster", options.roster, "Gradescope has its own");
+      Grade.warnIfGiven("--extensions", options.extensions, "Gradescope has its own");
+      Path file = RealPaths.ofOption(options.autograder);
+      build(Course.at(Arguments.root()), stored, Grade.optionalFile(options.grading), file);
       System.out.println("Upload " + file + " to Gradescope. It contains the reference solution.");
     } catch (IllegalArgumentException e) {
-      Refusal.end(root, e.getMessage());
+      Refusal.end(e.getMessage());
     }
   }
 
   /// Writes the package to `file`.
   ///
-  /// @param options the values of `cohort` and the [Assignment#OPTIONS]
+  /// @param options the values of `cohort` and the [Grade#selection]
   /// @throws IllegalArgumentException if the grader would reject an option or the grading file
   static void build(Course course, Properties options, Optional<Path> grading, Path file)
       throws IOException {
     if (!file.toString().endsWith(".zip") || Files.isDirectory(file)) {
-      throw new IllegalArgumentException("-Dautograder must name a .zip file; it is " + file);
+      throw new IllegalArgumentException("--gradescope must name a .zip file; it is " + file);
     }
     Settings settings = Grade.settings(course, grading);
     ClassRules rules = ClassRules.of(course);

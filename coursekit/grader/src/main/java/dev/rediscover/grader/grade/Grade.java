@@ -3,7 +3,7 @@ package dev.rediscover.grader.grade;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.GraderFailure;
-import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
@@ -20,6 +20,8 @@ import dev.rediscover.grader.workbench.Workbench;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.ProjectTrack;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.GradeOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -30,56 +32,57 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The instructor's command: `mvn -q compile -Pgrade -pl coursekit/workshop -Dweek=1
-/// -Dsubmissions=DIR -Dreport=DIR`.
+/// The instructor's command: `./course grade 1 --submissions DIR --report DIR`.
 public final class Grade {
   /// How long the tests of our own solution may take.
   static final double LIST_SECONDS = 120;
 
   private Grade() {}
 
-  /// Grades what the system properties name, and writes the reports. Without submissions, it
+  /// Grades what the [GradeOptions] name, and writes the reports. Without submissions, it
   /// shows the grades that the report folder has.
   public static void main(String[] args) throws IOException {
-    Path root = Path.of(Options.text("course.root", "."));
+    GradeOptions options = Arguments.parse(new GradeOptions(), args);
     try {
-      Course course = Course.at(root);
-      Path report = Options.path(course.root(), Options.needed("report"));
-      if (Options.text("submissions", "").isEmpty()) {
+      Course course = Course.at(Arguments.root());
+      Path report = RealPaths.ofOption(options.report);
+      if (options.submissions.isEmpty()) {
         StoredGrades.describe(report).forEach(System.out::println);
         return;
       }
-      Path submissions = Options.path(course.root(), Options.needed("submissions"));
+      Path submissions = RealPaths.ofOption(options.submissions);
       ClassRules own = ClassRules.of(course);
       if (own.conflictsWith(report)) {
         System.out.println(String.join("\n", StoredGrades.describe(report)) + "\n");
       }
       ClassRules rules = own.orThoseOf(report);
-      Settings settings = settings(course, optionalFile(course, "grading"));
+      Settings settings = settings(course, optionalFile(options.grading));
       Assignment assignment =
-          Assignment.of(course, settings, rules, name -> Options.text(name, ""));
+          Assignment.of(course, settings, rules, selection(options)::getProperty);
       List<CourseModule> modules = assignment.modules();
       if (modules.stream().noneMatch(CourseModule::isProject)) {
-        Options.warnIfGiven("only the project track has stages", "from", "stage");
+        warnIfGiven("--from", options.from, "only the project track has stages");
+        warnIfGiven("--stage", options.stage, "only the project track has stages");
       }
       if (!rules.points().equals(own.points())) {
         System.out.println(
             "This report folder keeps the points with which it was first graded.\n"
                 + "To apply those of this clone, use a new folder.");
       }
-      SandboxCheck.require(course.root());
+      SandboxCheck.require(course.root(), options);
       boolean isTerminal = System.console() != null && System.console().isTerminal();
-      var run = assignment.run(course, settings, Options.text("cohort", ""), report);
-      run.setClassLists(optionalFile(course, "roster"), optionalFile(course, "extensions"));
-      List<Grades> grades = run.grade(submissions, Options.workers(), System.out, isTerminal);
+      var run = assignment.run(course, settings, options.cohort(), report);
+      run.setClassLists(optionalFile(options.roster), optionalFile(options.extensions));
+      List<Grades> grades = run.grade(submissions, options.workers.count(), System.out, isTerminal);
       run.write(grades).forEach(System.out::println);
-      if (!Options.text("alike", "no").matches("(?i)no|false")) {
+      if (options.checksSimilarity) {
         // It may fail, without a network for example: the grades are there already.
         System.out.println("checking submissions for similarity");
         run.review.findSimilar().forEach(System.out::println);
@@ -90,19 +93,34 @@ public final class Grade {
       System.out.println(
           Texts.count(graded, "submission") + " graded: " + report.resolve("index.html"));
       if (failed > 0) {
-        Refusal.end(root, failed + " not graded. Fix the cause, and run the same command again.");
+        Refusal.end(failed + " not graded. Fix the cause, and run the same command again.");
       }
     } catch (IllegalArgumentException e) {
-      Refusal.end(root, e.getMessage());
+      Refusal.end(e.getMessage());
     } catch (UncheckedIOException e) {
-      Refusal.end(root, "Grading stopped, so import nothing: " + GraderFailure.describe(e));
+      Refusal.end("Grading stopped, so import nothing: " + GraderFailure.describe(e));
     }
   }
 
   /// The file that an option names, if it was given.
-  static Optional<Path> optionalFile(Course course, String option) {
-    String file = Options.text(option, "");
-    return file.isEmpty() ? Optional.empty() : Optional.of(Options.path(course.root(), file));
+  static Optional<Path> optionalFile(String value) {
+    return value.isEmpty() ? Optional.empty() : Optional.of(RealPaths.ofOption(value));
+  }
+
+  /// The options that [Assignment#of] reads, under the names that an autograder stores.
+  static Properties selection(GradeOptions options) {
+    var selection = new Properties();
+    selection.setProperty("week", options.module);
+    selection.setProperty("track", options.track);
+    selection.setProperty("from", options.from);
+    selection.setProperty("stage", options.stage);
+    return selection;
+  }
+
+  static void warnIfGiven(String option, String value, String why) {
+    if (!value.isEmpty()) {
+      System.out.println("warning: " + option + " is ignored, because " + why);
+    }
   }
 
   /// Reads the grading file, and checks that the course has what it names.
@@ -240,10 +258,10 @@ public final class Grade {
 
     /// The reports of an earlier run may lie among them.
     private List<Submission> submissions(Path folder) {
-      Path own = Options.realPath(report);
+      Path own = RealPaths.of(report);
       Set<Path> written = Set.of(own, own.resolve("records"), own.resolve("learners"));
       return Submission.in(folder, settings.zone()).stream()
-          .filter(one -> !written.contains(Options.realPath(one.place())))
+          .filter(one -> !written.contains(RealPaths.of(one.place())))
           .toList();
     }
 

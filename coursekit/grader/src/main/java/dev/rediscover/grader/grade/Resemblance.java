@@ -157,10 +157,7 @@ final class Resemblance {
   }
 
   private static String maven() {
-    boolean isWindows = File.separatorChar == '\\';
-    String program = isWindows ? "mvn.cmd" : "mvn";
-    String home = System.getProperty("maven.home", "");
-    return home.isEmpty() ? program : Path.of(home, "bin", program).toString();
+    return File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
   }
 
   private static List<String> run(List<String> command, String failure) throws IOException {

@@ -45,7 +45,7 @@ final class StageGrading {
       }
     }
     if (!last.isEmpty() && first.compareTo(last) > 0) {
-      throw new IllegalArgumentException("-Dfrom must not come after -Dstage");
+      throw new IllegalArgumentException("--from must not come after --stage");
     }
     Predicate<String> isInRange =
         stage -> stage.compareTo(first) >= 0 && (last.isEmpty() || stage.compareTo(last) <= 0);

@@ -1,6 +1,6 @@
 package dev.rediscover.grader.judge;
 
-import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.lessons.io.Unchecked;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -70,7 +70,7 @@ final class RedisPrograms {
     return Toolchains.path().stream()
         .map(folder -> folder.resolve(name))
         .filter(Files::isExecutable)
-        .map(Options::realPath)
+        .map(RealPaths::of)
         .findFirst();
   }
 
@@ -86,7 +86,7 @@ final class RedisPrograms {
     List<Path> roots =
         Stream.of(Toolchains.system().stream(), Toolchains.onPath().stream(), more)
             .flatMap(paths -> paths)
-            .map(Options::realPath)
+            .map(RealPaths::of)
             .distinct()
             .toList();
     var search = new Search();

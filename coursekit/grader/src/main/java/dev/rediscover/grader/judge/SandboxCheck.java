@@ -1,7 +1,10 @@
 package dev.rediscover.grader.judge;
 
-import dev.rediscover.grader.course.Options;
+import static java.util.Map.entry;
+
+import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.tools.options.GradeOptions;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,43 +16,47 @@ import org.jspecify.annotations.NullMarked;
 /// Refuses to grade where submissions could reach the instructor's files.
 @NullMarked
 public final class SandboxCheck {
-  private static final String OPT_OUT = "allow-no-sandbox";
   private static final String IMAGE = "rediscover-grader";
   private static final int COLUMNS = 78;
 
-  /// The options of `./course grade` that name a file or folder.
-  private static final List<String> PATHS =
-      List.of("submissions", "report", "grading", "roster", "extensions");
-
-  /// Those that have another value.
-  private static final List<String> VALUES =
-      List.of("track", "from", "stage", "cohort", "alike", "workers");
-
   private SandboxCheck() {}
 
-  /// Checks this machine and the paths in the grader's [Options].
+  /// Checks this machine and the paths in the grader's options.
   ///
   /// @param root the root of the course
   /// @throws IllegalArgumentException with the instructor's alternatives
-  public static void require(Path root) {
+  public static void require(Path root, GradeOptions options) {
     var paths = new LinkedHashMap<String, Path>();
-    for (String option : PATHS) {
-      if (!Options.text(option, "").isEmpty()) {
-        paths.put(option, Options.path(root, Options.needed(option)));
-      }
-    }
+    given(
+            entry("submissions", options.submissions),
+            entry("report", options.report),
+            entry("grading", options.grading),
+            entry("roster", options.roster),
+            entry("extensions", options.extensions))
+        .forEach(option -> paths.put(option.getKey(), RealPaths.ofOption(option.getValue())));
     if (Sandbox.ofThisMachine().isolates()) {
       var view = new FileView();
       Toolchains.system().forEach(view::show);
       Toolchains.onPath().forEach(view::show);
       Toolchains.strayFiles().forEach(view::cover);
-      requireHidden(Options.realPath(root), view);
+      requireHidden(RealPaths.of(root), view);
       paths.values().forEach(path -> requireHidden(path, view));
-    } else if (Options.text(OPT_OUT, "no").matches("(?i)yes|true")) {
+    } else if (options.allowsNoSandbox) {
       System.out.println("warning: no sandbox, so submissions can read and change your files");
     } else {
-      throw new IllegalArgumentException(refusal(paths));
+      throw new IllegalArgumentException(refusal(options, paths));
     }
+  }
+
+  @SafeVarargs
+  private static List<Map.Entry<String, String>> given(Map.Entry<String, String>... options) {
+    var given = new ArrayList<Map.Entry<String, String>>();
+    for (Map.Entry<String, String> option : options) {
+      if (!option.getValue().isEmpty()) {
+        given.add(option);
+      }
+    }
+    return given;
   }
 
   private static void requireHidden(Path path, FileView view) {
@@ -60,7 +67,7 @@ public final class SandboxCheck {
     }
   }
 
-  private static String refusal(Map<String, Path> paths) {
+  private static String refusal(GradeOptions options, Map<String, Path> paths) {
     return """
     Nothing was graded, because this machine cannot isolate the students' code from
     your files. Grade in a container, from the root of your clone:
@@ -69,20 +76,18 @@ public final class SandboxCheck {
       RUN
 
     On Linux, docs/grading.md#sandbox says how to enable the sandbox instead.
-    To run the code unprotected, add --OPT_OUT (Maven: -DOPT_OUT).\
+    To run the code unprotected, add --allow-no-sandbox.\
     """
         .replace("IMAGE", IMAGE)
-        .replace("OPT_OUT", OPT_OUT)
-        .replace("RUN", wrap(runCommand(paths)));
+        .replace("RUN", wrap(runCommand(options, paths)));
   }
 
   /// The container is privileged so that the grader can create the sandbox inside it.
-  private static List<String> runCommand(Map<String, Path> paths) {
+  private static List<String> runCommand(GradeOptions options, Map<String, Path> paths) {
     var docker = new ArrayList<>(List.of("docker run --rm --privileged"));
     var grade = new ArrayList<>(List.of(IMAGE + " grade"));
-    String week = Options.text("week", "");
-    if (!week.isEmpty()) {
-      grade.add(CourseCommand.quoted(week));
+    if (!options.module.isEmpty()) {
+      grade.add(CourseCommand.quoted(options.module));
     }
     paths.forEach((option, path) -> {
       // The grader must still recognize a report folder among the submissions.
@@ -94,11 +99,15 @@ public final class SandboxCheck {
       docker.add("-v " + CourseCommand.quoted(path + ":/" + option));
       grade.add("--" + option + " " + CourseCommand.quoted(inside));
     });
-    for (String option : VALUES) {
-      if (!Options.text(option, "").isEmpty()) {
-        grade.add("--" + option + " " + CourseCommand.quoted(Options.needed(option)));
-      }
-    }
+    given(
+            entry("track", options.track),
+            entry("from", options.from),
+            entry("stage", options.stage),
+            entry("cohort", options.cohort()),
+            entry("alike", options.checksSimilarity ? "yes" : ""),
+            entry("workers", options.workers.given()))
+        .forEach(
+            one -> grade.add("--" + one.getKey() + " " + CourseCommand.quoted(one.getValue())));
     docker.addAll(grade);
     return docker;
   }

@@ -1,6 +1,6 @@
 package dev.rediscover.grader.judge;
 
-import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.project.Executables;
 import java.io.File;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The allow list of the sandbox: the files of this machine that programs need in order to run.
@@ -80,7 +79,7 @@ final class Toolchains {
   }
 
   private void addFolder(Path folder) {
-    Path real = Options.realPath(folder);
+    Path real = RealPaths.of(folder);
     if (isPersonal(real)) {
       return;
     }
@@ -105,7 +104,7 @@ final class Toolchains {
   }
 
   private void addProgram(Path file, Path onPath) {
-    Path target = Options.realPath(file);
+    Path target = RealPaths.of(file);
     Path home = Objects.requireNonNull(target.getParent());
     if (isPersonal(target) || (isSystem(file) && isSystem(target))) {
       return;
@@ -138,7 +137,7 @@ final class Toolchains {
   /// Scripts in the home folder may hold secrets. WSL puts folders of Windows' drives on the PATH,
   /// where every file is executable.
   private static boolean isPersonal(Path real) {
-    Path home = Options.realPath(Path.of(System.getProperty("user.home")));
+    Path home = RealPaths.of(Path.of(System.getProperty("user.home")));
     return (home.getNameCount() > 0 && real.startsWith(home))
         || real.toString().matches("/mnt/[a-z]/.*");
   }

@@ -82,13 +82,13 @@ class SandboxGradingTest {
 
   private int grade(String stage, String... options) throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(JavaCommand.PROGRAM, "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-Dcourse.direct=true", "-Dcourse.root=" + COURSE.root()));
-    command.addAll(List.of("-Dweek=project", "-Dfrom=" + stage, "-Dstage=" + stage));
-    command.add("-Dsubmissions=" + folder.resolve("in"));
-    command.add("-Dreport=" + folder.resolve("report"));
-    command.add("-Dgrading=" + folder.resolve("grading.yaml"));
-    command.addAll(List.of(options));
+    command.add("-Dcourse.root=" + COURSE.root());
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Grade.class.getName()));
+    command.addAll(List.of("project", "--from=" + stage, "--stage=" + stage));
+    command.add("--submissions=" + folder.resolve("in"));
+    command.add("--report=" + folder.resolve("report"));
+    command.add("--grading=" + folder.resolve("grading.yaml"));
+    command.addAll(List.of(options));
     return run(command);
   }
 
@@ -185,7 +185,7 @@ class SandboxGradingTest {
         """;
     submitScript("spy", "build = sh main.sh\nrun = sh", spy.replace("FOLDER", folder.toString()));
 
-    assertThat(grade("p1.1", "-Droster=" + folder.resolve("roster.csv"))).as(() -> output).isZero();
+    assertThat(grade("p1.1", "--roster=" + folder.resolve("roster.csv"))).as(() -> output).isZero();
 
     assertThat(folder.resolve("report/learners/spy/index.html"))
         .content()
@@ -202,7 +202,7 @@ class SandboxGradingTest {
     Texts.write(roster, "name\nann\n");
     submitScript("ann", "run = false", "");
 
-    assertThat(grade("p1.1", "-Droster=" + roster)).as(() -> output).isEqualTo(1);
+    assertThat(grade("p1.1", "--roster=" + roster)).as(() -> output).isEqualTo(1);
 
     assertThat(output).contains(roster + " is among the installed programs");
     assertThat(folder.resolve("report")).doesNotExist();
@@ -226,7 +226,7 @@ class SandboxGradingTest {
         .contains("--from p1.1 --stage p1.1", "--allow-no-sandbox");
     assertThat(COURSE.root().resolve("coursekit/grader/Dockerfile")).exists();
 
-    assertThat(grade("p1.1", "-Dallow-no-sandbox=yes")).as(() -> output).isZero();
+    assertThat(grade("p1.1", "--allow-no-sandbox")).as(() -> output).isZero();
 
     assertThat(output).contains("warning: no sandbox");
     assertThat(notes).hasContent("hers");

@@ -3,6 +3,7 @@ package dev.rediscover.tools.cli;
 import dev.rediscover.lessons.build.Nearest;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.project.ServerError;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -90,6 +91,7 @@ public final class Course {
     commands.put("book", () -> new SetupCommands.BookCommand(context));
     commands.put("handout", () -> new InstructorCommands.HandoutCommand(context));
     commands.put("grade", () -> new InstructorCommands.GradeCommand(context));
+    commands.put("author", () -> new AuthorCommand(context));
     commands.put("completion", () -> new Completions(() -> parser(context, "")));
     return commands;
   }
@@ -108,7 +110,9 @@ public final class Course {
     } else {
       command.getErr().println(error.getMessage());
       UnmatchedArgumentException.printSuggestions(error, command.getErr());
-      command.getErr().println("For help: " + CourseCommand.of(command.getCommandName(), "--help"));
+      String[] path = (command.getCommandSpec().qualifiedName() + " --help").split(" ");
+      String[] help = Arrays.copyOfRange(path, 1, path.length);
+      command.getErr().println("For help: " + CourseCommand.of(help));
     }
     return CommandLine.ExitCode.USAGE;
   }

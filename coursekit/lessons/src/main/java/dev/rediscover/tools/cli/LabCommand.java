@@ -1,5 +1,6 @@
 package dev.rediscover.tools.cli;
 
+import dev.rediscover.lessons.build.BenchMain;
 import dev.rediscover.lessons.build.Nearest;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.io.Unchecked;
@@ -85,14 +86,27 @@ final class LabCommand implements Callable<Integer> {
         return run(server, module, options);
       }
     }
+    if (lab.isBenchmark()) {
+      return benchmark(new Build(catalog, options), options, module, lab.className());
+    }
     var main = new ArrayList<>(List.of(lab.className()));
     main.addAll(arguments);
-    if (lab.isBenchmark()) {
-      // The build runs JMH's annotation processor.
-      List<String> goal = List.of("test-compile", "-Dbench=" + String.join(" ", main));
-      return new Build(catalog, options).maven(List.of(module), goal);
-    }
     return run(catalog, options, module, main, Path.of(""));
+  }
+
+  /// Runs JMH, which also saves its results in the module's `target/bench.csv`.
+  private int benchmark(Build build, Map<String, String> options, Path module, String className) {
+    Workspace workspace = build.workspace(module, className);
+    if (!build.exclusively(() -> ModuleTests.compile(workspace))) {
+      return 1;
+    }
+    var classPath = new ArrayList<>(workspace.classPath());
+    classPath.addFirst(build.exclusively(() -> Benchmarks.generate(workspace, className)));
+    var command = new ArrayList<>(QUIET_LIBRARIES);
+    command.addAll(List.of(BenchMain.class.getName(), className));
+    command.addAll(arguments);
+    command.addAll(List.of("-rf", "csv", "-rff", module.resolve("target/bench.csv").toString()));
+    return Programs.run(Programs.java(classPath, options, command));
   }
 
   /// Builds and runs a server in another language. Unlike a Java lab, it runs in its own folder.

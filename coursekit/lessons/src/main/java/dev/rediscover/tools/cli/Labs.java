@@ -9,18 +9,18 @@ import dev.rediscover.lessons.io.Fingerprint;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds the programs that `./course lab` runs: the main classes and JMH benchmarks of the
-/// learner's modules and of the simulator.
+/// learner's modules and of the simulator, and the long tests and measurements of the server.
 @NullMarked
 public final class Labs {
   /// A lab.
@@ -43,6 +43,14 @@ public final class Labs {
   private static final Pattern INTERNAL =
       Pattern.compile(".*(Test|\\.HashMain|\\.KeyValueNode|\\.harness\\..*)");
 
+  /// The other modules with labs.
+  private static final List<String> REFERENCE_MODULES =
+      List.of("final", "embedded", "solutions/project");
+
+  /// Their tests have many other main classes, which run as child processes.
+  private static final Pattern REFERENCE_LAB =
+      Pattern.compile(".*(Lab|Bench|Rounds|Fuzz|Speed|DataMaker)\\.java");
+
   private Labs() {}
 
   /// The labs of a repository by name. `HitRatioLab` is named `hit-ratio`, and the lab of a
@@ -53,36 +61,34 @@ public final class Labs {
     modules.add(root.resolve("coursekit/simulator"));
     var labs = new TreeMap<String, Lab>();
     for (Path module : modules) {
-      for (var sources : List.of(ModuleSources.of(module), ModuleSources.testsOf(module))) {
-        in(module, sources)
-            .forEach((lab, file) -> {
-              if (file.startsWith(module)) {
-                Optional<String> design =
-                    DesignTrack.isModule(module) ? exerciseBeside(file) : Optional.empty();
-                String name = design.orElseGet(() -> name(lab));
-                Path folder = file.resolveSibling("").getFileName();
-                labs.putIfAbsent(labs.containsKey(name) ? folder + "-" + name : name, lab);
-              }
-            });
-      }
+      add(module, ModuleSources.of(module), _ -> true, labs);
+      add(module, ModuleSources.testsOf(module), _ -> true, labs);
+    }
+    for (Path module : REFERENCE_MODULES.stream().map(root::resolve).toList()) {
+      add(module, ModuleSources.testsOf(module), REFERENCE_LAB.asMatchPredicate(), labs);
     }
     return labs;
   }
 
-  /// The labs among some sources, with their files.
-  private static Map<Lab, Path> in(Path module, ModuleSources sources) {
-    var labs = new LinkedHashMap<Lab, Path>();
+  /// Adds the labs among those of a module's own sources whose paths are candidates.
+  private static void add(
+      Path module, ModuleSources sources, Predicate<String> isCandidate, Map<String, Lab> labs) {
     sources
         .files()
         .forEach((path, file) -> {
           var lab = new Lab(module, path.replaceFirst("\\.java$", "").replace('/', '.'));
-          if (path.matches("(\\w+/)*\\w+\\.java")
+          if (file.startsWith(module)
+              && isCandidate.test(path)
+              && path.matches("(\\w+/)*\\w+\\.java")
               && !INTERNAL.matcher(lab.className()).matches()
               && (lab.isBenchmark() || hasMain(file))) {
-            labs.put(lab, file);
+            Optional<String> design =
+                DesignTrack.isModule(module) ? exerciseBeside(file) : Optional.empty();
+            String name = design.orElseGet(() -> name(lab));
+            Path folder = file.resolveSibling("").getFileName();
+            labs.putIfAbsent(labs.containsKey(name) ? folder + "-" + name : name, lab);
           }
         });
-    return labs;
   }
 
   private static String name(Lab lab) {

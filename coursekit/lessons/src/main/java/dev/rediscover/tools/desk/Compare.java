@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Shows the learner's code of an exercise and ours, method by method: `mvn -Dcompare=1.2`. Where the
+/// Shows the learner's code of an exercise and ours, method by method: `./course compare 1.2`. Where the
 /// exercise is not green it asks once whether that is meant; the same command again is the answer.
 public final class Compare {
   private final Place place;

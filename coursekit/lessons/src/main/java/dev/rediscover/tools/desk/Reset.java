@@ -19,7 +19,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Gives one exercise back as it was at the start: `mvn -Dreset=1.2`. The other exercises of the same
+/// Gives one exercise back as it was at the start: `./course reset 1.2`. The other exercises of the same
 /// files stay as they are, and so does what the learner added.
 public final class Reset {
   private final Place place;

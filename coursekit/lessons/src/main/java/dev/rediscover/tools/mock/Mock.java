@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/// An interviewer: `mvn -Dmock` asks a question of the course and starts a clock, `-Dmock=answer` says what a good
-/// answer has, and `-Dmock=3` notes that three points of it were in yours.
+/// An interviewer: `./course mock` asks a question of the course and starts a clock, `mock answer` says what a good
+/// answer has, and `mock 3` notes that three points of it were in yours.
 public final class Mock {
   private final Path root;
   private final List<Question> questions;

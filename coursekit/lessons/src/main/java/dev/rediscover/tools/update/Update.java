@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Takes the newest lessons, tests and solutions, and leaves the learner's code where it is: `mvn -Dupdate`.
+/// Takes the newest lessons, tests and solutions, and leaves the learner's code where it is: `./course update`.
 ///
 /// It commits the learner's work, and then makes and verifies a [CourseMerge] in a [Worktree].
 ///

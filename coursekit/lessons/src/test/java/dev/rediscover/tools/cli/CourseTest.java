@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.board.StepPages;
 import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.question.Prediction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,20 @@ class CourseTest {
     assertThat(run(2, "test 1.1 --sed 3")).contains("--seed");
     assertThat(run(2, "test 1.1 --seed x")).contains("'x' is not a long");
     assertThat(run(1, "grade week01 --submissions in")).contains("--submissions and --report");
+  }
+
+  @Test
+  void author_checksItsArgumentsBeforeItBuilds() {
+    assertThat(run(2, "author")).contains("starters", "prove", "format", "lint", "pit", "seeds");
+    assertThat(run(0, "author prove --help")).contains("--only", "The default is 30.");
+    assertThat(run(2, "author pit")).contains("MODULE", "course author pit --help");
+    assertThat(run(2, "author prove --limit x")).contains("'x' is not an int");
+  }
+
+  @Test
+  void authorPrediction_printsTheHashOfTheWholeAnswer() {
+    assertThat(run(0, "author prediction 1.21 8 16 4"))
+        .startsWith(Prediction.hash("1.21", "8 16 4"));
   }
 
   @Test
@@ -124,7 +139,15 @@ class CourseTest {
   void handout_refusesWhatNeedsTheReference() throws IOException {
     Files.createDirectories(root.resolve("coursekit"));
     Files.writeString(root.resolve(HandoutLayout.PROPERTIES), "week=2");
-    for (String line : List.of("compare 1.1", "test 1.1 --reference", "handout out")) {
+    for (String line :
+        List.of(
+            "compare 1.1",
+            "test 1.1 --reference",
+            "handout out",
+            "author",
+            "author lint",
+            "author prove week01",
+            "author prediction 1.21 8")) {
       assertThat(run(1, line)).contains("no source of the reference solution");
     }
     assertThat(run(1, "reset 3.1")).contains("Week 3 is not in this repository yet");

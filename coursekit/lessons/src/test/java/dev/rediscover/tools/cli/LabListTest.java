@@ -45,11 +45,23 @@ class LabListTest {
   }
 
   @Test
+  void serversLabsAreFound_butNotTheProgramsThatItsTestsStart() throws IOException {
+    addLab("final", "toy/KillRounds");
+    addLab("final", "toy/XaddBench");
+    addLab("final", "toy/FaultyMain");
+    addLab("embedded", "toy/StartupLab");
+    addLab("solutions/project", "toy/RaftSeedsLab");
+    assertThat(Labs.find(root))
+        .containsOnlyKeys("kill-rounds", "xadd-bench", "startup", "raft-seeds");
+  }
+
+  @Test
   void everyLab_hasOneLine_withAnExerciseOfItsModule() {
     var catalog = new Catalog(CoursePages.REAL);
     var labs = Labs.find(catalog.root());
     // A learner may have added a main method to their own classes.
     assertThat(labs.keySet())
+        .filteredOn(name -> catalog.modules().contains(labs.get(name).module()))
         .filteredOn(name -> !labs.get(name).module().equals(catalog.designs()))
         .filteredOn(name -> labs.get(name).className().matches(".*(Lab|Show|Bench|Node|Server)"))
         .isSubsetOf(LabList.described().stream().map(LabList.Entry::name).toList());

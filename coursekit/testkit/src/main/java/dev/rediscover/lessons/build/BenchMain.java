@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/// Runs JMH for `-Dbench`, and fails if a measurement does. JMH itself prints the exception, goes
-/// on with the next measurement, and exits with status 0.
+/// Runs JMH for `./course lab`, and fails if a measurement does. JMH itself prints the exception,
+/// goes on with the next measurement, and exits with status 0.
 ///
 /// JMH measures in other JVMs and passes their exceptions on only as text, so this class reads its
 /// output. It replaces the stack trace of an unsolved exercise with one line.

@@ -1,16 +1,19 @@
 package dev.rediscover.workshop.handout;
 
 import dev.rediscover.grader.course.Course;
-import dev.rediscover.grader.course.Options;
 import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.Release;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.HandoutOptions;
 import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -28,34 +31,30 @@ public final class HandoutCommand {
     this.out = out;
   }
 
-  /// Takes its options from the system properties.
+  /// Takes the [HandoutOptions].
   public static void main(String[] args) {
-    Path root = Path.of(Options.text("course.root", "."));
+    HandoutOptions options = Arguments.parse(new HandoutOptions(), args);
     try {
-      if (Options.text("rediscover.layers", "").contains("=mine")) {
-        throw new IllegalArgumentException(
-            "a handout needs the reference solutions: build it without -Dlayers=mine");
-      }
-      new HandoutCommand(Course.at(root), System.out::println)
+      new HandoutCommand(Course.at(Arguments.root()), System.out::println)
           .run(
-              folder(Options.needed("handout")),
-              Options.text("week", ""),
-              Options.text("cohort", ""),
-              Options.text("handout.url", ""),
-              Options.text("handout.references", ""));
+              folder(options.folder),
+              Objects.toString(options.week, ""),
+              options.cohort(),
+              options.url,
+              options.references);
     } catch (IllegalArgumentException e) {
-      Refusal.end(root, String.valueOf(e.getMessage()));
+      Refusal.end(String.valueOf(e.getMessage()));
     } catch (UncheckedIOException e) {
-      Refusal.end(root, "could not build the handout: " + e.getMessage());
+      Refusal.end("could not build the handout: " + e.getMessage());
     }
   }
 
-  /// Maven passes "true" for an option without a value.
+  /// An unset shell variable must not stand for the current directory.
   private static Path folder(String option) {
-    if (option.equals("true")) {
-      throw new IllegalArgumentException("-Dhandout needs a folder, as in -Dhandout=../autumn-27");
+    if (option.isBlank()) {
+      throw new IllegalArgumentException("the handout needs a folder, such as ../autumn-27");
     }
-    return Options.path(Path.of(""), option);
+    return RealPaths.ofOption(option);
   }
 
   /// Builds or updates the handout. An empty option keeps the value that the handout has; a new
@@ -63,8 +62,8 @@ public final class HandoutCommand {
   ///
   /// @throws IllegalArgumentException with a message for the instructor
   void run(Path folder, String week, String cohort, String url, String references) {
-    Path target = Options.realPath(folder);
-    if (target.startsWith(Options.realPath(course.root()))) {
+    Path target = RealPaths.of(folder);
+    if (target.startsWith(RealPaths.of(course.root()))) {
       throw new IllegalArgumentException(
           target + " is inside the course: choose a folder outside it, such as ../handout");
     }
@@ -169,7 +168,7 @@ public final class HandoutCommand {
   }
 
   private void createCohort(String cohort) {
-    List<Problem> problems = ClassCopy.write(course, cohort, _ -> {});
+    List<Problem> problems = ClassCopy.write(course, cohort);
     if (!problems.isEmpty()) {
       throw new IllegalArgumentException(
           problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));

@@ -34,8 +34,8 @@ final class HandoutPages {
   /// Matches in a sentence, list item or table row that needs the solution source or a design.
   private static final Pattern NEEDS_SOURCE =
       Pattern.compile(
-          "course (compare|handout|grade|reset p\\d)|--reference|-D(compare|start|handout)\\b"
-              + "|-Pgrade|course mock (design|debug)"
+          "course (author|compare|handout|grade|reset p\\d)|--reference"
+              + "|course mock (design|debug)"
               + "|they want the solution|\\]\\([^)]*solutions/"
               + "|solution modules|`solution-\\.\\.\\.`|reference solution under `solutions`");
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Makes a starter file with empty exercise regions in place of its placeholders. In a handout,
-/// `-Dreset` and `-Dblame` read it instead of the reference solution.
+/// `./course reset` and `blame` read it instead of the reference solution.
 @NullMarked
 final class Outline {
   private static final Pattern PLACEHOLDER =

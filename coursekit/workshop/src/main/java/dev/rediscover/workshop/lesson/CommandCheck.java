@@ -9,17 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Checks that the commands in the pages work in bash, zsh, PowerShell and cmd, and that the labs
-/// they name exist.
+/// Checks that the commands in the pages work in bash, zsh, PowerShell and cmd, that the labs
+/// they name exist, and that they ask Maven for nothing that `./course` does.
 @NullMarked
 public final class CommandCheck {
   private static final String SKIPPED = "\\.(?!github$).*|target|node_modules|kept";
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
   private static final Pattern DOUBLE_QUOTED = Pattern.compile("(?<!\\S)\"[^\"]*\"(?!\\S)");
   private static final Pattern OPTION = Pattern.compile("(?<!\\S)'?-[DP][a-z]\\S*");
+  private static final Pattern NOT_MAVENS =
+      Pattern.compile(
+          "(?<![^\\s\"'])(-D(watch|blame|doctor|reset|compare|mock|update|lab|bench|race|start)"
+              + "|-P(grade|gradescope|handout|starters|course|format|lint|pit|seeds|cohort))"
+              + "(?![\\w.])");
   private static final Pattern LAB =
       Pattern.compile("course lab (?:--reference |--layers \\S+ )*([a-z][\\w-]*)");
   private static final Pattern LEARNER_PAGE = Pattern.compile("(week\\d\\d-[^/]+|exercises)/.*");
@@ -52,6 +58,11 @@ public final class CommandCheck {
       for (String code : pieces) {
         for (String fault : faults(code, isBlock, LEARNER_PAGE.matcher(page).matches(), labs)) {
           problems.add(Problem.at(page, i + 1, fault));
+        }
+        // Maven ignores an unknown property or profile, so such a command would seem to succeed.
+        Matcher option = NOT_MAVENS.matcher(code);
+        if (option.find() && !page.matches("CHANGELOG\\.md|docs/upgrading\\.md")) {
+          problems.add(Problem.at(page, i + 1, "use ./course instead of " + option.group()));
         }
       }
     }

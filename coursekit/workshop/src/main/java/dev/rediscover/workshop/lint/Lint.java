@@ -89,7 +89,7 @@ public final class Lint {
     try {
       return JavaStyle.formatted(source).equals(source)
           ? Optional.empty()
-          : Optional.of(name + ": run `mvn -q compile -Pformat -pl coursekit/workshop`");
+          : Optional.of(name + ": run `./course author format`");
     } catch (IllegalArgumentException syntaxError) {
       return Optional.of(name + ":" + syntaxError.getMessage());
     }

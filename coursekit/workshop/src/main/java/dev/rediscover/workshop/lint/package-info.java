@@ -1,4 +1,4 @@
-/// Static analysis of new code with Error Prone and NullAway: `-Plint`.
+/// Static analysis of new code with Error Prone and NullAway: `./course author lint`.
 @NullMarked
 package dev.rediscover.workshop.lint;
 

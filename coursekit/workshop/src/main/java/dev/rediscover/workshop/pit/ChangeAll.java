@@ -2,14 +2,15 @@ package dev.rediscover.workshop.pit;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.AuthorOptions;
 import dev.rediscover.tools.worker.Job;
 import dev.rediscover.tools.worker.LincheckUse;
 import dev.rediscover.tools.worker.WorkerPool;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,19 +42,25 @@ public final class ChangeAll {
 
   private ChangeAll() {}
 
-  /// System properties: `course.root`, `week`, `classes` (`dev.rediscover.store.*`, several with commas;
-  /// all by default), `seeds` (of the simulations that read it; 100 by default), and `workers`.
+  /// Takes the [AuthorOptions.Pit].
   public static void main(String[] args) {
+    try {
+      run(Arguments.parse(new AuthorOptions.Pit(), args));
+    } catch (IllegalArgumentException e) {
+      Refusal.end(e.getMessage());
+    }
+  }
+
+  private static void run(AuthorOptions.Pit asked) {
     var out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    Course course =
-        Course.at(Path.of(Options.text("course.root", ".")).toAbsolutePath().normalize());
-    CourseModule module = course.only(Options.needed("week")).modules().getFirst();
+    Course course = Course.at(Arguments.root());
+    CourseModule module = course.only(asked.module).modules().getFirst();
     var lines = new ExerciseLines(module);
     var tally = new Tally(lines, course.root().resolve("coursekit/workshop/survivors.md"), out);
     Services services = with(List.of(lines, tally));
     Map<String, String> withoutRedis = Map.of("PATH", "", "CI", "");
     try (var bench = new Workbench(course, 1, 1)) {
-      ReportOptions options = options(course, module, bench.job(module));
+      ReportOptions options = options(course, module, bench.job(module), asked);
       new EntryPoint()
           .execute(
               module.solutionHome().toFile(), options, new PluginServices(services), withoutRedis)
@@ -67,11 +74,12 @@ public final class ChangeAll {
     System.exit(0);
   }
 
-  private static ReportOptions options(Course course, CourseModule module, Job job) {
+  private static ReportOptions options(
+      Course course, CourseModule module, Job job, AuthorOptions.Pit asked) {
     var classpath = new ArrayList<String>();
     job.classpath().forEach(path -> classpath.add(path.toString()));
     classpath.addAll(WorkerPool.libraries(course.root()));
-    List<String> classes = List.of(Options.text("classes", "dev.rediscover.*").split(","));
+    List<String> classes = asked.classes;
     var options = new ReportOptions();
     options.setClassPathElements(classpath);
     options.setCodePaths(List.of(module.classes().toString()));
@@ -85,7 +93,7 @@ public final class ChangeAll {
     options.setReportDir(course.root().resolve("coursekit/workshop/target/course/pit").toString());
     options.addOutputFormats(List.of(Tally.NAME));
     options.setGroupConfig(new TestGroupConfig());
-    options.setNumberOfThreads(Options.workers());
+    options.setNumberOfThreads(asked.workers.count());
     options.setTimeoutConstant(PATIENCE_MILLIS);
     options.setTimeoutFactor(PATIENCE_FACTOR);
     options.setVerbosity(Verbosity.QUIET);
@@ -100,7 +108,7 @@ public final class ChangeAll {
             "-Drediscover.waitLimit=3",
             "-Djqwik.database=",
             "-Djunit.jupiter.execution.timeout.default=" + TEST_SECONDS + "s",
-            "-Dseeds=" + Options.text("seeds", "100")));
+            "-Dseeds=" + asked.seeds));
     return options;
   }
 

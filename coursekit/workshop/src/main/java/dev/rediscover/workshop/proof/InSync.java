@@ -26,7 +26,7 @@ import java.util.TreeSet;
 /// Every starter is what the generator makes of its solution, and shows the same members.
 final class InSync implements Proof {
   private static final int FILES_SHOWN = 5;
-  static final String REPAIR = "run `mvn -q compile -Pstarters -pl coursekit/workshop`";
+  static final String REPAIR = "run `./course author starters`";
 
   @Override
   public Finding judge(CourseModule module, Workbench bench) {

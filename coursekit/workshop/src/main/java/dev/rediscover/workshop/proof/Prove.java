@@ -2,14 +2,14 @@ package dev.rediscover.workshop.proof;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Options;
 import dev.rediscover.grader.course.Problem;
-import dev.rediscover.grader.course.Texts;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.workbench.Workbench;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.AuthorOptions;
 import dev.rediscover.workshop.proof.Proof.Finding;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,13 +18,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Proves the course, or says what is untrue: the program behind `mvn verify -Pcourse`.
-///
-/// System properties: `course.root` (the repository), `week` to narrow it down, `proof` and `skip`
-/// (comma-separated lists of proofs, such as `sync`, or rows, such as `mutants:week01`),
-/// `workers` (processes, default: one for each processor) and `limit` (seconds that a test may take).
+/// Proves the course, or says what is untrue: the program behind `./course author prove`.
 public final class Prove {
-  /// @param name the word for `-Dproof=`, and the first column of the table
+  /// @param name the word for `--only`, and the first column of the table
   private record Named(String name, Proof proof) {}
 
   private static final List<Named> PROOFS =
@@ -54,25 +50,18 @@ public final class Prove {
     this.out = out;
   }
 
-  /// The exit code when something is untrue; 1 would be the JVM's own.
-  private static final int UNTRUE = 3;
-
-  /// Runs what the system properties ask for, and ends with exit code 3 if anything is untrue. The
-  /// last line is also in `coursekit/workshop/target/course/result.txt`, for the build.
+  /// Runs what the [AuthorOptions.Prove] ask for, and exits with status 1 if anything is untrue.
   public static void main(String[] args) {
+    var options = Arguments.parse(new AuthorOptions.Prove(), args);
     var out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     try {
-      Course course = Course.at(Path.of(Options.text("course.root", "."))).withDesignLabs();
-      String week = Options.text("week", "");
-      Course judged = week.isEmpty() ? course : course.only(week);
-      String proof = Options.text("proof", "");
-      Set<String> skip = Set.copyOf(List.of(Options.text("skip", "").split(",")));
-      double limit = Options.seconds("limit", 30);
-      boolean held = prove(judged, proof, skip, Options.workers(), limit, out);
-      System.exit(held ? 0 : UNTRUE);
+      Course course = Course.at(Arguments.root()).withDesignLabs();
+      Course judged = options.module.isEmpty() ? course : course.only(options.module);
+      Set<String> skip = Set.copyOf(List.of(options.skip.split(",")));
+      int workers = options.workers.count();
+      System.exit(prove(judged, options.only, skip, workers, options.limitSeconds, out) ? 0 : 1);
     } catch (IllegalArgumentException e) {
-      out.println(e.getMessage());
-      System.exit(1);
+      Refusal.end(e.getMessage());
     }
   }
 
@@ -108,7 +97,7 @@ public final class Prove {
     try (var bench = new Workbench(course, workers, limitSeconds)) {
       PROOFS.forEach(named -> prove.run(named.name(), named.proof(), bench));
     }
-    prove.end(course);
+    prove.end();
     return prove.failed == 0;
   }
 
@@ -162,17 +151,14 @@ public final class Prove {
     }
   }
 
-  private void end(Course course) {
+  private void end() {
     List<String> notBuilt = judged.stream().filter(key -> !built.contains(key)).toList();
     if (!notBuilt.isEmpty()) {
       out.printf(Locale.ROOT, "%nNot built yet: %s%n", String.join(", ", notBuilt));
     }
     list("Warnings:", true);
     list("Errors:", false);
-    String last = String.format(Locale.ROOT, "%d passed, %d failed", passed, failed);
-    out.printf(Locale.ROOT, "%n%s%n", last);
-    Path results = course.root().resolve("coursekit/workshop/target/course");
-    Texts.write(results.resolve("result.txt"), last);
+    out.printf(Locale.ROOT, "%n%d passed, %d failed%n", passed, failed);
   }
 
   private void list(String title, boolean warnings) {

@@ -1,2 +1,2 @@
-/// The course's proof: what `mvn verify -Pcourse` holds against the code, in one table.
+/// The course's proof: what `./course author prove` holds against the code, in one table.
 package dev.rediscover.workshop.proof;

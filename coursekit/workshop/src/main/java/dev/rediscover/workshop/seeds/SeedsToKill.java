@@ -2,13 +2,16 @@ package dev.rediscover.workshop.seeds;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Options;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.mutant.Editor;
 import dev.rediscover.grader.mutant.Mutant;
 import dev.rediscover.grader.mutant.MutantFile;
 import dev.rediscover.grader.workbench.Workbench;
 import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.tools.cli.Labs;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.AuthorOptions;
 import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.worker.Job;
 import java.io.File;
@@ -48,13 +51,20 @@ public final class SeedsToKill {
     classpath.addAll(MemoryCompiler.ownClasspath());
   }
 
-  /// System properties: `course.root`, `week`, `lab` (a class) and `seeds` (20,000 by default).
+  /// Takes the [AuthorOptions.Seeds].
   public static void main(String[] args) throws IOException, InterruptedException {
-    Course course = Course.at(Path.of(Options.text("course.root", ".")));
-    CourseModule module = course.only(Options.needed("week")).modules().getFirst();
+    var options = Arguments.parse(new AuthorOptions.Seeds(), args);
+    Course course = Course.at(Arguments.root());
     try (var bench = new Workbench(course, 1, 1)) {
-      String seeds = Options.text("seeds", "20000");
-      new SeedsToKill(module, bench.job(module), Options.needed("lab"), seeds).run();
+      Labs.Lab lab = Labs.find(course.root()).get(options.lab);
+      if (lab == null) {
+        throw Refusal.of("There is no lab %s.", options.lab);
+      }
+      CourseModule module = course.only(lab.module().getFileName().toString()).modules().getFirst();
+      String seeds = String.valueOf(options.seeds);
+      new SeedsToKill(module, bench.job(module), lab.className(), seeds).run();
+    } catch (IllegalArgumentException e) {
+      Refusal.end(e.getMessage());
     }
   }
 

@@ -2,14 +2,16 @@ package dev.rediscover.workshop.starter;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Options;
 import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.CourseTests;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.progress.StateFile;
+import dev.rediscover.tools.options.Arguments;
+import dev.rediscover.tools.options.AuthorOptions;
 import dev.rediscover.workshop.hunt.Hunts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,22 +21,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// The maintainers' command that writes all starters: `mvn -q compile -Pstarters -pl
-/// coursekit/workshop`.
+/// The maintainers' command that writes all starters: `./course author starters`.
 public final class WriteStarters {
   private WriteStarters() {}
 
-  /// Writes the starters of the course under the system property `course.root`.
+  /// Writes the starters that the [AuthorOptions.Starters] name.
   public static void main(String[] args) {
-    Course course = Course.at(Path.of(Options.text("course.root", "."))).withDesignLabs();
-    String week = Options.text("week", "");
-    if (!week.isEmpty()) {
-      course = course.only(week);
-    }
-    List<Problem> problems = write(course, Boolean.getBoolean("force"), System.out::println);
-    problems.forEach(System.err::println);
-    if (!problems.isEmpty()) {
-      System.exit(1);
+    var options = Arguments.parse(new AuthorOptions.Starters(), args);
+    try {
+      Course all = Course.at(Arguments.root()).withDesignLabs();
+      Course course = options.module.isEmpty() ? all : all.only(options.module);
+      List<Problem> problems = write(course, options.isForced, System.out::println);
+      problems.forEach(System.err::println);
+      System.exit(problems.isEmpty() ? 0 : 1);
+    } catch (IllegalArgumentException e) {
+      Refusal.end(e.getMessage());
     }
   }
 
@@ -62,7 +63,7 @@ public final class WriteStarters {
           problems.add(
               Problem.at(
                   plan.module().show(file),
-                  "has uncommitted edits; commit or discard them, or pass -Dforce"));
+                  "has uncommitted edits; commit or discard them, or pass --force"));
         }
       }
     }

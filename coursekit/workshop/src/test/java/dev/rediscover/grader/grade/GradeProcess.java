@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// A finished run of [Grade#main] on a [GradingFolder], as `./course grade` starts it.
 record GradeProcess(int status, String output) {
   static GradeProcess grade(GradingFolder folder) throws IOException {
-    return run(folder, "-Dweek=1", "-Dsubmissions=" + folder.submissions());
+    return run(folder, "1", "--submissions=" + folder.submissions());
   }
 
   /// Runs the command with only `--report`.
@@ -28,9 +28,9 @@ record GradeProcess(int status, String output) {
   private static GradeProcess run(GradingFolder folder, String... options) throws IOException {
     var command = new ArrayList<>(List.of(JavaCommand.PROGRAM, "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of("-Dcourse.direct=true", "-Dcourse.root=" + folder.course()));
+    command.addAll(List.of("-Dcourse.root=" + folder.course(), Grade.class.getName()));
     command.addAll(List.of(options));
-    command.addAll(List.of("-Dreport=" + folder.report(), Grade.class.getName()));
+    command.add("--report=" + folder.report());
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     return new GradeProcess(process.onExit().join().exitValue(), output);

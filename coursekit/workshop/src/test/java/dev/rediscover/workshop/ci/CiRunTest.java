@@ -90,10 +90,8 @@ class CiRunTest {
 
     String output = checkout.succeed(".ci/run mutants publishing");
 
-    assertThat(groups("^== mvn .*-Dproof=(.*)", output)).containsExactly("mutants:week02");
-    assertThat(groups("^-Dproof=mutants:(.*)", output))
-        .contains("week01", "week02", "final")
-        .hasSize(8);
+    assertThat(groups("^== prove --only (.*)", output)).containsExactly("mutants:week02");
+    assertThat(groups("^mutants:(.*)", output)).contains("week01", "week02", "final").hasSize(8);
   }
 
   @Test
@@ -162,7 +160,7 @@ class CiRunTest {
   @Test
   void allRunsEveryTestOnce() throws Exception {
     assertThat(checkout.succeed(".ci/run --all"))
-        .contains("-Dproof=mutants", "book built", "image built")
+        .contains("prove --only mutants", "course author lint", "book built", "image built")
         .doesNotContain("rerunFailingTestsCount");
     assertThat(checkout.testsRun())
         .containsAll(ToyCheckout.DEFAULT_TESTS.keySet())
@@ -214,7 +212,7 @@ class CiRunTest {
     assertThat(skipped(output)).containsExactly("week02", "week03", "week05", "week07", "designs");
     assertThat(output)
         .containsOnlyOnce("mvn -q -T2 test-compile\n")
-        .containsPattern("-pl solutions/week01-cache,.*-Dproof=red:week01");
+        .containsPattern("-pl solutions/week01-cache,.*\n== prove --only red:week01");
   }
 
   @Test

@@ -37,6 +37,12 @@ class CiSoakTest {
   }
 
   @Test
+  void labRunsThroughTheCourseCommand() throws Exception {
+    assertThat(checkout.succeed(".ci/soak 0s 2"))
+        .contains("course lab --reference raft 5000 2 all 200000\n");
+  }
+
+  @Test
   void failureNamesACommandThatRepeatsTheRun() throws Exception {
     TestShell.Result result = checkout.run("FAIL_ON=test .ci/soak 8h 41");
     assertThat(result.status()).isOne();

@@ -30,7 +30,7 @@ final class ToyCheckout {
           Map.entry("a/HintTest.java", "coursekit/lessons"),
           Map.entry("a/LintTest.java", "coursekit/workshop"),
           Map.entry("a/SlowTestListTest.java", "coursekit/workshop"),
-          Map.entry("a/workshop/hunt/HuntsTest.java", "coursekit/workshop"),
+          Map.entry("a/rediscover/workshop/hunt/HuntsTest.java", "coursekit/workshop"),
           Map.entry("a/CommandCheckTest.java", "coursekit/workshop"),
           Map.entry("a/GradeTest.java", "coursekit/workshop"),
           Map.entry("a/LastReleaseUpdateTest.java", "coursekit/workshop"));
@@ -74,6 +74,7 @@ final class ToyCheckout {
       write(".ci/setup.sh", new String(setup.readAllBytes(), StandardCharsets.UTF_8));
     }
     write(".gitignore", "target/\n");
+    write("course", "#!/bin/sh\necho course \"$@\"\n");
     write(".ci/lint", "#!/bin/sh\n");
     write(
         "distribution/release/build-book",
@@ -90,7 +91,7 @@ final class ToyCheckout {
     write("coursekit/workshop/smoke-tests.txt", "");
     tests.values().removeAll(List.of("acceptance", "coursekit/workshop"));
     write("coursekit/testkit/slow-tests.txt", String.join("\n", tests.keySet()) + "\n");
-    succeed("chmod +x .ci/lint distribution/release/* && git init --quiet");
+    succeed("chmod +x course .ci/lint distribution/release/* && git init --quiet");
     commit();
   }
 

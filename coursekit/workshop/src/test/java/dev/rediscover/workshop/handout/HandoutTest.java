@@ -213,7 +213,7 @@ class HandoutTest {
     for (String page : new TestShell(handout).git("ls-files", "*.md").lines().toList()) {
       assertThat(handout.resolve(page))
           .content(StandardCharsets.UTF_8)
-          .doesNotContain("-Dcompare", "-Dstart=", "Design note\n\n<details>")
+          .doesNotContain("course author", "Design note\n\n<details>")
           .doesNotContain("course compare", "course reset p", "course grade", "--reference")
           .doesNotContain("course mock design", "course mock debug", "course test system-design")
           .doesNotContainPattern("solutions/\\S*/src");

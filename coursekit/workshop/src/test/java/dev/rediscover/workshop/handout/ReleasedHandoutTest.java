@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A handout of an earlier release can be read, but takes no release of this one.
 ///
 /// Each `released/VERSION/handout.bundle` is a git bundle of the repository that [HandoutCommand]
-/// wrote for `-Dweek=1 -Dcohort=autumn-27 -Dhandout.url=../handout`, with
-/// `-Dhandout.references=needed` since 1.2.0 and `-Dweek=3` since 1.3.0. To keep each bundle small,
+/// wrote for `--week 1 --cohort autumn-27 --url ../handout`, with
+/// `--references needed` since 1.2.0 and `--week 3` since 1.3.0. To keep each bundle small,
 /// files were removed from its only commit with `git rm` and `git commit --amend --no-edit`.
 /// The commit message and these files remain as they were written:
 ///

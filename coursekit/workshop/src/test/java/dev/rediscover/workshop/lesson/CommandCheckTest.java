@@ -29,10 +29,20 @@ class CommandCheckTest {
       assertThat(faults("docs/a.md", "mvn test " + option))
           .containsExactly("put double quotes around the whole option " + option);
     }
-    assertThat(faults("docs/a.md", "mvn -Pfull -Dweek=1 \"-Dargs=1.0 -Da.b\"")).isEmpty();
+    assertThat(faults("docs/a.md", "mvn -Pfull -Dweek=1 \"-Dserver=1.0 -Da.b\"")).isEmpty();
     assertThat(CommandCheck.check("a.md", "\nAdd `-Dstage=p1.1`.\n", Set.of()))
         .extracting(Problem::where)
         .containsExactly("a.md:2");
+  }
+
+  @Test
+  void mavenIsNotAskedForWhatTheCourseCommandDoes() {
+    assertThat(faults("docs/a.md", "mvn \"-Dreset=1.2\""))
+        .containsExactly("use ./course instead of -Dreset");
+    assertThat(faults("docs/a.md", "mvn verify -Pcourse"))
+        .containsExactly("use ./course instead of -Pcourse");
+    assertThat(faults("docs/a.md", "mvn test -Pfull \"-Dblame.sample=0-9\" -Dseeds=5")).isEmpty();
+    assertThat(faults("docs/upgrading.md", "mvn -Dwatch")).isEmpty();
   }
 
   @Test

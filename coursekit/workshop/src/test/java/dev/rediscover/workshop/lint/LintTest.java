@@ -56,7 +56,7 @@ class LintTest {
   void unformattedOrInvalidSource_isAFinding() {
     assertThat(Lint.checkFormat("A.java", "class A {}\n")).isEmpty();
     assertThat(Lint.checkFormat("A.java", "class  A {}\n"))
-        .contains("A.java: run `mvn -q compile -Pformat -pl coursekit/workshop`");
+        .contains("A.java: run `./course author format`");
     assertThat(Lint.checkFormat("A.java", "class A {\n  int = 1;\n}\n"))
         .hasValueSatisfying(finding -> assertThat(finding).startsWith("A.java:2:"));
   }

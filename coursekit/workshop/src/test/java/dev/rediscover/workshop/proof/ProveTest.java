@@ -3,8 +3,11 @@ package dev.rediscover.workshop.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.tools.worker.JavaCommand;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +63,22 @@ class ProveTest {
   }
 
   @Test
+  void main_takesTheOptionsOfTheCommand_andFailsIfAProofDoes() throws IOException {
+    toy.change(ADD, "(3 tests)", "(4 tests)");
+    assertThat(main("week01", "--only", "sync,lessons", "--skip", "lessons")).isZero();
+    assertThat(main("week01", "--only", "sync,lessons")).isOne();
+  }
+
+  private int main(String... arguments) throws IOException {
+    var command = new ArrayList<>(List.of(JavaCommand.PROGRAM, "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of("-Dcourse.root=" + toy.root(), Prove.class.getName()));
+    command.addAll(List.of(arguments));
+    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    return builder.redirectOutput(Redirect.DISCARD).start().onExit().join().exitValue();
+  }
+
+  @Test
   void sync_ofAFileInTheWrongRoot_namesTheRightOne() {
     String starter = "week01-toy/src/main/java/dev/rediscover/toy/Counter.java";
     String given = starter.replace("/main/", "/given/");
@@ -75,7 +94,7 @@ class ProveTest {
     assertThat(toy.prove("sync"))
         .contains(starter + ": is not what its solution makes it\n")
         .contains("toy/Helper.java: has no solution\n")
-        .contains("week01-toy/src/main: 2 files in all; run `mvn -q compile -Pstarters");
+        .contains("week01-toy/src/main: 2 files in all; run `./course author starters");
   }
 
   @Test

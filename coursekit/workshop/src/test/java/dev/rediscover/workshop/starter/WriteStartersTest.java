@@ -111,7 +111,7 @@ class WriteStartersTest {
     List<Problem> problems = write(false);
     assertThat(problems)
         .singleElement()
-        .hasToString(STARTER + ": has uncommitted edits; commit or discard them, or pass -Dforce");
+        .hasToString(STARTER + ": has uncommitted edits; commit or discard them, or pass --force");
     assertThat(read(STARTER)).isEqualTo(mine);
     assertThat(write(true)).isEmpty();
     assertThat(read(STARTER)).doesNotContain("mine");

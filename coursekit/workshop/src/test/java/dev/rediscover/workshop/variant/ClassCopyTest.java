@@ -12,7 +12,7 @@ class ClassCopyTest {
   @TempDir Path root;
 
   private void write(String cohort) {
-    ClassCopy.write(Course.at(root), cohort, _ -> {});
+    ClassCopy.write(Course.at(root), cohort);
   }
 
   @Test
