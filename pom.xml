@@ -102,6 +102,7 @@
     <test.collector></test.collector>
     <!-- The profiles below change these. -->
     <find.jdk>none</find.jdk>
+    <jdk.bin>${java.home}/bin/</jdk.bin>
     <no.tests>false</no.tests>
     <skips.learners.code>false</skips.learners.code>
 
@@ -111,6 +112,11 @@
     <asm.version>9.11.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <ratis.version>3.3.0</ratis.version>
+    <jedis-mock.version>1.1.11</jedis-mock.version>
+    <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <logback.version>1.6.10</logback.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
@@ -143,16 +149,6 @@
         <version>3.27.7</version>
       </dependency>
       <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik-engine</artifactId>
-        <version>${jqwik.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.jetbrains.lincheck</groupId>
         <artifactId>lincheck</artifactId>
         <version>3.7</version>
@@ -166,11 +162,6 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>3.3.1</version>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -193,20 +184,10 @@
         <version>2.20.0</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-csv</artifactId>
-        <version>1.14.1</version>
-      </dependency>
-      <dependency>
         <!-- Commons Text needs a later version than Commons Compress does. -->
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>3.20.0</version>
-      </dependency>
-      <dependency>
-        <groupId>org.yaml</groupId>
-        <artifactId>snakeyaml</artifactId>
-        <version>2.7</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>
@@ -227,26 +208,6 @@
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>
         <version>8.0.2</version>
-      </dependency>
-      <dependency>
-        <groupId>io.lettuce</groupId>
-        <artifactId>lettuce-core</artifactId>
-        <version>7.7.0.RELEASE</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.fppt</groupId>
-        <artifactId>jedis-mock</artifactId>
-        <version>1.1.11</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-simple</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>ch.qos.logback</groupId>
-        <artifactId>logback-classic</artifactId>
-        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -424,18 +385,14 @@
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.3</version>
-        <configuration>
-          <failFast>true</failFast>
-        </configuration>
         <executions>
           <execution>
-            <!-- Each of these commands would otherwise pass without doing what it says. -->
             <id>command</id>
-            <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
             </goals>
             <configuration>
+              <failFast>true</failFast>
               <rules>
                 <requireMavenVersion>
                   <version>[3.8,)</version>
@@ -445,6 +402,12 @@
                   <version>[11,)</version>
                   <message>Rediscover needs JDK 25. Set JAVA_HOME to it, or run ./course doctor.</message>
                 </requireJavaVersion>
+                <requireProperty>
+                  <property>started.in</property>
+                  <regex>false .*|true rediscover</regex>
+                  <regexMessage>Run Maven in the repository's root, and name this module there: mvn test -pl :${project.artifactId}</regexMessage>
+                </requireProperty>
+                <!-- Each of these commands would otherwise pass without doing what it says. -->
                 <requireProfileIdsExist/>
                 <requireProperty>
                   <property>request</property>
@@ -475,21 +438,6 @@
                   <property>pl</property>
                   <regex>(?!.*\w[/\\]+\.\.|.*\w[/\\]\.?[/\\]).*</regex>
                   <regexMessage>Give -pl the module's plain path, as in: mvn test -pl week01-cache</regexMessage>
-                </requireProperty>
-              </rules>
-            </configuration>
-          </execution>
-          <execution>
-            <id>module</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireProperty>
-                  <property>started.in</property>
-                  <regex>false .*|true rediscover</regex>
-                  <regexMessage>Run Maven in the repository's root, and name this module there: mvn test -pl :${project.artifactId}</regexMessage>
                 </requireProperty>
                 <bannedDependencies>
                   <excludes>
@@ -677,7 +625,6 @@
             <executions>
               <execution>
                 <id>test-path</id>
-                <phase>process-classes</phase>
                 <goals>
                   <goal>build-classpath</goal>
                 </goals>
@@ -687,7 +634,6 @@
               </execution>
               <execution>
                 <id>runtime-path</id>
-                <phase>process-classes</phase>
                 <goals>
                   <goal>build-classpath</goal>
                 </goals>
@@ -728,49 +674,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A handout has this jar in place of a module's sources. -->
-      <id>compiled</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/main/compiled.jar</exists>
-        </file>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>dev.rediscover.compiled</groupId>
-          <artifactId>${project.artifactId}</artifactId>
-          <version>${project.version}</version>
-          <scope>system</scope>
-          <systemPath>${project.basedir}/src/main/compiled.jar</systemPath>
-          <optional>true</optional>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <?m2e ignore?>
-                <id>compiled</id>
-                <phase>process-resources</phase>
-                <goals>
-                  <goal>unpack-dependencies</goal>
-                </goals>
-                <configuration>
-                  <includeScope>system</includeScope>
-                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-                  <!-- Among the classes, so that the marker disappears if an IDE cleans them. -->
-                  <markersDirectory>${project.build.outputDirectory}/META-INF</markersDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- In a module's folder, Maven 3 fails to find the other modules before the rule "module" can
+      <!-- In a module's folder, Maven 3 fails to find the other modules before the enforcer can
            print the right command. The phases that a goal forks run earlier, and source:jar is such a goal. -->
       <id>outside-root</id>
       <activation>
@@ -835,6 +739,7 @@
       </activation>
       <properties>
         <find.jdk>validate</find.jdk>
+        <jdk.bin></jdk.bin>
       </properties>
       <build>
         <plugins>
@@ -861,6 +766,7 @@
       </activation>
       <properties>
         <find.jdk>validate</find.jdk>
+        <jdk.bin></jdk.bin>
         <toolchain.jdk.mode>Never</toolchain.jdk.mode>
       </properties>
     </profile>

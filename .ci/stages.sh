@@ -90,7 +90,7 @@ run_tests() {
     return
   elif [ -n "$1" ]; then
     modules+=,coursekit/workshop
-    options+=("${save_class_path[@]}")
+    options+=(-DfailIfNoTests=false "${save_class_path[@]}")
   fi
   # Many of the server's tests wait for timeouts, so they get more JVMs than there are cores. The
   # order starts the longest one, web.PageTest, first.

@@ -18,7 +18,6 @@
     <runtime.skip>false</runtime.skip>
     <runtime.os>${os.name}</runtime.os>
     <runtime.format>tar.gz</runtime.format>
-    <jlink.program>${java.home}/bin/jlink</jlink.program>
     <!-- What the server and its libraries use, then remote JMX, Flight Recorder and jcmd. -->
     <runtime.modules>java.logging,java.naming,java.sql,java.xml,jdk.management,jdk.net,jdk.unsupported,jdk.management.agent,jdk.management.jfr,jdk.jcmd</runtime.modules>
   </properties>
@@ -103,7 +102,8 @@
             </goals>
             <configuration>
               <skip>${runtime.skip}</skip>
-              <executable>${jlink.program}</executable>
+              <!-- Without a directory, the name is looked up in the JDK that the parent selects. -->
+              <executable>${jdk.bin}jlink</executable>
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>-J-XX:+UseSerialGC</argument>
@@ -203,16 +203,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- Without a directory, the name is looked up in the JDK that the parent's profile selects. -->
-      <id>find-jdk-25</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <properties>
-        <jlink.program>jlink</jlink.program>
-      </properties>
-    </profile>
     <profile>
       <id>linux</id>
       <activation>

@@ -134,6 +134,7 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <version>${logback.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -145,6 +146,7 @@
     <dependency>
       <groupId>com.github.fppt</groupId>
       <artifactId>jedis-mock</artifactId>
+      <version>${jedis-mock.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -63,11 +63,13 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
     </dependency>
     <!-- The grader's rosters and gradebooks. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
+      <version>${commons-csv.version}</version>
     </dependency>
     <!-- ICU4J's detector takes some short UTF-8 rosters for Windows-1252. -->
     <dependency>

@@ -20,6 +20,8 @@
     <maven.resources.skip>${no.tests}</maven.resources.skip>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <forkCount>2</forkCount>
+    <!-- Here properties loop on purpose. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -Drediscover.property.seconds=2</test.jvm>
   </properties>
 
   <dependencies>
@@ -38,11 +40,13 @@
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
+      <version>${jqwik.version}</version>
     </dependency>
     <dependency>
       <!-- The time limit of a property needs it; jqwik itself has it at run time only. -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-engine</artifactId>
+      <version>${jqwik.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -69,37 +73,5 @@
         <filtering>true</filtering>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Here properties loop on purpose. -->
-            <rediscover.property.seconds>2</rediscover.property.seconds>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- ./course prepare: Surefire downloads its JUnit provider only when it has a class to run. -->
-      <id>prepare</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>false</skip>
-              <skipTests>false</skipTests>
-              <testClassesDirectory>${project.build.outputDirectory}</testClassesDirectory>
-              <test>Exercise</test>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -16,14 +16,14 @@
     <surefire.includesFile>${tool.tests}</surefire.includesFile>
     <forkCount>2</forkCount>
     <!-- The formatter stands on the compiler's parser. -->
-    <formatter.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
-    </formatter.jvm>
+    </test.jvm>
   </properties>
 
   <dependencies>
@@ -104,6 +104,7 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+      <version>1.5.0</version>
       <scope>test</scope>
     </dependency>
     <!-- What only tests of weeks and of the server need: the proof's workers run them. -->
@@ -115,18 +116,13 @@
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
+      <version>${lettuce.version}</version>
       <scope>runtime</scope>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${test.jvm} ${formatter.jvm} @{test.collector} ${test.jdk26} @{argLine}</argLine>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -176,13 +172,8 @@
         <dependency>
           <groupId>com.github.fppt</groupId>
           <artifactId>jedis-mock</artifactId>
+          <version>${jedis-mock.version}</version>
           <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>

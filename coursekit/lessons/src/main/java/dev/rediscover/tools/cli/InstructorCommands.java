@@ -41,7 +41,8 @@ final class InstructorCommands {
       var workshop = new BuildRecord(root.resolve(WORKSHOP), "", false);
       if (status == 0 && !cohort.isEmpty() && workshop.cohort().isEmpty()) {
         var tools = new BuildRecord(root.resolve("coursekit/lessons"), "", false);
-        CohortBuild.finish(root, cohort, List.of(workshop, tools));
+        var grader = new BuildRecord(root.resolve("coursekit/grader"), "", false);
+        CohortBuild.finish(root, cohort, List.of(workshop, grader, tools));
       }
       return status;
     }

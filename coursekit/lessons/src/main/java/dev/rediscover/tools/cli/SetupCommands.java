@@ -36,12 +36,15 @@ final class SetupCommands {
       modules.add(catalog.root().resolve("coursekit/simulator"));
       System.out.println("Downloading and building the libraries of all weeks ...");
       var build = new Build(catalog, context.options());
-      // The goal help downloads a plugin that only another command or another JDK needs.
-      var goals = new ArrayList<>(List.of("test", "-Pprepare"));
-      goals.addAll(List.of("clean:help", "source:help", "toolchains:help"));
+      var goals = new ArrayList<>(List.of("test"));
       String layers = LayerOptions.flags(context.options());
       goals.addAll(BuildRecord.mavenOptions(catalog.root(), layers, false));
       Build.require(build.exclusively(() -> build.maven(modules, goals)));
+      // Surefire downloads its JUnit provider only when it has a test to run. The goal help
+      // downloads a plugin that only another command or another JDK needs.
+      List<Path> smallest = List.of(catalog.root().resolve("coursekit/verdict"));
+      List<String> rest = List.of("test", "clean:help", "source:help", "toolchains:help");
+      Build.require(build.exclusively(() -> build.maven(smallest, rest)));
       if (HandoutLayout.lacksServer(catalog.root())) {
         System.out.println("The weeks and the labs now work offline.");
         return;

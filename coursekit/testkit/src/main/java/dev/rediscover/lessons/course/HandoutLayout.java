@@ -10,7 +10,7 @@ public final class HandoutLayout {
   /// Marks a handout. Its keys are `release`, `week`, `cohort`, `url` and `references`.
   public static final String PROPERTIES = "coursekit/handout.properties";
 
-  /// The jar that replaces a module's sources. The Maven profile `compiled` unpacks it.
+  /// The jar that replaces a module's sources. A profile in the handout's POM unpacks it.
   public static final String COMPILED = "src/main/compiled.jar";
 
   /// The folder of a reference module that holds its **outlines**: the starter files, with empty

@@ -109,6 +109,8 @@ final class HandoutFiles {
       copy(course.root().resolve(tool).resolve("pom.xml"));
       copy(course.root().resolve(tool).resolve("src/main"), ".*");
     }
+    // ./course prepare runs this test.
+    copy(course.root().resolve("coursekit/verdict/src/test"), ".*");
     var modules = new ArrayList<String>(settings.hasAllReferences() ? SERVER : List.of());
     var unreleased = new ArrayList<CourseModule>();
     for (CourseModule module : course.taught()) {
@@ -131,7 +133,7 @@ final class HandoutFiles {
     ReactorPom pom = ReactorPom.read(course.root());
     Set<String> included = pom.withDependencies(modules);
     included.stream().filter(each -> !files.containsKey(each + "/pom.xml")).forEach(this::addJar);
-    put("pom.xml", pom.forHandout(included, unreleased));
+    put("pom.xml", pom.forHandout(included, unreleased, template("profile.xml")));
     addQuiz(included);
     addRepositoryFiles();
   }

@@ -66,7 +66,9 @@ record ReactorPom(Path root, List<String> modules) {
 
   /// The POM with only the `included` modules. A module that is not released has no starter in the
   /// handout, so `-Dlayers=mine` leaves it on the reference.
-  String forHandout(Set<String> included, List<CourseModule> unreleased) {
+  ///
+  /// @param profile a profile to add
+  String forHandout(Set<String> included, List<CourseModule> unreleased, String profile) {
     String list =
         modules.stream()
             .filter(included::contains)
@@ -82,6 +84,7 @@ record ReactorPom(Path root, List<String> modules) {
     for (CourseModule module : unreleased) {
       pom = pom.replace("<" + module.key() + ">${layers}<", "<" + module.key() + ">solution<");
     }
+    pom = pom.replace("  </profiles>", profile + "  </profiles>");
     // A plain mvn test runs all of the student's tests.
     pom = pom.replace("<tier>fast<", "<tier>full<");
     pom = pom.replace("<tested.without.pl>(?!mine-)", "<tested.without.pl>mine-");

@@ -1,0 +1,42 @@
+    <profile>
+      <!-- A module of the reference has this jar in place of its sources. -->
+      <id>compiled</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/compiled.jar</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.rediscover.compiled</groupId>
+          <artifactId>${project.artifactId}</artifactId>
+          <version>${project.version}</version>
+          <scope>system</scope>
+          <systemPath>${project.basedir}/src/main/compiled.jar</systemPath>
+          <optional>true</optional>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>compiled</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>system</includeScope>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <!-- Among the classes, so that the marker disappears if an IDE cleans them. -->
+                  <markersDirectory>${project.build.outputDirectory}/META-INF</markersDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
