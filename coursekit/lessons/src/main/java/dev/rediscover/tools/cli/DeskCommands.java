@@ -43,7 +43,7 @@ final class DeskCommands {
     public Integer call() {
       Catalog catalog = context.catalog();
       if (!id.matches(PROJECT)) {
-        Reset.main(arguments(catalog, id));
+        Reset.print(catalog.root(), wholeExercise(catalog, id));
         return 0;
       }
       String why = "Stages share one program, so a single stage cannot be reset.";
@@ -89,7 +89,7 @@ final class DeskCommands {
             "Your project has its own classes, so there are no methods to compare. Read the",
             "stage's design note, and the tour of the reference in solutions/project/README.md.");
       }
-      Compare.main(arguments(context.catalog(), id));
+      Compare.print(context.catalog().root(), wholeExercise(context.catalog(), id));
     }
   }
 
@@ -153,12 +153,12 @@ final class DeskCommands {
     }
   }
 
-  private static String[] arguments(Catalog catalog, String id) {
+  private static String wholeExercise(Catalog catalog, String id) {
     catalog.moduleOf(id);
     if (ExerciseId.isStep(id)) {
       throw new UsageError(
           id + " is a step, but this command takes a whole exercise: " + ExerciseId.exercise(id));
     }
-    return new String[] {catalog.root().toString(), id};
+    return id;
   }
 }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Shows the learner's code of an exercise and ours, method by method: `./course compare 1.2`. Where the
+/// Shows the learner's code of an exercise and ours, method by method. Where the
 /// exercise is not green it asks once whether that is meant; the same command again is the answer.
 public final class Compare {
   private final Place place;
@@ -25,10 +25,10 @@ public final class Compare {
     this.place = place;
   }
 
-  /// @param arguments the repository and the exercise
-  public static void main(String[] arguments) {
+  /// Prints the comparison for an exercise of a repository.
+  public static void print(Path root, String id) {
     DeskError.tell(() -> {
-      var compare = new Compare(Place.of(Path.of(arguments[0]), arguments[1]));
+      var compare = new Compare(Place.of(root, id));
       System.out.println(String.join(System.lineSeparator(), compare.run()));
     });
   }

@@ -19,7 +19,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Gives one exercise back as it was at the start: `./course reset 1.2`. The other exercises of the same
+/// Gives one exercise back as it was at the start. The other exercises of the same
 /// files stay as they are, and so does what the learner added.
 public final class Reset {
   private final Place place;
@@ -31,13 +31,10 @@ public final class Reset {
     this.kept = kept;
   }
 
-  /// @param arguments the repository and the exercise
-  public static void main(String[] arguments) {
+  /// Resets an exercise of a repository, and prints what was done.
+  public static void print(Path root, String id) {
     DeskError.tell(() -> {
-      Path root = Path.of(arguments[0]);
-      var reset =
-          new Reset(
-              Place.of(root, arguments[1]), new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
+      var reset = new Reset(Place.of(root, id), new Kept(root, LocalDateTime.now(ZoneOffset.UTC)));
       System.out.println(String.join(System.lineSeparator(), reset.run()));
     });
   }
