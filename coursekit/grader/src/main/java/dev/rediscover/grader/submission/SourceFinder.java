@@ -148,7 +148,8 @@ final class SourceFinder {
     return items;
   }
 
-  /// The Java files of these roots. A file replaces one with the same path in a later root.
+  /// The Java files of these roots. If two have the same path, the first counts, so that a stray
+  /// copy of a given file does not fail the whole submission.
   private Map<String, Item> in(List<String> roots) {
     Map<String, Item> found = new TreeMap<>();
     for (String root : roots) {

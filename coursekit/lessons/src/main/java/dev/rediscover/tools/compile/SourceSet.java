@@ -5,6 +5,10 @@ import dev.rediscover.lessons.build.CompileScreen;
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.io.Fingerprint;
+import dev.rediscover.lessons.build.StrayCopies;
+import dev.rediscover.lessons.compile.CompileState.Output;
+import dev.rediscover.lessons.source.MemoryCompiler;
+import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
 import dev.rediscover.lessons.source.SourceEncoding;
 import dev.rediscover.tools.compile.CompileState.Output;
 import dev.rediscover.tools.source.MemoryCompiler;
@@ -72,6 +76,10 @@ public final class SourceSet {
   /// @param context changes whenever the class path changes in a way that affects the result
   /// @return the screen of the first error, or an empty list
   public List<String> compile(List<Path> classPath, String context) throws IOException {
+    List<String> copy = isTests ? List.of() : StrayCopies.ofGivenFile(root, module);
+    if (!copy.isEmpty()) {
+      return copy;
+    }
     var texts = new TreeMap<String, String>();
     for (Map.Entry<String, Path> source : sources.files().entrySet()) {
       Path file = source.getValue();

@@ -183,7 +183,7 @@ public final class Worker {
 
   private static Map<String, String> everything(Job job) throws IOException {
     var all = new LinkedHashMap<String, String>();
-    for (var source : new ModuleSources(job.allSources().reversed()).files().entrySet()) {
+    for (var source : new ModuleSources(job.allSources()).files().entrySet()) {
       all.put(source.getKey(), Files.readString(source.getValue()).replace("\r\n", "\n"));
     }
     all.putAll(job.sources());

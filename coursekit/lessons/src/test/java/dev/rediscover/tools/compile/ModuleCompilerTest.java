@@ -207,25 +207,24 @@ class ModuleCompilerTest {
   }
 
   @Test
-  void compile_usesAGivenFile_exceptWhileTheLearnerReplacesIt() throws IOException {
+  void compile_usesAnEditedGivenFile_andRefusesACopyOfIt() throws IOException {
     Workspace week = workspace("week01-toy");
     Path user = week.classes().resolve("toy/B.class");
     source("week01-toy/src/given:A", "class A { static final String C = \"shipped\"; }");
     source("week01-toy/src/given:B", "class B { String c = A.C; }");
     assertThat(compile(week)).isEmpty();
 
-    Path own = source("week01-toy/src/main:A", "class A { static final String C = \"edited\"; }");
+    source("week01-toy/src/given:A", "class A { static final String C = \"edited\"; }");
+    Path copy = source("week01-toy/src/main:A", "class A { static final String C = \"\"; }");
+    assertThat(compile(week))
+        .startsWith(
+            "week01-toy does not compile: A.java exists twice",
+            "  given     week01-toy/src/given/java/toy/A.java",
+            "  copy      week01-toy/src/main/java/toy/A.java");
+
+    Files.delete(copy);
     assertThat(compile(week)).isEmpty();
     assertThat(user).content(StandardCharsets.ISO_8859_1).contains("edited");
-
-    source("week01-toy/src/main:A", "class A {}");
-    assertThat(String.join("\n", compile(week)))
-        .contains("file      week01-toy/src/given/java/toy/B.java")
-        .contains("your A.java replaces week01-toy/src/given/java/toy/A.java");
-
-    Files.delete(own);
-    assertThat(compile(week)).isEmpty();
-    assertThat(user).content(StandardCharsets.ISO_8859_1).contains("shipped");
   }
 
   @Test

@@ -1,6 +1,10 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.CourseCommand;
+import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.ModuleSources;
+import dev.rediscover.lessons.SourcePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,12 +19,33 @@ import org.jspecify.annotations.NullMarked;
 /// Explains a compile error that is caused by a copy of a source file, such as `Dict 2.java`. The
 /// content identifies a copy, because each file manager and sync client has its own naming scheme.
 @NullMarked
-final class StrayCopies {
+public final class StrayCopies {
   private static final Pattern PACKAGE = Pattern.compile("(?m)^package +([\\w.]+)");
   private static final Pattern TOP_LEVEL_TYPE =
       Pattern.compile("(?m)^(?:[a-z-]+ +)*(?:class|@?interface|enum|record) +(\\w+)");
 
   private StrayCopies() {}
+
+  /// The screen for the first file in `src/main/java` that has the path of a given file, or an
+  /// empty list. A compiler that gets the sources by their paths would see only one of the two.
+  public static List<String> ofGivenFile(Path root, Path module) {
+    Path main = module.resolve(SourcePaths.MAIN);
+    for (var file : new ModuleSources(List.of(main)).files().entrySet()) {
+      Path given = module.resolve(SourcePaths.GIVEN).resolve(file.getKey());
+      if (Files.exists(given)) {
+        return List.of(
+            module.getFileName() + " does not compile: " + given.getFileName() + " exists twice",
+            Layout.row("given", SourcePaths.pathIn(root, given)),
+            Layout.row("copy", SourcePaths.pathIn(root, file.getValue())),
+            Layout.row(
+                "hint",
+                "make your changes in the given file and delete the copy, or let\n"
+                    + CourseCommand.of("update")
+                    + " merge the two"));
+      }
+    }
+    return List.of();
+  }
 
   /// One line with the remedy for each copy among `sources`, which it names relative to `root`.
   static List<String> in(Path root, ModuleSources sources) {

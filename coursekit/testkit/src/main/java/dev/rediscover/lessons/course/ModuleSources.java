@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// The source roots of a module. A file in an earlier root replaces the file with the same path in
-/// a later one. `.mvn/given.bsh` applies the same rule to Maven's compiler.
+/// The source roots of a module, which are compiled together.
 ///
-/// @param roots in order of precedence; they need not exist
+/// @param roots they need not exist
 @NullMarked
 public record ModuleSources(List<Path> roots) {
   /// The main sources of a module: the learner's files, then the given ones.
@@ -28,7 +27,7 @@ public record ModuleSources(List<Path> roots) {
     return SourcePaths.javaFiles(roots);
   }
 
-  /// The file that is compiled for such a path, or its place in the first root if there is none.
+  /// The file with such a path, or its place in the first root if there is none.
   public Path file(String path) {
     return roots.stream()
         .map(root -> root.resolve(path))

@@ -33,7 +33,7 @@ public final class SourcePaths {
     return classes;
   }
 
-  /// The Java files by their path below a root. The first root that has a path wins.
+  /// The Java files by their path below a root.
   static Map<String, Path> javaFiles(List<Path> roots) {
     var files = new TreeMap<String, Path>();
     for (Path root : roots) {
