@@ -2,13 +2,10 @@ package dev.rediscover.tools.compile;
 
 import dev.rediscover.lessons.build.CompileError;
 import dev.rediscover.lessons.build.CompileScreen;
+import dev.rediscover.lessons.build.StrayCopies;
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.io.Fingerprint;
-import dev.rediscover.lessons.build.StrayCopies;
-import dev.rediscover.lessons.compile.CompileState.Output;
-import dev.rediscover.lessons.source.MemoryCompiler;
-import dev.rediscover.lessons.source.MemoryCompiler.JavaRelease;
 import dev.rediscover.lessons.source.SourceEncoding;
 import dev.rediscover.tools.compile.CompileState.Output;
 import dev.rediscover.tools.source.MemoryCompiler;

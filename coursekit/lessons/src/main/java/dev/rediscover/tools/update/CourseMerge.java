@@ -46,7 +46,7 @@ final class CourseMerge {
       throw new UpdateError("git could not merge the latest version:\n" + merged.text().strip());
     }
     for (String path : open.lines().toList()) {
-      String old = MovedSource.replacement(path);
+      String old = MovedSource.copy(path);
       if (moved.stream().anyMatch(file -> !file.isOwn() && file.path().equals(old))) {
         report.keep(old, clone.show("HEAD:" + old));
         clone.must("rm", "--quiet", "--force", "--", path);
@@ -56,20 +56,8 @@ final class CourseMerge {
       }
     }
     moved.forEach(file -> dropped.carry(file, "HEAD", newest));
-    reportReplacements(newest);
     restoreTests(newest);
     clone.commit(SUBJECT);
-  }
-
-  /// Names the learner's files that hide a given file which this update has changed.
-  private void reportReplacements(String newest) {
-    String base = clone.must("merge-base", "HEAD", newest);
-    for (String path : clone.modified(base, newest)) {
-      String own = MovedSource.replacement(path);
-      if (clone.isReplaced(path)) {
-        report.add("  ! " + own + " replaces a given file that the course has changed.");
-      }
-    }
   }
 
   /// Restores each test that the learner has changed or deleted, even without a conflict.

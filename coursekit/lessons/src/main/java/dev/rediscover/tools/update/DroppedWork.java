@@ -113,10 +113,14 @@ final class DroppedWork {
     }
     String base = file.isOwn() ? "" : clone.show(file.base() + ":" + path);
     String mine = clone.show(learner + ":" + path);
-    if (file.isOwn() || SourceMerge.isSolved(base, mine)) {
+    if (file.isOwn()) {
       clone.must("checkout", learner, "--", path);
       report.add("  " + path + " stays as you wrote it.");
       return Optional.of(path);
+    }
+    if (SourceMerge.isSolved(base, mine)) {
+      boolean differs = stageIfChanged(given, mine, "your solution");
+      return differs ? Optional.of(given) : Optional.empty();
     }
     return mergeGiven(given, base, mine, theirs) ? Optional.of(given) : Optional.empty();
   }

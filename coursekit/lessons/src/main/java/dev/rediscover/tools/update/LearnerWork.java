@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /// Commits the learner's sources and edited course files before an update. Any other file may be
 /// private, so it stays as it is, even if it is tracked or staged.
 public final class LearnerWork {
   /// A pattern for the modules in which a learner writes code.
   public static final String MODULES = "(week\\d\\d-[^/]+|exercises(/project|/system-design)?)";
+
+  static final String SUBJECT = "My work before the update";
 
   static final String OWN_SOURCES = MODULES + "/src/main/java/.*\\.java";
   static final String GIVEN_SOURCES = MODULES + "/src/given/java/.*\\.java";
@@ -49,12 +50,9 @@ public final class LearnerWork {
     }
     work.addAll(untrackedCourseFiles(clone, course));
     others.removeAll(work);
-    clone.pipe(String.join("\0", work), "update-index", "--add", "--remove", "-z", "--stdin");
-    // git status also names files in which only the line endings differ.
-    work.retainAll(clone.list("diff-index", "--cached", "--name-only", "-z", "HEAD"));
+    work.retainAll(clone.commitChanges(SUBJECT, work));
     var lines = new ArrayList<String>();
     if (!work.isEmpty()) {
-      clone.commit("My work before the update", work.toArray(String[]::new));
       lines.add("Your uncommitted work was committed first:");
       lines.addAll(names(clone, work, course));
     }
@@ -69,12 +67,8 @@ public final class LearnerWork {
         clone.list("ls-files", "-z", "--others").stream()
             .filter(path -> course.stream().anyMatch(tree -> tree.has(path)))
             .toList();
-    String hashes = clone.pipe(String.join("\n", paths), "hash-object", "--stdin-paths");
-    List<String> objects = clone.pipe(hashes, "cat-file", "--batch-check").lines().toList();
-    return IntStream.range(0, paths.size())
-        .filter(i -> paths.get(i).matches(SOURCES) || !objects.get(i).endsWith(" missing"))
-        .mapToObj(paths::get)
-        .toList();
+    List<String> unknown = clone.withUnknownContents(paths);
+    return paths.stream().filter(path -> path.matches(SOURCES) || !unknown.contains(path)).toList();
   }
 
   /// Only counts the unedited course files, which an old clone checks out to get this updater.

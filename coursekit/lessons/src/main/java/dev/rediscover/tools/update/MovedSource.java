@@ -38,8 +38,8 @@ public record MovedSource(String path, String base, boolean isOwn) {
     return path.replace(MAIN, GIVEN);
   }
 
-  /// The path of the file that would replace a given one.
-  public static String replacement(String path) {
+  /// The path in `src/main/java` that corresponds to one in `src/given/java`.
+  public static String copy(String path) {
     return path.replace(GIVEN, MAIN);
   }
 

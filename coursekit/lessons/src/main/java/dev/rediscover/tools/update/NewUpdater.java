@@ -17,14 +17,15 @@ public final class NewUpdater {
 
   private NewUpdater() {}
 
-  /// Runs it from source if it has changed since a commit, and returns its output.
-  public static List<String> finish(Path root, String before) {
-    var clone = new WorkingCopy(root);
-    if (clone
+  /// Whether the updater has changed since a commit.
+  static boolean hasChanged(WorkingCopy clone, String before) {
+    return !clone
         .list("diff-tree", "-r", "-z", before, "HEAD", "--", PROGRAM, TOOLS + "tools/update")
-        .isEmpty()) {
-      return List.of();
-    }
+        .isEmpty();
+  }
+
+  /// Runs it from source, and returns its output.
+  static List<String> finish(Path root) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     try {
       Process updater =

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Moves the learner's work on exercises that an update has replaced to a tracked folder outside
-/// the build, because it would not compile, or would hide a given file.
+/// the build, because it would not compile, or would duplicate a given class.
 final class RetiredWork {
   /// The grader does not take the sources in this folder for a submission's.
   private static final String FOLDER = "retired/";
@@ -137,14 +137,7 @@ final class RetiredWork {
 
   /// Marks passes so that they keep their points without the code, but never pass a new exercise.
   private void freeze(String module, String ids) {
-    for (String file :
-        List.of(module + "/.progress/progress.txt", module + "/target/progress.txt")) {
-      String results = clone.read(file);
-      String frozen = results.replaceAll("(?m)^(" + ids + ") done \\d+ (?!retired:)", "$0retired:");
-      if (!frozen.equals(results)) {
-        clone.write(file, frozen);
-      }
-    }
+    clone.replaceInResults(module, "(?m)^(" + ids + ") done \\d+ (?!retired:)", "$0retired:");
   }
 
   private void checkOut(String commit, String path) {

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Takes the newest lessons, tests and solutions, and leaves the learner's code where it is: `./course update`.
+/// Takes the newest lessons, tests and solutions, and leaves the learner's code where it is.
 ///
 /// It commits the learner's work, and then makes and verifies a [CourseMerge] in a [Worktree].
 ///
@@ -40,8 +40,7 @@ public final class Update {
         update.finish().forEach(System.out::println);
         return;
       }
-      // Maven passes "true" for -Dupdate without a value.
-      if (arguments.length > 1 && !arguments[1].matches("true|")) {
+      if (arguments.length > 1 && !arguments[1].isEmpty()) {
         update.upstream.set(arguments[1]);
       }
       System.out.println(String.join(System.lineSeparator(), update.run()));
@@ -65,13 +64,27 @@ public final class Update {
   private List<String> finish() {
     Git.Answer last = git.run("rev-list", "-1", "--merges", "-E", "--grep=" + MERGES, "HEAD");
     String merge = last.text().strip();
-    if (!last.isGood()
-        || merge.isEmpty()
-        || !clone.isClone()
-        || clone.isMerging()
-        || clone.isDetached()) {
+    if (!last.isGood() || !clone.isClone() || clone.isMerging() || clone.isDetached()) {
       return List.of();
     }
+    var all = new ArrayList<String>(merge.isEmpty() ? List.of() : repair(merge));
+    var moved = new UpdateReport(kept);
+    if (new GivenCopies(root, moved).move(merge.isEmpty() ? "HEAD" : merge + "^2")) {
+      all.add("Your copies in src/main/java were merged into these given files, and committed:");
+      all.addAll(moved.lines());
+    }
+    if (!all.isEmpty()) {
+      all.addAll(UpdateReport.compileErrors(root));
+    }
+    var generated = new UpdateReport(kept);
+    if (new GivenCopies(root, generated).keepGeneratedFiles()) {
+      all.add("You edited these generated files. Make the changes in src/given/java instead:");
+      all.addAll(generated.lines());
+    }
+    return all;
+  }
+
+  private List<String> repair(String merge) {
     var all = new ArrayList<String>();
     var retired = new RetiredWork(root, merge);
     if (retired.setAside()) {
@@ -81,9 +94,6 @@ public final class Update {
     if (new DroppedWork(root, report).restore(merge, retired.paths())) {
       all.add("Restored and committed the changes of yours that the last update had dropped:");
       all.addAll(report.lines());
-    }
-    if (!all.isEmpty()) {
-      all.addAll(UpdateReport.compileErrors(root));
     }
     return all;
   }
@@ -103,7 +113,7 @@ public final class Update {
     String current = upstream.currentVersion(newest);
     var all = new ArrayList<>(finish());
     if (!clone.isKnown(newest)) {
-      all.addAll(update(current, newest));
+      update(current, newest, all);
       return all;
     }
     if (upstream.isSet()) {
@@ -115,16 +125,17 @@ public final class Update {
     return all;
   }
 
-  private List<String> update(String current, String newest) {
-    var all = new ArrayList<>(LearnerWork.commit(clone, List.of(current, newest)));
+  /// @param all the report so far, which this continues even if it fails
+  private void update(String current, String newest, List<String> all) {
+    all.addAll(LearnerWork.commit(clone, List.of(current, newest)));
     String before = clone.must("rev-parse", "--short", "HEAD");
     try (var worktree = new Worktree(root)) {
       var report = new ArrayList<>(new Update(worktree.folder(), kept).prepare(current, newest));
       List<String> errors = UpdateReport.compileErrors(worktree.folder());
       worktree.apply();
       String merged = clone.must("rev-parse", "HEAD");
-      report.addAll(NewUpdater.finish(root, before));
-      // A newer updater that has repaired a file reports the errors that remain.
+      report.addAll(NewUpdater.hasChanged(clone, before) ? NewUpdater.finish(root) : finish());
+      // A last step that has repaired a file reports the errors that remain.
       if (clone.must("rev-parse", "HEAD").equals(merged)) {
         report.addAll(errors);
       }
@@ -137,7 +148,6 @@ public final class Update {
     }
     all.addAll(UpdateCheck.remainingEdits(clone, newest));
     all.add("To undo the update: git reset --keep " + before);
-    return all;
   }
 
   /// Unlike `--hard`, `--keep` leaves the files that were not committed as they are.

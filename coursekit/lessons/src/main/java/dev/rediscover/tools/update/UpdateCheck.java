@@ -18,7 +18,7 @@ public final class UpdateCheck {
       wrong.removeAll(edited);
       for (String path : edited) {
         wrong.remove(MovedSource.given(path));
-        wrong.remove(MovedSource.replacement(path));
+        wrong.remove(MovedSource.copy(path));
       }
       if (!wrong.isEmpty()) {
         wrong.removeAll(renamed(clone, edited, base, course));

@@ -46,7 +46,11 @@ final class UpdateReport {
 
   /// Saves the learner's version of a file that the update replaces.
   void keep(String path, String text) {
-    kept.keep(Path.of(path), text.getBytes(StandardCharsets.UTF_8));
+    keep(path, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  void keep(String path, byte[] content) {
+    kept.keep(Path.of(path), content);
     hasKept = true;
   }
 
@@ -73,7 +77,7 @@ final class UpdateReport {
         clone.must("ls-files", "--", "week*.java", "exercises/*.java").lines().toList()) {
       boolean isSource =
           path.matches(LearnerWork.OWN_SOURCES) || path.matches(LearnerWork.GIVEN_SOURCES);
-      if (isSource && clone.has(path) && !clone.isReplaced(path)) {
+      if (isSource && clone.has(path)) {
         sources.put(path, clone.read(path));
       }
     }

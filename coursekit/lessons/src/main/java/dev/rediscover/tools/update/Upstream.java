@@ -16,7 +16,7 @@ public final class Upstream {
   private static final String UPSTREAM = "upstream";
 
   /// `HandoutLayout.PROPERTIES`. That class needs JSpecify, so this file cannot refer to it.
-  private static final String HANDOUT = "coursekit/handout.properties";
+  static final String HANDOUT = "coursekit/handout.properties";
 
   private static final String REMOTE_BRANCHES = "refs/remotes/";
 

@@ -2,14 +2,17 @@ package dev.rediscover.tools.update;
 
 import dev.rediscover.tools.build.Git;
 import dev.rediscover.tools.history.GitPipe;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// The Git and file operations of an update. Paths are relative to the learner's repository.
 public final class WorkingCopy implements GitPipe {
@@ -95,16 +98,24 @@ public final class WorkingCopy implements GitPipe {
     return Files.exists(root.resolve(path));
   }
 
-  /// Whether this is a given file that one of the learner's hides.
-  boolean isReplaced(String path) {
-    return path.contains("/src/given/java/") && has(MovedSource.replacement(path));
+  /// Those of these files whose contents Git has never stored.
+  List<String> withUnknownContents(List<String> paths) {
+    String hashes = pipe(String.join("\n", paths), "hash-object", "--stdin-paths");
+    List<String> objects = pipe(hashes, "cat-file", "--batch-check").lines().toList();
+    return IntStream.range(0, paths.size())
+        .filter(i -> objects.get(i).endsWith(" missing"))
+        .mapToObj(paths::get)
+        .toList();
   }
 
   /// A file of the working tree, with Unix line endings. It is empty if the file was deleted.
   String read(String path) {
+    return new String(bytes(path), StandardCharsets.UTF_8).replace("\r\n", "\n");
+  }
+
+  byte[] bytes(String path) {
     try {
-      byte[] bytes = has(path) ? Files.readAllBytes(root.resolve(path)) : new byte[0];
-      return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
+      return has(path) ? Files.readAllBytes(root.resolve(path)) : new byte[0];
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -129,6 +140,30 @@ public final class WorkingCopy implements GitPipe {
       Files.writeString(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  void delete(String path) {
+    try {
+      Files.delete(root.resolve(path));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Replaces the matches of a pattern in the recorded results of a module's exercises. The file
+  /// keeps its time, because the board retests stale passes only if they predate the update.
+  void replaceInResults(String module, String pattern, String replacement) {
+    for (String file :
+        List.of(module + "/.progress/progress.txt", module + "/target/progress.txt")) {
+      String results = read(file);
+      String changed = results.replaceAll(pattern, replacement);
+      if (!changed.equals(results)) {
+        File recorded = root.resolve(file).toFile();
+        long time = recorded.lastModified();
+        write(file, changed);
+        recorded.setLastModified(time);
+      }
     }
   }
 
@@ -161,6 +196,20 @@ public final class WorkingCopy implements GitPipe {
     command.addAll(List.of("--allow-empty", "--message", subject));
     command.addAll(List.of("--pathspec-from-file=-", "--pathspec-file-nul"));
     pipe(String.join("\0", paths), identified(command.toArray(String[]::new)));
+  }
+
+  /// Commits those of these files that differ from HEAD, if there are any, and returns them.
+  List<String> commitChanges(String subject, Collection<String> paths) {
+    pipe(String.join("\0", paths), "update-index", "--add", "--remove", "-z", "--stdin");
+    // Unlike git status, this omits the files in which only the line endings differ.
+    List<String> changed =
+        list("diff-index", "--cached", "--name-only", "-z", "HEAD").stream()
+            .filter(paths::contains)
+            .toList();
+    if (!changed.isEmpty()) {
+      commit(subject, changed.toArray(String[]::new));
+    }
+    return changed;
   }
 
   /// Adds an author to a command if Git has none configured.

@@ -149,14 +149,14 @@ class RetiredWorkTest {
   }
 
   @Test
-  void copyOfAGivenFileAndUnrelatedHelper_stay() {
+  void copyOfAGivenFileAndUnrelatedHelper_stayInTheBuild() {
     String copy = GIVEN_SCAN + " // edited";
     updateLaterClone(Map.of(SCAN, copy, OWN, "class Quorum {}", QUEUE, OLD_QUEUE));
 
     assertThat(Update.finish(root)).isNotEmpty();
 
     assertThat(retired(QUEUE)).hasContent(OLD_QUEUE);
-    assertThat(root.resolve(SCAN)).hasContent(copy);
+    assertThat(root.resolve(MovedSource.given(SCAN))).hasContent(copy);
     assertThat(root.resolve(OWN)).exists();
   }
 

@@ -296,11 +296,24 @@ class UpdateTest {
     releaseGivenCounter(course, ToyRepository.SOLUTION);
 
     assertThat(update(mine)).noneMatch(line -> line.contains(" ! "));
-    assertThat(mine.resolve(COUNTER)).hasContent(ToyRepository.SOLVED);
-    assertThat(mine.resolve(GIVEN)).hasContent(ToyRepository.SOLUTION);
+    assertThat(mine.resolve(COUNTER)).doesNotExist();
+    assertThat(mine.resolve(GIVEN)).hasContent(ToyRepository.SOLVED);
+    assertThat(Update.finish(mine)).isEmpty();
+  }
 
-    releaseGivenCounter(course, withField("theirs"));
-    assertThat(update(mine)).anyMatch(line -> line.contains("! " + COUNTER + " replaces a given"));
+  @Test
+  void update_thatAddsAGivenFileWithTheNameOfTheLearners_leavesOneFile() throws IOException {
+    Path course = folder.resolve("course");
+    Path mine = cloned(course);
+    ToyRepository.write(mine.resolve(OWN), "package toy;\nclass Own {\n  int mine;\n}\n");
+    String given = MovedSource.given(OWN);
+    ToyRepository.write(course.resolve(given), "package toy;\nclass Own {\n  int theirs;\n}\n");
+    goOn(course);
+
+    assertThat(update(mine)).contains("  " + given).noneMatch(line -> line.contains("compile"));
+
+    assertThat(mine.resolve(OWN)).doesNotExist();
+    assertThat(mine.resolve(given)).content().contains("int mine;");
   }
 
   @Test

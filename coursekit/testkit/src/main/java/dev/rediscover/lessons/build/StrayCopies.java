@@ -1,10 +1,9 @@
 package dev.rediscover.lessons.build;
 
-import dev.rediscover.lessons.course.ModuleSources;
-import dev.rediscover.lessons.CourseCommand;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.ModuleSources;
-import dev.rediscover.lessons.SourcePaths;
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.ModuleSources;
+import dev.rediscover.lessons.course.SourcePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -76,9 +76,7 @@ class ReleasedCloneTest {
         .keySet()
         .removeIf(path -> path.matches(".*/(AppendLog|CommitQueue|DiskWork|LogFile).*"));
     retired.forEach(clone::write);
-    String copy = source(WEEK_3, "persistence/CommitQueue");
-    clone.write(copy, clone.read(copy.replace("/main/", "/given/")));
-    clone.addMember(copy, "int mine;");
+    String given = clone.copyGivenFile(WEEK_3, "persistence/CommitQueue", "int mine;");
     learner.git("checkout", ReleasedWork.LAST, "--", source(WEEK_7, "raftnode/*"));
     learner.succeed("./course test 7.0");
     int points = clone.progress(WEEK_7).points();
@@ -88,7 +86,7 @@ class ReleasedCloneTest {
     assertThat(output).contains("committed in retired/").doesNotContain("does not compile");
     assertThat(retired).hasSize(12);
     assertSetAside(clone, retired);
-    assertThat(clone.file(copy)).content().contains("int mine;");
+    assertThat(clone.file(given)).content().contains("int mine;");
     work.finish();
     String before = learner.git("rev-list", "-1", "--merges", "HEAD") + "^1";
     for (CourseModule module : Course.at(learner.folder()).taught()) {
@@ -116,6 +114,19 @@ class ReleasedCloneTest {
     assertPass(clone, WEEK_7, List.of("8.0"));
     assertThat(clone.progress(WEEK_7).isDone("7.0")).isTrue();
     assertThat(clone.progress(WEEK_7).points()).isGreaterThan(points);
+  }
+
+  /// That release's Maven goes on to build the root of the updated clone, and names no goal.
+  @Test
+  void cloneOfTheLastRelease_updatesThroughMaven() throws Exception {
+    var clone = new SolvedClone(folder, ReleasedWork.LAST);
+    String test = "mvn -B test -pl week01-cache -Dexercise=";
+    clone.learner().succeed(test + "1.0");
+
+    clone.update("mvn -B -Dupdate");
+
+    clone.learner().succeed(test + "1.1");
+    assertThat(List.of("1.0", "1.1")).allMatch(clone.progress(WEEK_1)::isDone);
   }
 
   @Test

@@ -71,6 +71,15 @@ final class SolvedClone {
     edit(path, text -> text.substring(0, text.lastIndexOf('}')) + "\n  " + member + "\n}\n");
   }
 
+  /// Copies a given file to `src/main/java` and adds a member. Returns the given file's path.
+  String copyGivenFile(String module, String name, String member) {
+    String copy = source(module, name);
+    String given = copy.replace("/main/", "/given/");
+    write(copy, read(given));
+    addMember(copy, member);
+    return given;
+  }
+
   /// Gives every second method of an exercise file its placeholder back.
   void unsolveHalf(String path) {
     String starter = learner.git("show", release + ":" + path) + "\n";
@@ -92,7 +101,11 @@ final class SolvedClone {
 
   /// Runs the release's own updater, which must reach HEAD, and returns its output.
   String update() throws Exception {
-    String output = learner.succeed("./course update");
+    return update("./course update");
+  }
+
+  String update(String command) throws Exception {
+    String output = learner.succeed(command);
 
     assertThat(output).contains("Updated to the version");
     assertThat(learner.git("merge-base", "HEAD", head)).isEqualTo(head);
