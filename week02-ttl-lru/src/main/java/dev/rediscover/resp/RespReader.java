@@ -55,7 +55,11 @@ public final class RespReader extends RespReaderBase {
 
   /// Use it as `throw die(message)`, which raises a protocol error and disables the reader.
   private ProtocolException die(String what) {
-    return disableAfterError(ProtocolException.of(what));
+    return die(ProtocolException.of(what));
+  }
+
+  private ProtocolException die(ProtocolException reason) {
+    return disableAfterError(reason);
   }
 
   @Override

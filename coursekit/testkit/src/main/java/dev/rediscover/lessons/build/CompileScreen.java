@@ -2,7 +2,6 @@ package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.course.ModuleSources;
-import dev.rediscover.lessons.course.SourcePaths;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +42,6 @@ public final class CompileScreen {
     lines.add(module.getFileName() + " does not compile: " + first.place() + ", " + what(first));
     lines.addAll(where(first));
     lines.addAll(help(first, classPath));
-    lines.addAll(replacement(first));
     others().ifPresent(lines::add);
     return lines;
   }
@@ -61,7 +59,6 @@ public final class CompileScreen {
       lines.add(needs(first));
       lines.addAll(where(first));
       lines.addAll(wayBack(first));
-      lines.addAll(replacement(first));
     } else {
       lines.add(first.place() + " does not compile: " + what(first));
       lines.addAll(where(first));
@@ -189,21 +186,6 @@ public final class CompileScreen {
     return ModuleSources.of(module).roots().stream()
         .flatMap(folder -> query.apply(inRepository(folder)).stream())
         .toList();
-  }
-
-  /// A missing member may be in the given version of a class that the learner has replaced.
-  private List<String> replacement(CompileError error) {
-    String name = owner(error).orElse("") + ".java";
-    var rows = new ArrayList<String>();
-    ModuleSources.of(module)
-        .files()
-        .forEach((path, file) -> {
-          Path given = module.resolve(SourcePaths.GIVEN).resolve(path);
-          if (fileName(file).equals(name) && !file.equals(given) && Files.exists(given)) {
-            rows.add(Layout.row("note", "your " + name + " replaces " + inRepository(given)));
-          }
-        });
-    return rows;
   }
 
   private Optional<String> others() {

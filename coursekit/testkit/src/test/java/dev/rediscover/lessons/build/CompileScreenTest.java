@@ -72,14 +72,6 @@ class CompileScreenTest {
   }
 
   @Test
-  void ofSources_errorInMavensCopyOfAGivenFile_namesTheOriginal() {
-    String copy = "week01-cache/target/given-sources/dev/rediscover/time/Ticker.java";
-
-    assertThat(screen(copy, 1, 1, "';' expected").ofSources(""))
-        .contains("  file      " + GIVEN + "time/Ticker.java");
-  }
-
-  @Test
   void deletedGivenFile_isNamedAsTheCause() throws Exception {
     String file = GIVEN + "time/Ticker.java";
     write(file, "class Ticker {}\n");
@@ -111,8 +103,10 @@ class CompileScreenTest {
 
   @Test
   void ofSources_manyErrors_saysTheFirstAndHowManyMore() {
-    String next = root.resolve(MAIN + "store/Dict.java") + ":[4,1] ';' expected";
-    var screen = screen(MAIN + "store/Dict.java", 3, 12, "';' expected", next, next);
+    Path file = root.resolve(MAIN + "store/Dict.java");
+    var error = new CompileError(file, 3, 12, "';' expected", List.of());
+    var screen =
+        new CompileScreen(root, root.resolve("week01-cache"), List.of(error, error, error));
 
     assertThat(screen.ofSources(""))
         .containsExactly(

@@ -7,6 +7,7 @@ import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,11 +123,24 @@ class ReleasedCloneTest {
     var clone = new SolvedClone(folder, ReleasedWork.LAST);
     String test = "mvn -B test -pl week01-cache -Dexercise=";
     clone.learner().succeed(test + "1.0");
+    Map<String, String> fingerprints = fingerprints(clone);
 
     clone.update("mvn -B -Dupdate");
 
+    assertThat(fingerprints(clone)).as("no pass becomes stale").containsAllEntriesOf(fingerprints);
     clone.learner().succeed(test + "1.1");
     assertThat(List.of("1.0", "1.1")).allMatch(clone.progress(WEEK_1)::isDone);
+  }
+
+  /// The fingerprint that a pass of each exercise and drill would get.
+  private static Map<String, String> fingerprints(SolvedClone clone) {
+    var fingerprints = new TreeMap<String, String>();
+    for (CourseModule module : Course.at(clone.learner().folder()).taught()) {
+      ExerciseSources code = ExerciseSources.of(module.home());
+      ReleasedWork.exercises(ReleasedWork.LAST, module.name())
+          .forEach(id -> fingerprints.put(id, code.fingerprint(id, "")));
+    }
+    return fingerprints;
   }
 
   @Test
