@@ -69,7 +69,7 @@
 
     <!-- Which tests run: coursekit/README.md explains these, and the execution "select-tests". -->
     <pl>${session.request.selectedProjects}</pl>
-    <started.in>${project.executionRoot} ${project.artifactId}</started.in>
+    <started.in>${project.artifactId} ${project.file.canonicalPath}|${session.request.pom.canonicalPath}</started.in>
     <request>${pl} ${session.userProperties} ${session.request.data}</request>
     <!-- The module's folder, with a dot for each slash, and a pattern for a -pl that names it. -->
     <module.path>none</module.path>
@@ -319,7 +319,6 @@
         <version>3.4.0</version>
         <executions>
           <execution>
-            <id>sources</id>
             <phase>install</phase>
             <goals>
               <goal>jar-no-fork</goal>
@@ -406,7 +405,7 @@
                 </requireJavaVersion>
                 <requireProperty>
                   <property>started.in</property>
-                  <regex>false .*|true rediscover</regex>
+                  <regex>rediscover .*|(?!\S+ (.*)\|\1$).*</regex>
                   <regexMessage>Run Maven in the repository's root, and name this module there: mvn test -pl :${project.artifactId}</regexMessage>
                 </requireProperty>
                 <!-- Each of these commands would otherwise pass without doing what it says. -->
@@ -480,7 +479,6 @@
         <version>3.12.0</version>
         <executions>
           <execution>
-            <id>javadoc</id>
             <phase>install</phase>
             <goals>
               <goal>jar</goal>
@@ -505,7 +503,6 @@
         <version>1.8.0</version>
         <executions>
           <execution>
-            <id>flatten</id>
             <phase>install</phase>
             <goals>
               <goal>flatten</goal>

@@ -56,7 +56,7 @@ final class MavenReleasesTest {
             .map(MatchResult::group)
             .toList();
     assertThat(String.join("\n", rows.subList(rows.size() - 23, rows.size())))
-        .contains("  rule ", "  expected ", "  got ", "next: ");
+        .contains("GET returns the value that SET stored", "  expected ", "  got ", "next: ");
   }
 
   /// By default, Maven 4 installs a POM of its own in place of the flattened one.
