@@ -20,8 +20,8 @@ slow_list=coursekit/testkit/slow-tests.txt
 # The build, the test kit and the weeks' reference solutions.
 base=(
   '*pom.xml' .mvn .ci/run '.ci/*.sh' '!.ci/steps.sh' .gitattributes .gitignore LICENSE
-  coursekit/launcher
-  coursekit/{testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
+  coursekit/launcher coursekit/testkit/{all,no}-tests.txt
+  coursekit/{verdict,testkit,raft,simulator}/src/main "!$fingerprints/"{tests,inspection,question/hunts}
   'solutions/week*' coursekit/class-points.txt
 )
 server=("${base[@]}" {final,embedded,plugin-api,benchmark}/src/main)
