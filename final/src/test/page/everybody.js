@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {act, open, sees, watch} from './browser.js';
+import {act, faint, open, sees, watch} from './browser.js';
 
 const SIZES = {phone: {width: 360, height: 740}, tablet: {width: 800, height: 1100}, desk: {width: 1440, height: 900}};
 
@@ -23,36 +23,10 @@ for (const [name, viewport] of Object.entries(SIZES)) {
   }
 }
 
-/** Texts whose contrast is below 4.5 to 1, the least that WCAG's level AA allows. Runs in the browser. */
-function faint() {
-  const pixel = document.createElement('canvas').getContext('2d', {willReadFrequently: true});
-  const light = colour => {
-    pixel.fillStyle = colour;
-    pixel.fillRect(0, 0, 1, 1);
-    const [r, g, b] = [...pixel.getImageData(0, 0, 1, 1).data].map(value => value / 255)
-      .map(value => value <= 0.04 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4);
-    return 0.2126 * r + 0.7152 * g + 0.0722 * b + 0.05;
-  };
-  const ground = element => {
-    const disc = element.tagName === 'text' ? getComputedStyle(element.parentNode.querySelector('circle')).fill : null;
-    const colour = disc ?? getComputedStyle(element).backgroundColor;
-    return colour === 'rgba(0, 0, 0, 0)' ? ground(element.parentElement) : colour;
-  };
-  return [...document.querySelectorAll('body *')]
-    .filter(element => [...element.childNodes].some(node => node.nodeType === Node.TEXT_NODE && node.data.trim()))
-    .filter(element => !['SCRIPT', 'NOSCRIPT', 'title'].includes(element.tagName))
-    .map(element => {
-      const style = getComputedStyle(element);
-      const [a, b] = [light(element.tagName === 'text' ? style.fill : style.color), light(ground(element))];
-      return {text: element.textContent, contrast: Math.max(a, b) / Math.min(a, b)};
-    })
-    .filter(({contrast}) => contrast < 4.5);
-}
-
 test('the keyboard alone is enough, and the focus stays where it is', () => open({}, async (page, port) => {
   const focused = () => page.evaluate(() => document.activeElement.ariaLabel ?? document.activeElement.id);
   const path = [];
-  for (let i = 0; i < 21; i++) {
+  for (let i = 0; i < 23; i++) {
     await page.keyboard.press('Tab');
     path.push(await focused());
   }

@@ -39,14 +39,15 @@ export class FakeCluster {
   #join(of) {
     const port = 7000 + Math.max(-1, ...this.nodes.map(node => node.port - 7000)) + 1;
     const id = Array.from({length: 5}, () => Math.floor(this.#dice() * 2 ** 32).toString(16).padStart(8, '0')).join('');
-    const node = {id, port, of, gone: null, flags: [], offset: 1000, lag: 0, epoch: ++this.#epoch, synced: this.#seconds};
+    const shards = this.nodes.map(each => each.shard);
+    const shard = of?.shard ?? shards.map((_, i) => i).concat(shards.length).find(free => !shards.includes(free));
+    const node = {id, port, shard, of, gone: null, flags: [], offset: 1000, lag: 0, epoch: ++this.#epoch, synced: this.#seconds};
     this.nodes.push(node);
-    this.tell(`127.0.0.1:${port} has joined`);
     return node;
   }
 
-  tell(text) {
-    this.log.push({at: `12:${String(Math.floor(this.#seconds / 60)).padStart(2, '0')}:${String(this.#seconds % 60).padStart(2, '0')}.000`, text});
+  tell(text, failed = false) {
+    this.log.push({at: `12:${String(Math.floor(this.#seconds / 60)).padStart(2, '0')}:${String(this.#seconds % 60).padStart(2, '0')}.000`, text, failed});
   }
 
   /** A second passes. */
@@ -61,7 +62,7 @@ export class FakeCluster {
       }
       if (this.#hasTimedOut(node) && !node.flags.includes('fail') && this.#hasMajority()) {
         node.flags = [...node.flags.filter(flag => flag !== 'fail?'), 'fail'];
-        this.tell(`127.0.0.1:${node.port} has failed`);
+        this.tell(`${node.port} is marked as failed by its peers (FAIL)`);
       }
       if (node.flags.includes('fail') && !node.heir && this.#hasMajority()) {
         this.#replace(node);
@@ -72,8 +73,13 @@ export class FakeCluster {
       this.#owners[slot] = to;
     }
     if (this.#plan.length === 0) {
+      this.nodes.filter(node => node.leaves).forEach(node => this.tell(`${node.port} was removed`));
       this.nodes = this.nodes.filter(node => !node.leaves);
     }
+  }
+
+  #primaries() {
+    return [...new Set(this.#owners)];
   }
 
   #hasTimedOut(node) {
@@ -82,7 +88,7 @@ export class FakeCluster {
 
   /** Declaring a failure and electing a replica both need a majority of the primaries. */
   #hasMajority() {
-    const primaries = [...new Set(this.#owners)];
+    const primaries = this.#primaries();
     return primaries.filter(node => node.gone === null).length > primaries.length / 2;
   }
 
@@ -96,26 +102,32 @@ export class FakeCluster {
       this.nodes.filter(node => node.of === primary).forEach(node => (node.of = heir));
       this.nodes.filter(node => node === primary || node.heir === primary).forEach(node => (node.heir = heir));
       this.#plan = this.#plan.map(move => (move.to === primary ? {...move, to: heir} : move));
-      this.tell(`127.0.0.1:${heir.port} was promoted to primary, epoch ${heir.epoch}`);
+      this.tell(`${heir.port} was promoted to primary, epoch ${heir.epoch}`);
     }
   }
 
   /** What a button of the playground does. @throws {Error} if it can't be done */
   act(action, id) {
     const node = this.nodes.find(each => each.id === id);
-    if (action === 'add') {
-      this.#join(node ?? null);
+    const lost = this.#primaries().filter(each => each.gone !== null);
+    if ((action === 'add' || action === 'remove') && lost.length > 0) {
+      throw new Error(`Cannot ${action} a node. ${faults(lost)}, so a shard is down.`);
+    } else if (action === 'add') {
+      this.tell(`${this.#join(node ?? null).port} has joined`);
       this.#rebalance();
     } else if (!node) {
       throw new Error('There is no such node.');
     } else if (action === 'stop' || action === 'cut') {
-      node.gone = this.#seconds;
-      node.flags = [action === 'stop' ? 'stopped' : 'cut', 'fail?'];
+      node.gone ??= this.#seconds;
+      node.flags = [action === 'stop' ? 'stopped' : 'cut', node.flags.includes('fail') ? 'fail' : 'fail?'];
       node.synced = action === 'stop' ? -Infinity : node.synced;
+      this.tell(`${node.port} ${action === 'stop' ? 'has stopped' : 'is partitioned'}`);
     } else if (action === 'start' || action === 'heal') {
       Object.assign(node, {gone: null, flags: [], of: node.heir ?? node.of, heir: null});
       const isStale = node.of && node.of.gone !== null && node.synced === -Infinity;
-      this.tell(`127.0.0.1:${node.port} is back${isStale ? `, but cannot be promoted until it has synchronized with ${node.of.port}` : ''}`);
+      this.tell(`${node.port} is ${node.of ? `a replica of ${node.of.port}` : 'a primary'}${isStale ? ', but cannot be promoted until it has synchronized' : ''}`);
+    } else if (action === 'write') {
+      throw new Error('The simulated cluster has no keys.');
     } else if (action === 'remove') {
       if (!node.of && !this.nodes.some(each => each !== node && !each.of && !each.heir && !each.leaves)) {
         throw new Error('The last primary has to stay.');
@@ -160,12 +172,40 @@ export class FakeCluster {
   /** What `GET /api/cluster` gives. */
   view() {
     const served = this.#owners.every(owner => !this.#hasTimedOut(owner));
+    const [headline, detail] = this.#headline(served);
     return {
-      self: (this.nodes.find(node => node.gone === null) ?? this.nodes[0]).id, state: served ? 'ok' : 'fail', epoch: this.alone ? null : this.#epoch, playground: this.playground,
+      headline, detail, agrees: false,
+      self: this.playground ? null : this.nodes[0].id, state: served ? 'ok' : 'fail', epoch: this.alone ? null : this.#epoch, playground: this.playground,
       nodes: this.nodes.map(node => this.#viewOf(node)),
       ring: {points: this.points},
       log: this.log.slice(-100),
     };
+  }
+
+  /** The server's words for the states that this simulation can reach. */
+  #headline(served) {
+    const primaries = this.#primaries();
+    const gone = this.nodes.filter(node => node.gone !== null);
+    const lost = primaries.filter(node => node.gone !== null);
+    const replicaOf = primary => this.nodes.find(node => node.of === primary && node.gone === null);
+    if (this.alone) {
+      return ['Healthy', 'This is a standalone node, so it stores all keys.'];
+    }
+    if (lost.length > 0) {
+      const heirs = lost.map(replicaOf);
+      const outlook = !this.#hasMajority()
+        ? `A failover needs a majority of the primaries, but ${primaries.length - lost.length} of ${primaries.length} can vote.`
+        : heirs.includes(undefined) ? 'No replica is available to take over.'
+          : `${ports(heirs)} ${served ? 'will take over' : 'can take over only'} if it was recently in sync.`;
+      return served ? [faults(gone), outlook] : ['The cluster is down', `${faults(gone)}. ${outlook}`];
+    }
+    const alone = primaries.filter(node => !replicaOf(node));
+    const copies = `${primaries.length} primaries share the 16,384 slots${alone.length === 0
+      ? ', and each has a replica' : `. ${ports(alone)} ${alone.length === 1 ? 'has' : 'have'} no replica`}.`;
+    if (gone.length === 0 && this.#plan.length === 0) {
+      return ['Healthy', copies];
+    }
+    return [gone.length > 0 ? faults(gone) : 'Slots are migrating', `All slots are served. ${copies}`];
   }
 
   #viewOf(node) {
@@ -174,6 +214,8 @@ export class FakeCluster {
     const known = node.gone === null;
     return {
       id: node.id, name: `127.0.0.1:${node.port}`, role: node.of ? 'replica' : 'primary', of: node.of?.id ?? null,
+      label: String(node.port), shard: node.shard, fault: faultOf(node),
+      belief: node.heir && node.flags.includes('cut') ? 'still believes that it is the primary' : null,
       flags: node.flags, linked: known, slots,
       migrating: this.#plan.slice(0, 1).filter(({from}) => from === node).map(({slot, to}) => [slot, to.id]),
       importing: this.#plan.slice(0, 1).filter(({to}) => to === node).map(({slot, from}) => [slot, from.id]),
@@ -183,6 +225,17 @@ export class FakeCluster {
     };
   }
 }
+
+const faultOf = node => (node.gone === null ? null : node.flags.includes('cut') ? 'partitioned' : 'stopped');
+
+const and = parts => new Intl.ListFormat('en').format(parts);
+
+const ports = nodes => (nodes.length > 3 ? `${nodes.length} nodes` : and(nodes.map(node => String(node.port))));
+
+const faults = nodes => and([...new Set(nodes.map(faultOf))].map(fault => {
+  const some = nodes.filter(node => faultOf(node) === fault);
+  return `${ports(some)} ${some.length === 1 ? 'is' : 'are'} ${fault}`;
+}));
 
 /** Where a primary's range starts, as `redis-cli --cluster create` divides the slots. */
 const firstSlot = (index, primaries) => Math.round(index * SLOTS / primaries);

@@ -16,6 +16,7 @@ const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src
 export class FakePort {
   #viewers = new Set();
   #port;
+  #heartbeat;
   #server = createServer((request, response) => this.#answer(request, response).catch(e => {
     response.writeHead(e.code === 'ENOENT' ? 404 : 400, {'Content-Type': 'application/json'});
     response.end(JSON.stringify({error: e.message}));
@@ -27,10 +28,18 @@ export class FakePort {
 
   async listen(port = 0) {
     await new Promise(done => this.#server.listen(port, '127.0.0.1', done));
+    // Only a tick changes the cluster, but the page expects an event every second.
+    this.#heartbeat = setInterval(() => this.show(), 1000);
     return `http://127.0.0.1:${this.#server.address().port}/`;
   }
 
+  /** As if the process were suspended: its connections stay open. */
+  hang() {
+    clearInterval(this.#heartbeat);
+  }
+
   close() {
+    this.hang();
     this.#server.close();
     this.#server.closeAllConnections();
   }

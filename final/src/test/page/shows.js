@@ -3,8 +3,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {act, open, sees, watch} from './browser.js';
-
-const row = (page, name) => page.locator('.shard .node').filter({has: page.getByText(name, {exact: true})});
+import {refused, remove, row} from './live.js';
 
 test('a healthy cluster is seen at a glance', () => open({}, async page => {
   await sees(page, 'h1', 'Healthy');
@@ -68,7 +67,7 @@ test('a primary that is stopped is replaced, and comes back as a replica', () =>
   await sees(page, '#detail', '7004 will take over');
   port.tick(3);
   await sees(page, '#detail', 'All slots are served.');
-  await sees(page, '#log', '127.0.0.1:7004 was promoted to primary');
+  await sees(page, '#log', '7004 was promoted to primary');
   assert.match(await row(page, '7004').innerText(), /primary/);
 
   await act(page, 'Start 7001');
@@ -86,7 +85,7 @@ test('a failover waits for a majority, and a replaced primary gets no slots', ()
   await sees(page, '#detail', 'A failover needs a majority');
   await act(page, 'Start 7001');
   port.tick();
-  await sees(page, '#log', '127.0.0.1:7003 was promoted to primary');
+  await sees(page, '#log', '7003 was promoted to primary');
   await act(page, 'Add node');
   port.tick(20);
   await row(page, '7006').filter({hasText: /\d\sslots/}).waitFor();
@@ -96,21 +95,12 @@ test('a failover waits for a majority, and a replaced primary gets no slots', ()
 test('the page says why a restarted replica does not take over', () => open({}, async (page, port) => {
   await act(page, 'Stop 7003');
   await act(page, 'Stop 7000');
-  await sees(page, '#detail', 'No replica is available to take over 5,461 slots.');
+  await sees(page, '#detail', 'No replica is available to take over.');
   await act(page, 'Start 7003');
-  await sees(page, '#log', 'cannot be promoted until it has synchronized with 7000');
+  await sees(page, '#log', 'cannot be promoted until it has synchronized');
   port.tick(3);
-  await sees(page, '#detail', '7000 is unreachable. 7003 can take over only if it was recently in sync.');
+  await sees(page, '#detail', '7000 is stopped. 7003 can take over only if it was recently in sync.');
   assert.doesNotMatch(await row(page, '7003').innerText(), /up to date/);
-}));
-
-test('a node is partitioned and healed', () => open({}, async (page, port) => {
-  await act(page, 'Partition 7005');
-  await sees(page, 'h1', '7005 is partitioned');
-  await sees(page, '#detail', '7002 has no replica.');
-  await act(page, 'Heal 7005');
-  port.tick();
-  await sees(page, 'h1', 'Healthy');
 }));
 
 test('a node is added and removed, and the slots are seen moving', () => open({}, async (page, port) => {
@@ -118,7 +108,6 @@ test('a node is added and removed, and the slots are seen moving', () => open({}
   await act(page, 'Add node');
   port.tick();
   await sees(page, 'h1', 'Slots are migrating');
-  await sees(page, '#detail', 'From 7002 to 7006.');
   await flight();
   port.tick(20);
   await sees(page, 'h1', 'Healthy');
@@ -127,22 +116,45 @@ test('a node is added and removed, and the slots are seen moving', () => open({}
   await act(page, 'Add replica to 7006');
   await sees(page, '#detail', '4 primaries share the 16,384 slots, and each has a replica.');
 
-  await act(page, 'Remove 7006');
+  await remove(page, '7006');
   port.tick(20);
   await row(page, '7006').waitFor({state: 'detached'});
   await page.locator('#ring .flights circle').first().waitFor({state: 'detached'});
 }));
 
-test('a refused action shows its error', () => open({cluster: {primaries: 1, replicas: 0}, expected: /400/}, async page => {
-  await act(page, 'Remove 7000');
-  await sees(page, '[role=alert]', 'The last primary has to stay.');
+test('a change that fails later shows its error beside its button', () => open({}, async (page, port) => {
+  await remove(page, '7002');
+  port.cluster.tell('Could not remove the node.', true);
+  await refused(page, 'Remove 7002', 'Could not remove the node.');
+}));
+
+test('Remove does nothing unless it is confirmed', () => open({}, async (page, port) => {
+  for (const key of ['Enter', 'Escape']) {
+    await page.getByRole('button', {name: 'Remove 7003'}).click();
+    await page.getByRole('dialog', {name: 'Remove 7003?'}).waitFor();
+    await page.keyboard.press(key);
+  }
+  await act(page, 'Stop 7005');
+  assert.ok(port.cluster.nodes.every(node => !node.leaves));
+}));
+
+test('five seconds of silence mean that the server is not responding', () => open({}, async (page, port) => {
+  await page.clock.install({time: 0});
+  await page.clock.pauseAt(60_000);
+  port.hang();
+  await page.reload();
+  await sees(page, 'h1', 'Healthy');
+  await page.clock.runFor(5000);
+  assert.equal(await page.locator('h1').innerText(), 'The playground is not responding');
+  port.show();
+  await sees(page, 'h1', 'Healthy');
 }));
 
 test('outside the playground there are no buttons', () => open({cluster: {playground: false}}, async page => {
   assert.equal(await page.getByRole('button').count(), 0);
 }));
 
-test('the page reconnects to its node', () => open({expected: /ERR_/}, async (page, port) => {
+test('the page reconnects to its node', () => open({cluster: {playground: false}, expected: /ERR_/}, async (page, port) => {
   await port.drop();
   await sees(page, 'h1', 'This node is not responding');
   await port.back();

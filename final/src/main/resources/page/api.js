@@ -13,14 +13,23 @@ export async function keyOf(name, signal) {
   return answer(await reach(`api/key?name=${encodeURIComponent(name)}`, {signal}));
 }
 
+/** The server sends an event every second, so after this many milliseconds without one it hangs or is suspended. */
+const SILENCE = 4000;
+
 /**
  * Hears of the cluster for as long as the page is open, and tries again when the node is gone.
  * @param {{changed: (cluster: object) => void, lost: () => void}} listener
  */
 export function follow(listener) {
   const events = new EventSource('api/events');
-  events.onmessage = event => listener.changed(JSON.parse(event.data));
+  let watchdog = setTimeout(listener.lost, SILENCE);
+  events.onmessage = event => {
+    clearTimeout(watchdog);
+    watchdog = setTimeout(listener.lost, SILENCE);
+    listener.changed(JSON.parse(event.data));
+  };
   events.onerror = () => {
+    clearTimeout(watchdog);
     listener.lost();
     // The browser tries again by itself, but not after an answer that isn't a stream.
     if (events.readyState === EventSource.CLOSED) {
@@ -33,7 +42,7 @@ async function reach(path, options) {
   try {
     return await fetch(path, options);
   } catch (e) {
-    throw e.name === 'AbortError' ? e : new Error('This node is not responding.');
+    throw e.name === 'AbortError' ? e : new Error('The server is not responding.');
   }
 }
 

@@ -44,7 +44,7 @@ export class Finder {
         return;
       }
       this.#found = null;
-      complain(e.message);
+      complain(e.message, this.#form);
     }
     this.#tell(this.#found);
     this.#show();
@@ -58,6 +58,8 @@ export class Finder {
     const owner = nodes.get(owners[this.#found?.slot]);
     const next = nodes.get(moving.find(({slot}) => slot === this.#found?.slot)?.to);
     const targets = shards.map(shard => shard.leader).filter(node => node.role === 'primary' && node !== owner);
+    // One Raft group has every key.
+    this.#form.hidden = agrees && shards.length === 1;
     each(this.#output, this.#found ? factsOf(this.#found, owner, next) : [], ([name]) => name, makeFact,
       (fact, [, value]) => say(fact.lastChild, value));
     this.#output.querySelector('.node')?.setAttribute('class', `node ${colourClass(owner?.colour)}`);

@@ -1,56 +1,39 @@
-// What the page shows, made of what the API says. Nothing here touches the document.
+// Arranges the API's object for drawing. The server decides what is true, so nothing here judges a node.
 
 export const SLOTS = 16384;
 
 /**
- * A shard is a primary and its replicas: they keep the same slots, and have the same colour.
- * @typedef {{colour: number, leader: object, others: object[], slots: number}} Shard
+ * A node of the API, which README.md describes, with its number of slots and its shard as `colour`.
+ * @typedef {{id: string, name: string, label: string, role: 'primary' | 'replica', of: ?string, fault: ?string,
+ *   belief: ?string, flags: string[], slots: number[][], count: number, colour: number, lag: ?number, term: ?number,
+ *   last: ?number, committed: ?number, entries: ?number}} Node
  */
 
 /**
- * @param {object} cluster what `GET /api/cluster` gives
- * @param {import('./colours.js').Colours} colours
+ * A shard is a primary and its replicas: they keep the same slots, and have the same colour.
+ * @typedef {{colour: number, leader: Node, others: Node[], slots: number}} Shard
  */
-export function view(cluster, colours) {
-  const colourOf = colours.update(cluster.nodes);
+
+/** @param {object} cluster what `GET /api/cluster` gives */
+export function view(cluster) {
   const nodes = new Map();
-  const isAlone = cluster.epoch === null;
-  const sameHost = new Set(cluster.nodes.map(node => hostOf(node.name))).size === 1;
   for (const node of cluster.nodes) {
     // A node outside a cluster keeps all keys.
-    const slots = isAlone ? [[0, SLOTS - 1]] : node.slots ?? [];
-    nodes.set(node.id, {
-      ...node,
-      slots,
-      label: sameHost ? node.name.slice(hostOf(node.name).length + 1) : node.name,
-      colour: colourOf.get(node.id),
-      health: healthOf(node),
-      count: count(slots),
-    });
-  }
-  for (const node of nodes.values()) {
-    node.hasReplica = cluster.nodes.some(other => other.of === node.id && isAlive(nodes.get(other.id)));
+    const slots = cluster.epoch === null ? [[0, SLOTS - 1]] : node.slots;
+    nodes.set(node.id, {...node, slots, colour: node.shard, count: count(slots)});
   }
   const shards = shardsOf([...nodes.values()]);
-  return {...cluster, isAlone, byId: nodes, shards, owners: ownersOf(nodes), moving: movingOf(nodes)};
+  return {...cluster, byId: nodes, shards, owners: ownersOf(nodes), moving: movingOf(nodes)};
 }
 
-function hostOf(name) {
-  return name.slice(0, name.lastIndexOf(':'));
-}
+/** @param {Node} node */
+export const isAlive = node => node.fault === null;
 
-/** What a node's flags can say of its health, the most telling one first. */
-const FLAGS = {stopped: 'stopped', cut: 'cut', fail: 'down', 'fail?': 'silent', handshake: 'joining'};
+/** @param {Node} node */
+export const isCut = node => node.flags.includes('cut');
 
-/** One word for how a node is: `alive`, or one of the words above. */
-function healthOf({flags}) {
-  const telling = Object.keys(FLAGS).find(flag => flags?.includes(flag));
-  return FLAGS[telling] ?? 'alive';
-}
-
-export function isAlive(node) {
-  return node.health === 'alive' || node.health === 'joining';
-}
+/** @param {Node} node */
+export const stateClasses = node => `${node.role} ${isCut(node) ? 'cut' : isAlive(node) ? 'here' : 'gone'}`;
 
 function count(ranges) {
   return ranges.reduce((sum, [from, to]) => sum + to - from + 1, 0);
@@ -59,7 +42,7 @@ function count(ranges) {
 /** @returns {Shard[]} */
 function shardsOf(nodes) {
   const byColour = Map.groupBy(nodes, node => node.colour);
-  const leads = node => (node.role === 'primary' ? 2 : 0) + (node.count > 0 ? 4 : 0) + (isAlive(node) ? 1 : 0);
+  const leads = node => (node.count > 0 ? 2 : 0) + (node.role === 'primary' ? 1 : 0);
   return [...byColour.keys()].sort((a, b) => a - b).map(colour => {
     const members = byColour.get(colour).sort((a, b) => leads(b) - leads(a) || a.name.localeCompare(b.name));
     const [leader, ...others] = members;

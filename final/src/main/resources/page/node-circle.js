@@ -4,8 +4,8 @@ import {colourClass} from './colours.js';
 import {byId, each, say, set, svg} from './dom.js';
 import {flights} from './flights.js';
 import {point, RADIUS, towards, wayAround} from './geometry.js';
-import {isAlive, SLOTS} from './model.js';
-import {compact, health, number} from './words.js';
+import {isAlive, SLOTS, stateClasses} from './model.js';
+import {compact, number} from './words.js';
 
 const SIZE = {primary: 29, replica: 16};
 
@@ -61,12 +61,12 @@ export class NodeCircle {
   #drawNode(group, node) {
     const {at, size} = this.#places.get(node.id);
     group.style.transform = `translate(${at[0]}px, ${at[1]}px) scale(${size / SIZE.primary})`;
-    set(group, {class: `node ${colourClass(node.colour)} ${node.role} ${isAlive(node) ? 'here' : 'gone'}`,
+    set(group, {class: `node ${colourClass(node.colour)} ${stateClasses(node)}`,
       'data-shard': node.colour});
     const text = group.querySelector('text');
     say(text, node.label.length > 6 ? `…${node.label.slice(-5)}` : node.label);
     text.style.fontSize = `${Math.min(TEXT, 4 * TEXT / text.textContent.length)}px`;
-    say(group.querySelector('title'), `${node.label}: ${node.role}, ${health[node.health]}, ${compact(node.keys)} keys`);
+    say(group.querySelector('title'), `${node.label}: ${node.role}, ${node.fault ?? 'running'}, ${compact(node.keys)} keys`);
   }
 
   #drawLink(line, node) {
@@ -93,7 +93,8 @@ export class NodeCircle {
 }
 
 function makeNode() {
-  return svg('g', {}, svg('title'), svg('circle', {r: SIZE.primary}), svg('text', {'text-anchor': 'middle', dy: '.35em'}));
+  return svg('g', {}, svg('title'), svg('circle', {r: SIZE.primary}), svg('circle', {class: 'wall', r: SIZE.primary + 8}),
+    svg('text', {'text-anchor': 'middle', dy: '.35em'}));
 }
 
 /** Where each node is drawn: the primaries on a small circle, each with its replicas behind it. */

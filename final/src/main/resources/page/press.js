@@ -1,34 +1,60 @@
+// Sends a button's request, and shows beside the button why it has failed.
+
 import {post} from './api.js';
 import {byId, say} from './dom.js';
 
-/** How many milliseconds a person has to read what can't be done. */
-const READING = 10_000;
+/** How many milliseconds a message stays. */
+const READING = 20_000;
 
-let forgets = 0;
+/** These requests are answered before their work is done, so a failure can arrive later, as an event. */
+const SLOW = /\/(add|remove|move)$/;
 
-/** Tells the person what can't be done; an empty text when that is over. */
-export function complain(text) {
-  const refused = byId('refused');
+const refused = byId('refused');
+let timer = 0;
+/** @type {Element | null} */
+let lastSlowPlace = null;
+
+/**
+ * Shows a message, or hides it if the text is empty.
+ * @param {string} text
+ * @param {Element | null} [place] the element with the control that the message is about
+ */
+export function complain(text, place) {
   refused.hidden = text === '';
   say(refused, text);
-  clearTimeout(forgets);
+  clearTimeout(timer);
   if (text !== '') {
-    forgets = setTimeout(complain, READING, '');
+    (place?.isConnected ? place : byId('actions')).append(refused);
+    refused.scrollIntoView({block: 'nearest'});
+    timer = setTimeout(complain, READING, '');
   }
 }
 
-/** Asks the node for what a button promises, and tells the person if it can't be done. */
+/** @param {string} text why the change that this page requested last has failed */
+export function complainLate(text) {
+  if (lastSlowPlace) {
+    complain(text, lastSlowPlace);
+  }
+}
+
+/**
+ * @param {HTMLButtonElement} button
+ * @param {string} path
+ * @param {object} body
+ */
 export async function press(button, path, body) {
   // A button that is disabled would lose the focus, so it only says that it is.
   if (button.ariaDisabled) {
     return;
   }
+  const place = button.closest('.controls');
   complain('');
   button.ariaDisabled = 'true';
   try {
     await post(path, body);
+    lastSlowPlace = SLOW.test(path) ? place : lastSlowPlace;
   } catch (e) {
-    complain(e.message);
+    complain(e.message, place);
   } finally {
     button.ariaDisabled = null;
   }

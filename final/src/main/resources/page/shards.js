@@ -2,23 +2,30 @@
 
 import {colourClass} from './colours.js';
 import {byId, each, element, say, set} from './dom.js';
-import {isAlive} from './model.js';
+import {isAlive, isCut, stateClasses} from './model.js';
 import {press} from './press.js';
-import {bytes, compact, health, number} from './words.js';
+import {bytes, compact, number, raftRole} from './words.js';
 
-/** Whether the node agrees with others on every write: then it has a term. */
-const agrees = node => node.term != null;
+/** The slot of `page:writes`, the key of the test writes. */
+const WRITE_SLOT = 14613;
 
-const runs = node => node.health !== 'stopped' && node.health !== 'cut';
+const isStopped = node => node.flags.includes('stopped');
 
-/** What the playground can do to a node: the word on the button, and when it makes sense. */
+const lacksReplica = (node, view) => node.count > 0 && isAlive(node) && !view.nodes.some(other => other.of === node.id && isAlive(other));
+
+const holdsTestKey = (node, view) => view.byId.get(view.owners[WRITE_SLOT])?.colour === node.colour;
+
+/**
+ * What the playground can do to a node: the word on the button, and when it makes sense. Actions with the same
+ * `place` undo each other, so the focus passes from one to the other.
+ */
 const ACTIONS = [
-  {name: 'add', word: 'Add replica', to: 'to', fits: node => node.role === 'primary' && isAlive(node) && !node.hasReplica && !agrees(node)},
-  {name: 'write', word: 'Write', to: 'to', fits: node => agrees(node) && node.health !== 'stopped'},
-  {name: 'stop', word: 'Stop', fits: runs},
-  {name: 'cut', word: 'Partition', fits: runs},
-  {name: 'start', word: 'Start', fits: node => node.health === 'stopped'},
-  {name: 'heal', word: 'Heal', fits: node => node.health === 'cut'},
+  {name: 'add', word: 'Add replica', to: 'to', fits: (node, view) => !view.agrees && lacksReplica(node, view)},
+  {name: 'write', word: 'Write', to: 'to', fits: (node, view) => !isStopped(node) && (view.agrees || holdsTestKey(node, view))},
+  {name: 'stop', word: 'Stop', place: 'process', fits: node => !isStopped(node)},
+  {name: 'start', word: 'Start', place: 'process', fits: isStopped},
+  {name: 'cut', word: 'Partition', place: 'network', fits: node => !isStopped(node) && !isCut(node)},
+  {name: 'heal', word: 'Heal', place: 'network', fits: isCut},
   {name: 'remove', word: 'Remove', fits: () => true},
 ];
 
@@ -42,31 +49,52 @@ export class ShardList {
     this.#add.hidden = byId('hint').hidden = !view.playground;
     say(byId('hint'), view.agrees
       ? 'This is a playground: partition the leader and watch the others elect a new one. Then write to each side.'
-      : 'This is a playground: stop a node and watch its replica take over.');
-    each(this.#list, view.shards, shard => shard.colour, makeShard, (card, shard) => {
-      each(card.firstChild, [shard.leader, ...shard.others], node => node.id, makeNode,
-        (row, node) => this.#updateNode(row, node, view.playground));
+      : 'This is a playground: stop a node and watch its replica take over. To lose a write, partition the primary that has a Write button, and write to it at once.');
+    each(this.#list, view.shards, shard => shard.colour, makeShard, (card, {leader, others}) => {
+      // A member stays in its place when the leader changes.
+      const nodes = view.agrees ? [leader, ...others].sort((a, b) => a.name.localeCompare(b.name)) : [leader, ...others];
+      each(card.firstChild, nodes, node => node.id, makeNode, (row, node) => this.#updateNode(row, node, view));
     });
   }
 
-  #updateNode(row, node, playground) {
-    const [title, figures, buttons] = row.children;
+  #updateNode(row, node, view) {
+    const [title, figures, belief, buttons] = row.children;
     const [name, role] = title.children;
-    set(row, {class: `node ${node.role} ${isAlive(node) ? 'here' : 'gone'}`});
+    set(row, {class: `node controls ${stateClasses(node)}`});
     say(name, node.label);
-    say(role, roleOf(node));
-    say(figures, figuresOf(node));
-    const hadFocus = buttons.contains(document.activeElement);
-    each(buttons, playground ? ACTIONS.filter(action => action.fits(node)) : [], action => action.name,
-      ({name: action, word, to = ''}) => {
-        const button = element('button', {type: 'button', 'aria-label': `${word} ${to} ${node.label}`.replace('  ', ' ')}, word);
-        button.addEventListener('click', () => press(button, `api/playground/${action}`, {node: node.id}));
-        return button;
-      }, () => {});
-    if (hadFocus && !buttons.contains(document.activeElement)) {
-      buttons.querySelector('button')?.focus();
+    say(role, node.fault ?? (view.agrees ? raftRole(node) : roleOf(node)));
+    say(figures, figuresOf(node, view));
+    say(belief, node.belief === null ? '' : `It ${node.belief}.`);
+    const focused = buttons.contains(document.activeElement) ? document.activeElement : null;
+    each(buttons, view.playground ? ACTIONS.filter(action => action.fits(node, view)) : [], action => action.name,
+      action => makeButton(action, node, view), () => {});
+    if (focused && !focused.isConnected) {
+      (buttons.querySelector(`[data-place=${focused.dataset.place}]`) ?? buttons.firstChild)?.focus();
     }
   }
+}
+
+function makeButton({name, word, to = '', place = name}, node, view) {
+  const label = `${word} ${to} ${node.label}`.replace('  ', ' ');
+  const button = element('button', {type: 'button', 'aria-label': label, 'data-place': place}, word);
+  button.addEventListener('click', async () => {
+    if (name !== 'remove' || await confirmRemoval(node, view)) {
+      press(button, `api/playground/${name}`, {node: node.id});
+    }
+  });
+  return button;
+}
+
+/** @returns {Promise<boolean>} */
+function confirmRemoval(node, view) {
+  const dialog = byId('confirm');
+  say(byId('question'), `Remove ${node.label}?`);
+  say(byId('consequence'), view.agrees
+    ? 'It leaves the Raft group, and its data directory is deleted.'
+    : 'It gives any slots that it owns to the other primaries, and its data directory is deleted.');
+  dialog.returnValue = '';
+  dialog.showModal();
+  return new Promise(resolve => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'yes'), {once: true}));
 }
 
 function makeShard({colour}) {
@@ -75,24 +103,17 @@ function makeShard({colour}) {
 
 function makeNode() {
   return element('li', {}, element('p', {class: 'title'}, element('strong'), ' ', element('span')),
-    element('p', {class: 'figures'}), element('p', {class: 'buttons'}));
+    element('p', {class: 'figures'}), element('p', {class: 'belief'}), element('p', {class: 'buttons'}));
 }
 
 function roleOf(node) {
-  if (!isAlive(node)) {
-    return health[node.health] + (agrees(node) ? `, in term ${node.term}` : '');
-  }
-  if (agrees(node)) {
-    return `${node.role === 'primary' ? 'leader' : 'follower'} in term ${node.term}`;
-  }
   return node.role === 'primary' || node.lag == null ? node.role
     : `replica, ${node.lag === 0 ? 'up to date' : `${bytes(node.lag)} behind`}`;
 }
 
-function figuresOf(node) {
-  return !isAlive(node) ? '' : [
-    node.role === 'primary' && (node.count > 0 ? `${number(node.count)} slots` : 'no slots'),
-    node.entries != null && `entry ${number(node.entries)}`,
+function figuresOf(node, view) {
+  return [
+    !view.agrees && (node.count > 0 ? `${number(node.count)} slots` : node.role === 'primary' && isAlive(node) && 'no slots'),
     node.keys != null && `${compact(node.keys)} ${node.keys === 1 ? 'key' : 'keys'}`,
     node.memory != null && bytes(node.memory),
     node.operations != null && `${compact(node.operations)} ops/s`,

@@ -20,13 +20,13 @@ export function bytes(value) {
   return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${units[unit]}`;
 }
 
-export const count = (value, one) => `${number(value)} ${value === 1 ? one : `${one}s`}`;
-
-export const health = {
-  alive: 'alive',
-  joining: 'joining',
-  silent: 'not responding',
-  down: 'down',
-  stopped: 'stopped',
-  cut: 'partitioned',
-};
+/**
+ * A Raft member's fault, or its role and term, or both if it is only partitioned.
+ * @param {import('./model.js').Node} node
+ */
+export function raftRole({fault, role, term}) {
+  if (fault !== null && fault !== 'partitioned') {
+    return fault;
+  }
+  return `${role === 'primary' ? 'leader' : 'follower'}${term === null ? '' : ` in term ${term}`}`;
+}

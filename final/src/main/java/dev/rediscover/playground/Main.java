@@ -8,8 +8,6 @@ import dev.rediscover.ops.ProcessLogging;
 import dev.rediscover.web.Access;
 import dev.rediscover.web.AdminPort;
 import dev.rediscover.web.ClusterApi;
-import dev.rediscover.web.ClusterWatch;
-import dev.rediscover.web.Marks;
 import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.Routes;
 import java.io.IOException;
@@ -47,6 +45,7 @@ public final class Main {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(playground), "end"));
       System.out.println("Starting the nodes ...");
       boolean isNew = playground.start();
+      playground.awaitBeliefs();
       int page = openPage(options, playground);
       show(options, playground, isNew, page);
       CacheRecorder.start();
@@ -83,38 +82,19 @@ public final class Main {
     }
     Access access = new Access();
     access.visitors(Visitors.withPassword(options.setting("requirepass")));
-    ClusterWatch watch =
-        new ClusterWatch(playground::report, playground::credentials, marks(playground));
     Routes routes = new Routes();
-    ClusterApi.addTo(routes, watch);
-    Buttons.addTo(routes, playground, watch);
-    AdminPort.onLoopback(port, routes, access, watch);
+    ClusterApi.addTo(routes, playground.watch());
+    Buttons.addTo(routes, new Controls(playground));
+    AdminPort.onLoopback(port, routes, access, playground.watch());
     return port;
-  }
-
-  private static Marks marks(Playground playground) {
-    return new Marks() {
-      @Override
-      public boolean isPlayground() {
-        return true;
-      }
-
-      @Override
-      public List<String> of(String host, int port) {
-        NodeProcess node = playground.at(port);
-        if (node == null) {
-          return List.of();
-        }
-        return !node.isRunning() ? List.of("stopped") : node.isCut() ? List.of("cut") : List.of();
-      }
-    };
   }
 
   /// The nodes, and what to type next.
   private static void show(
       PlaygroundOptions options, Playground playground, boolean isNew, int page)
       throws IOException {
-    List<NodeLine> lines = new ArrayList<>(playground.lines());
+    String view = playground.operator.ask(playground.ports().getFirst(), "CLUSTER", "NODES");
+    List<NodeLine> lines = new ArrayList<>(NodeLine.all(view));
     lines.sort(Comparator.comparingInt(NodeLine::port));
     String them = options.agrees() ? "Raft group" : "cluster";
     StringBuilder text = new StringBuilder();

@@ -2,6 +2,8 @@ package dev.rediscover.playground;
 
 import dev.rediscover.config.SecretArguments;
 import dev.rediscover.ops.CacheRecorder;
+import dev.rediscover.web.NodeState.Facts;
+import dev.rediscover.web.NodeState.Membership;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
@@ -28,6 +30,7 @@ final class NodeProcess {
   private Process process;
   private Writer orders;
   private boolean isCut;
+  private Membership membership = Membership.MEMBER;
 
   /// @param folder where its files are
   /// @param flags its settings, but for port and folder
@@ -101,6 +104,15 @@ final class NodeProcess {
     isCut = yes;
   }
 
+  synchronized void membership(Membership next) {
+    membership = next;
+  }
+
+  synchronized Facts facts() {
+    boolean isRunning = isRunning();
+    return new Facts(isRunning ? process.pid() : 0, isRunning && isCut, membership);
+  }
+
   /// As a power cut: it has no time to do anything.
   synchronized void kill() {
     if (process != null) {
@@ -109,23 +121,20 @@ final class NodeProcess {
   }
 
   /// Tells it to end in good order, and does not wait.
-  synchronized void end() {
-    if (isRunning()) {
-      try {
-        say("end");
-      } catch (IOException gone) {
-        // It ends already.
-      }
-    }
+  void end() {
+    say("end");
   }
 
-  /// Gives it an order, see [dev.rediscover.server.Main].
-  synchronized void say(String order) throws IOException {
-    if (!isRunning()) {
-      throw new IOException("the node is not running");
+  /// Sends it a request of `PlaygroundControl`, if it is running.
+  synchronized void say(String order) {
+    if (isRunning()) {
+      try {
+        orders.write(order + "\n");
+        orders.flush();
+      } catch (IOException _) {
+        // It is ending.
+      }
     }
-    orders.write(order + "\n");
-    orders.flush();
   }
 
   /// Waits until it has ended, and sees to it after a while.

@@ -1,101 +1,112 @@
 package dev.rediscover.playground;
 
-import dev.rediscover.sharding.SlotSet;
-import dev.rediscover.web.NodeClient;
+import dev.rediscover.web.ClusterModel;
+import dev.rediscover.web.ClusterWatch;
 import dev.rediscover.web.NodeClient.Credentials;
-import dev.rediscover.web.NodeLine;
-import dev.rediscover.web.NodeReport;
+import dev.rediscover.web.NodeState;
+import dev.rediscover.web.NodeState.Membership;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Nodes on this machine that this process has started, and that serve clients together. It changes them by the
-/// commands that every operator has.
+/// The processes of a local cluster or Raft group. [Controls] is the way to act on them.
 ///
-/// Thread: one at a time, but for what is marked.
+/// Thread: any, but one [Change] at a time.
+@NullMarked
 abstract class Playground {
   final PlaygroundOptions options;
   final Operator operator;
   private final Credentials credentials;
+  private final TestWrites writes;
+  private final PlaygroundObserver observer;
+  private final ClusterWatch watch;
 
-  /// The nodes by their ports.
-  private final Map<Integer, NodeProcess> nodes = new TreeMap<>();
+  /// By port.
+  private final Map<Integer, NodeProcess> nodes = new ConcurrentSkipListMap<>();
 
   Playground(PlaygroundOptions options) {
     this.options = options;
     this.credentials = new Credentials("", options.setting("requirepass"));
     this.operator = new Operator(credentials);
+    this.writes = new TestWrites(credentials);
+    this.observer = new PlaygroundObserver(this);
+    this.watch = new ClusterWatch(observer::observe);
   }
 
-  /// Thread: any.
-  synchronized Collection<NodeProcess> nodes() {
-    return List.copyOf(nodes.values());
-  }
-
-  /// The node that a port belongs to, or null.
-  ///
-  /// Thread: any.
-  synchronized NodeProcess at(int port) {
-    return nodes.values().stream()
-        .filter(node -> options.ports(node.port()).contains(port))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /// @param settings that only this node has, as flags
-  final synchronized NodeProcess enter(int port, List<String> settings) {
-    List<String> flags = new ArrayList<>(options.flags());
-    flags.addAll(settings);
-    NodeProcess node =
-        new NodeProcess(port, options.folder().toAbsolutePath().resolve("" + port), flags);
-    nodes.put(port, node);
-    return node;
-  }
-
-  final synchronized void forget(NodeProcess node) {
-    nodes.remove(node.port());
-  }
-
-  Credentials credentials() {
-    return credentials;
-  }
-
-  /// Starts the nodes: those that are in the folder, or as many new ones as are wanted.
+  /// Starts the nodes that are in the folder, or new ones if there are none.
   ///
   /// @return whether they are new
   /// @throws IOException the message is for the user
   abstract boolean start() throws IOException;
 
-  /// A new node.
+  /// Starts a stopped node, which is then not partitioned.
+  abstract void restart(NodeProcess node) throws IOException;
+
+  /// Partitions a node from all others, or heals that partition.
+  abstract void cut(NodeProcess node, boolean yes);
+
+  /// Starts a new node, and returns the change that makes it a member.
   ///
-  /// @param of the id of the one that it is to be a replica of, or null
-  abstract void add(String of) throws IOException;
+  /// @param primary the node that it is to replicate, or null
+  /// @throws Refusal as do [#remove] and [#move], before anything has changed
+  abstract Change add(ClusterModel model, @Nullable NodeState primary) throws IOException;
 
-  /// A node leaves for good.
-  abstract void remove(String id) throws IOException;
+  abstract Change remove(ClusterModel model, NodeState node);
 
-  /// Moves slots with their keys.
-  abstract void move(SlotSet slots, String from, String to) throws IOException;
+  abstract Change move(ClusterModel model, int slot, NodeState target);
 
-  /// Cuts a node off from the others, or lets it hear them again.
-  abstract void cut(NodeProcess node, boolean yes) throws IOException;
+  /// The IDs of removed nodes that the others may still mention.
+  abstract Set<String> removed();
 
-  /// Lets a node count up a key.
-  ///
-  /// @return a few words on what it said
-  final String tryToWrite(int port) {
-    try {
-      return "done, the counter is " + operator.ask(port, "INCR", "page:writes");
-    } catch (IOException refused) {
-      String why = String.valueOf(refused.getMessage());
-      return why.startsWith("MOVED ") ? "redirected to " + why.split(" ")[2] : why;
-    }
+  final Credentials credentials() {
+    return credentials;
   }
 
-  /// The ports that nodes had when they ran last, or new ones if there are none.
+  final TestWrites writes() {
+    return writes;
+  }
+
+  final ClusterWatch watch() {
+    return watch;
+  }
+
+  final List<NodeProcess> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  final List<Integer> ports() {
+    return List.copyOf(nodes.keySet());
+  }
+
+  final NodeProcess process(NodeState node) {
+    return nodes().stream()
+        .filter(each -> options.ports(each.port()).contains(node.port()))
+        .filter(_ -> node.line().isMyself())
+        .findFirst()
+        .orElseThrow(() -> new Refusal("This node was not started by the playground."));
+  }
+
+  /// Starts a node.
+  ///
+  /// @param settings the flags that only this node has
+  final NodeProcess launch(int port, List<String> settings, Membership membership)
+      throws IOException {
+    List<String> flags = new ArrayList<>(options.flags());
+    flags.addAll(settings);
+    NodeProcess node =
+        new NodeProcess(port, options.folder().toAbsolutePath().resolve("" + port), flags);
+    node.membership(membership);
+    node.start();
+    nodes.put(port, node);
+    return node;
+  }
+
+  /// The ports that the nodes had when they last ran, or new ones if there are none.
   final List<Integer> choosePorts() throws IOException {
     List<Integer> ports = Ports.known(options.folder());
     if (ports.isEmpty()) {
@@ -105,22 +116,26 @@ abstract class Playground {
     return ports;
   }
 
-  final void startAll() throws IOException {
-    for (NodeProcess node : nodes()) {
-      node.start();
+  final void launchAll(List<Integer> ports, List<String> settings) throws IOException {
+    for (int port : ports) {
+      launch(port, settings, Membership.MEMBER);
     }
     for (NodeProcess node : nodes()) {
       awaitAnswer(node);
     }
   }
 
-  final int nextPort() throws IOException {
-    int wanted = ports().stream().mapToInt(port -> port).max().orElse(options.port() - 1) + 1;
-    return Ports.free(wanted, 1, options).getFirst();
+  /// Waits until every node has told its ID and its role, before the page logs any event.
+  final void awaitBeliefs() throws IOException {
+    operator.await(
+        "the nodes to report their roles",
+        () ->
+            observer.observe().nodes().stream()
+                .allMatch(node -> node.isConnected() || !node.line().isMyself()));
   }
 
-  final List<Integer> ports() {
-    return nodes().stream().map(NodeProcess::port).toList();
+  final int nextPort() throws IOException {
+    return Ports.free(ports().getLast() + 1, 1, options).getFirst();
   }
 
   final void awaitAnswer(NodeProcess node) throws IOException {
@@ -132,72 +147,22 @@ abstract class Playground {
     }
   }
 
-  /// Ends a node for good.
+  /// Guards the addition of a node.
+  static void requireReachable(NodeProcess node) {
+    if (!node.isRunning() || node.isCut()) {
+      throw new Refusal(node.port() + (node.isCut() ? " is partitioned." : " is stopped."));
+    }
+  }
+
+  /// Kills a node and deletes its data.
   final void delete(NodeProcess node) throws IOException {
-    node.end();
-    node.awaitEnd();
-    forget(node);
+    nodes.remove(node.port());
+    node.kill();
     Ports.deleteFolder(node.folder());
   }
 
-  /// The node with an id, as the others see it.
-  NodeLine line(String id) throws IOException {
-    return lines().stream()
-        .filter(line -> line.id().equals(id))
-        .findFirst()
-        .orElseThrow(() -> new IOException("unknown node"));
-  }
-
-  /// The id of the node that owns a slot.
-  String owner(int slot) throws IOException {
-    return lines().stream()
-        .filter(line -> line.owns(slot))
-        .map(NodeLine::id)
-        .findFirst()
-        .orElseThrow(() -> new IOException("no node owns slot " + slot));
-  }
-
-  /// The cluster as a node sees it that others can reach.
-  List<NodeLine> lines() throws IOException {
-    return anybody(node -> NodeLine.all(operator.ask(node.port(), "CLUSTER", "NODES")));
-  }
-
-  /// What that node says of itself. Whoever doesn't answer soon is passed over, since the page must not stand still.
-  ///
-  /// Thread: any.
-  NodeReport report() throws IOException {
-    return anybody(node -> {
-      try (NodeClient client = new NodeClient(Operator.HOST, node.port(), credentials)) {
-        return client.report();
-      }
-    });
-  }
-
-  private interface Question<T> {
-    T ask(NodeProcess node) throws IOException;
-  }
-
-  /// The first answer that comes.
-  private <T> T anybody(Question<T> question) throws IOException {
-    IOException why = new IOException("no playground node is running");
-    for (NodeProcess node : reachable()) {
-      try {
-        return question.ask(node);
-      } catch (IOException silent) {
-        why = silent;
-      }
-    }
-    throw why;
-  }
-
-  final List<NodeProcess> reachable() {
-    return nodes().stream().filter(node -> node.isRunning() && !node.isCut()).toList();
-  }
-
-  /// Ends all nodes, at the same time.
-  ///
-  /// Thread: any.
-  void end() {
+  /// Shuts all nodes down, at the same time.
+  final void end() {
     nodes().forEach(NodeProcess::end);
     nodes().forEach(NodeProcess::awaitEnd);
   }

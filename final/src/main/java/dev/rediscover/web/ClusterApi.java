@@ -37,7 +37,7 @@ public final class ClusterApi {
     return watch
         .look()
         .thenApply(now -> {
-          answer.put("owner", now.owner(slot));
+          answer.put("owner", now.model().ownerId(slot));
           return Reply.json(answer);
         });
   }

@@ -1,117 +1,71 @@
 package dev.rediscover.web;
 
-import java.io.IOException;
-import java.util.HashMap;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Looks at the whole cluster: one node says who there is, and each says how it is.
+/// Observes the cluster when the page or the playground asks, and keeps the log of events.
 ///
 /// Thread: any.
+@NullMarked
 public final class ClusterWatch {
-  /// The node that the others are known by.
-  @FunctionalInterface
-  public interface Home {
-    /// What it says of itself. It may take a while.
-    ///
-    /// @throws IOException if it does not answer
-    NodeReport report() throws IOException;
-  }
+  private static final int EVENTS_MAX = 100;
 
-  private final Recent<NodeReport> own;
-  private final Recent<Picture> picture;
-  private final Supplier<NodeClient.Credentials> credentials;
-  private final Marks marks;
-  private final ChangeLog log = new ChangeLog();
+  private final Supplier<ClusterModel> observer;
+  private final Recent<ClusterModel> recent = new Recent<>(this::refresh);
   private final RingPoints ring = new RingPoints();
+  private final Deque<Map<String, Object>> log = new ArrayDeque<>();
+  private @Nullable Narration narration;
+  private volatile @Nullable ClusterView view;
 
-  /// Another node, and how it's reached: with another address or password it's another connection.
-  private record Peer(String id, String host, int port, NodeClient.Credentials credentials) {}
-
-  private final Map<Peer, NodeClient> clients = new HashMap<>();
-
-  /// @param credentials that other nodes want
-  /// @param marks what else is known of the nodes
-  public ClusterWatch(Home home, Supplier<NodeClient.Credentials> credentials, Marks marks) {
-    this.own = new Recent<>(home::report);
-    this.credentials = credentials;
-    this.marks = marks;
-    this.picture = new Recent<>(this::draw);
+  /// @param observer asks the nodes, which may take seconds; it is never called twice at once
+  public ClusterWatch(Supplier<ClusterModel> observer) {
+    this.observer = observer;
   }
 
-  /// What the node says of itself, no older than a second.
-  public CompletableFuture<NodeReport> own() {
-    return own.get();
+  /// Observes the cluster now, and logs what has changed.
+  public synchronized ClusterModel refresh() {
+    Narration next = Narration.of(narration, observer.get());
+    narration = next;
+    next.events().forEach(this::note);
+    view = ClusterView.of(next, List.copyOf(log), ring);
+    return next.model();
   }
 
-  /// Notes what somebody did, for all who watch.
+  /// The model of the last [#refresh()].
+  public ClusterModel latest() {
+    return Objects.requireNonNull(view).model();
+  }
+
+  /// Logs an event that no model shows, such as a node's reply to a test write.
   public void note(String text) {
-    log.add(text);
+    append(text, false);
   }
 
-  /// What the cluster looks like, no older than a second.
-  CompletableFuture<Picture> look() {
-    return picture.get();
+  /// Logs that an action has failed after its request was accepted.
+  public void noteFailure(String text) {
+    append(text, true);
   }
 
-  private Picture draw() throws IOException, InterruptedException {
-    NodeReport self = await(own.get());
-    List<NodeLine> lines = NodeLine.all(self.nodes());
-    if (lines.isEmpty()) {
-      lines = List.of(NodeLine.alone(self));
-    }
-    Map<String, NodeReport> reports = askOthers(lines);
-    lines.stream().filter(NodeLine::isMyself).forEach(line -> reports.put(line.id(), self));
-    Picture drawn = Picture.of(self, lines, reports, marks, ring);
-    log.compare(lines, self.agrees());
-    return drawn.with(log.lines());
-  }
-
-  private static <T> T await(Future<T> future) throws IOException, InterruptedException {
-    try {
-      return future.get();
-    } catch (ExecutionException failed) {
-      throw new IOException(failed.getCause());
+  private synchronized void append(String text, boolean isFailure) {
+    String at = String.format(Locale.ROOT, "%tT.%<tL", LocalTime.now(ZoneOffset.UTC));
+    log.add(Map.of("at", at, "text", text, "failed", isFailure));
+    if (log.size() > EVENTS_MAX) {
+      log.remove();
     }
   }
 
-  /// All at the same time; who does not answer is left out.
-  private Map<String, NodeReport> askOthers(List<NodeLine> lines) {
-    NodeClient.Credentials now = credentials.get();
-    Set<Peer> peers =
-        lines.stream()
-            .filter(line -> !line.isMyself() && line.hasAddress())
-            .map(line -> new Peer(line.id(), line.host(), line.port(), now))
-            .collect(Collectors.toSet());
-    clients.forEach((peer, client) -> {
-      if (!peers.contains(peer)) {
-        client.close();
-      }
-    });
-    clients.keySet().retainAll(peers);
-    Map<String, NodeReport> reports = new ConcurrentHashMap<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Peer peer : peers) {
-        NodeClient client =
-            clients.computeIfAbsent(peer, _ -> new NodeClient(peer.host, peer.port, now));
-        threads.execute(() -> {
-          try {
-            reports.put(peer.id, client.report());
-          } catch (IOException silent) {
-            // What it would have said is not known.
-          }
-        });
-      }
-    }
-    return reports;
+  /// The page's object, no older than a second.
+  CompletableFuture<ClusterView> look() {
+    return recent.get().thenApply(_ -> Objects.requireNonNull(view));
   }
 }

@@ -59,7 +59,7 @@ final class EventStream {
     watch.look().thenAcceptAsync(this::show, loop);
   }
 
-  private void show(Picture picture) {
+  private void show(ClusterView picture) {
     viewers.forEach((channel, viewer) -> {
       if (channel.isWritable()) {
         // The ring is large and seldom another one.

@@ -12,12 +12,12 @@ public final class Health {
 
   private Health() {}
 
-  public static void addTo(Routes routes, ClusterWatch watch) {
+  public static void addTo(Routes routes, ServerObserver watch) {
     routes.openGet("/health/live", _ -> answer(watch, false));
     routes.openGet("/health/ready", _ -> answer(watch, true));
   }
 
-  private static CompletionStage<Reply> answer(ClusterWatch watch, boolean mustServe) {
+  private static CompletionStage<Reply> answer(ServerObserver watch, boolean mustServe) {
     return watch
         .own()
         .handle((report, silent) -> {

@@ -58,7 +58,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /// Answers `/metrics`. A node that does not say anything is `redis_up 0`.
-  public static Metrics addTo(Routes routes, ClusterWatch watch, List<Source> sources) {
+  public static Metrics addTo(Routes routes, ServerObserver watch, List<Source> sources) {
     Metrics metrics = new Metrics();
     routes.get(
         "/metrics",

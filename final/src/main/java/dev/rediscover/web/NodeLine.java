@@ -88,9 +88,9 @@ public record NodeLine(
         List.of());
   }
 
-  /// What the same node says of itself in its own map.
-  NodeLine ownOf(NodeReport report) {
-    return all(report.nodes()).stream().filter(NodeLine::isMyself).findFirst().orElse(this);
+  /// Whether it is flagged PFAIL or FAIL.
+  public boolean isSuspected() {
+    return flags.contains("fail?") || flags.contains("fail");
   }
 
   /// Its address, as the page shows it. A node that knows nobody does not know its own yet.

@@ -3,8 +3,6 @@ package dev.rediscover.playground;
 import dev.rediscover.acl.Visitors;
 import dev.rediscover.web.Access;
 import dev.rediscover.web.AdminPort;
-import dev.rediscover.web.ClusterWatch;
-import dev.rediscover.web.Marks;
 import dev.rediscover.web.Routes;
 import java.io.IOException;
 
@@ -14,11 +12,10 @@ public final class PlaygroundPage {
 
   public static AdminPort listen(int port) throws IOException {
     Playground playground = new ClusterPlayground(PlaygroundOptions.parse("--cluster"));
-    ClusterWatch watch = new ClusterWatch(playground::report, playground::credentials, Marks.NONE);
     Routes routes = new Routes();
-    Buttons.addTo(routes, playground, watch);
+    Buttons.addTo(routes, new Controls(playground));
     Access access = new Access();
     access.visitors(Visitors.withPassword(""));
-    return AdminPort.onLoopback(port, routes, access, watch);
+    return AdminPort.onLoopback(port, routes, access, playground.watch());
   }
 }

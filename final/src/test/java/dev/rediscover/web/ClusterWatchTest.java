@@ -31,9 +31,10 @@ final class ClusterWatchTest {
       var port = new AtomicReference<>(0);
       var watch =
           new ClusterWatch(
-              () -> NodeReport.of("", "", String.format(Locale.ROOT, NODES, port.get())),
-              credentials::get,
-              Marks.NONE);
+              new ServerObserver(
+                      () -> NodeReport.of("", "", String.format(Locale.ROOT, NODES, port.get())),
+                      credentials::get)
+                  ::observe);
       try (RunningServer one = RunningServer.started("requirepass", "new")) {
         port.set(one.port());
         await(watch, one.port(), "null");

@@ -28,13 +28,13 @@ final class PageTest {
   }
 
   @Test
-  void page_ofThePlayground_movesSlotsAndStopsNodes(@TempDir Path folder)
+  void page_ofAClusterPlayground_tellsTheTruthUnderEachFault(@TempDir Path folder)
       throws IOException, InterruptedException {
     runTests("playground.js", "--cluster", folder);
   }
 
   @Test
-  void page_ofServersThatAgree_showsTheMinorityThatRefuses(@TempDir Path folder)
+  void page_ofARaftPlayground_tellsTheTruthUnderEachFault(@TempDir Path folder)
       throws IOException, InterruptedException {
     runTests("raft.js", "--raft", folder);
   }
@@ -48,9 +48,12 @@ final class PageTest {
     command.addAll(List.of("--admin-port", "" + FreePorts.next()));
     // However busy the machine is, nobody deposes the leader but the test.
     command.addAll(List.of("--raft-election-timeout", "1500"));
+    // However long the test takes, a replica that was partitioned may take over.
+    command.addAll(List.of("--cluster-replica-validity-factor", "0"));
     Process playground = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
-      tests.run(Map.of("PAGE", addressOfPage(playground.inputReader())), file);
+      String page = addressOfPage(playground.inputReader());
+      tests.run(Map.of("PAGE", page, "PLAYGROUND_PID", "" + playground.pid()), file);
     } finally {
       playground.destroy();
       playground.waitFor();

@@ -16,11 +16,11 @@ import dev.rediscover.web.AdminPort;
 import dev.rediscover.web.ClusterApi;
 import dev.rediscover.web.ClusterWatch;
 import dev.rediscover.web.Health;
-import dev.rediscover.web.Marks;
 import dev.rediscover.web.Metrics;
 import dev.rediscover.web.NodeClient;
 import dev.rediscover.web.NodeReport;
 import dev.rediscover.web.Routes;
+import dev.rediscover.web.ServerObserver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,11 +77,12 @@ public final class AdminWiring implements Subsystem, AdminReport {
     config.security.requirepass.whenSet(_ -> learnCredentials());
     config.replication.masterauth.whenSet(_ -> learnCredentials());
     config.replication.masteruser.whenSet(_ -> learnCredentials());
-    ClusterWatch watch = new ClusterWatch(this::report, () -> credentials, Marks.NONE);
+    ServerObserver observer = new ServerObserver(this::report, () -> credentials);
+    ClusterWatch watch = new ClusterWatch(observer::observe);
     Routes routes = new Routes();
     ClusterApi.addTo(routes, watch);
-    Health.addTo(routes, watch);
-    metrics = Metrics.addTo(routes, watch, sources);
+    Health.addTo(routes, observer);
+    metrics = Metrics.addTo(routes, observer, sources);
     port = new AdminPort(Transport.best()::newLoop, routes, access, watch);
     AdminListeners.open(
         port, config.network.adminBind.get(), config.network.adminPort.get().intValue());

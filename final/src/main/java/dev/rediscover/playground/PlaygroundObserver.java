@@ -1,0 +1,109 @@
+package dev.rediscover.playground;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.rediscover.web.Belief;
+import dev.rediscover.web.ClusterModel;
+import dev.rediscover.web.ClusterModel.Mode;
+import dev.rediscover.web.NodeLine;
+import dev.rediscover.web.NodeReport;
+import dev.rediscover.web.NodeState;
+import dev.rediscover.web.NodeState.Facts;
+import dev.rediscover.web.Survey;
+import dev.rediscover.web.Survey.Target;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the model of a playground from the facts about its processes and each node's answer.
+///
+/// Thread: one at a time.
+@NullMarked
+final class PlaygroundObserver {
+  /// A process has one member for each Raft group.
+  private record Member(NodeProcess process, int group, int port) {}
+
+  private final Playground playground;
+  private final Survey survey = new Survey();
+  private Map<Member, NodeState> states = Map.of();
+  private @Nullable ClusterModel last;
+  private List<NodeState> lastOutsiders = List.of();
+
+  PlaygroundObserver(Playground playground) {
+    this.playground = playground;
+  }
+
+  ClusterModel observe() {
+    TestWrites.Acknowledged write = playground.writes().last();
+    List<Member> members = members();
+    Map<Target, NodeReport> answers =
+        survey.ask(
+            members.stream()
+                .filter(member -> member.process().isRunning())
+                .map(member -> target(member, member.process().facts()))
+                .collect(toSet()));
+    Map<Member, NodeState> next = new HashMap<>();
+    List<NodeState> nodes = new ArrayList<>();
+    // The facts are read after the answers, so that a process that has just been killed is
+    // stopped and not silent, and its answer is not taken for that of its successor.
+    for (Member member : members()) {
+      Facts facts = member.process().facts();
+      NodeState old =
+          states.getOrDefault(
+              member, NodeState.unknown(Operator.HOST, member.port(), member.group()));
+      NodeReport answer = answers.get(target(member, facts));
+      boolean isHeld = answer == null && last != null && last.holdsReplies(old);
+      NodeState state = (isHeld ? old.withoutMisses() : old).next(facts, answer);
+      next.put(member, state);
+      nodes.add(state);
+    }
+    states = next;
+    Mode mode = playground.options.agrees() ? Mode.RAFT : Mode.CLUSTER;
+    if (mode == Mode.CLUSTER) {
+      nodes.addAll(outsiders(nodes));
+    }
+    var model = new ClusterModel(mode, null, nodes, null);
+    last = model;
+    return new ClusterModel(mode, null, nodes, playground.writes().check(write, model));
+  }
+
+  private List<Member> members() {
+    List<Member> members = new ArrayList<>();
+    for (NodeProcess process : playground.nodes()) {
+      List<Integer> ports = playground.options.ports(process.port());
+      for (int group = 0; group < ports.size(); group++) {
+        members.add(new Member(process, group, ports.get(group)));
+      }
+    }
+    return members;
+  }
+
+  private Target target(Member member, Facts facts) {
+    return new Target(
+        String.valueOf(facts.pid()), Operator.HOST, member.port(), playground.credentials());
+  }
+
+  /// The nodes that a user has added with CLUSTER MEET, as the playground's nodes last saw them.
+  private List<NodeState> outsiders(List<NodeState> own) {
+    Set<String> known = new HashSet<>(playground.removed());
+    own.forEach(node -> known.addAll(List.of(node.id(), node.line().name())));
+    List<NodeState> outsiders = new ArrayList<>();
+    for (NodeState node : own) {
+      Belief belief = node.isConnected() ? node.current() : null;
+      for (NodeLine line : belief == null ? List.<NodeLine>of() : belief.view()) {
+        if (line.hasAddress() && !known.contains(line.name()) && known.add(line.id())) {
+          outsiders.add(NodeState.hearsay(line, 0, line.isSuspected()));
+        }
+      }
+    }
+    if (own.stream().anyMatch(NodeState::isConnected)) {
+      lastOutsiders = outsiders;
+    }
+    return lastOutsiders;
+  }
+}
