@@ -174,7 +174,7 @@ export class FakeCluster {
     const served = this.#owners.every(owner => !this.#hasTimedOut(owner));
     const [headline, detail] = this.#headline(served);
     return {
-      headline, detail, agrees: false,
+      headline, detail: [detail, ...this.nodes.filter(beliefOf).map(node => `${node.port} ${beliefOf(node)}.`)].join(' '), agrees: false,
       self: this.playground ? null : this.nodes[0].id, state: served ? 'ok' : 'fail', epoch: this.alone ? null : this.#epoch, playground: this.playground,
       nodes: this.nodes.map(node => this.#viewOf(node)),
       ring: {points: this.points},
@@ -215,7 +215,7 @@ export class FakeCluster {
     return {
       id: node.id, name: `127.0.0.1:${node.port}`, role: node.of ? 'replica' : 'primary', of: node.of?.id ?? null,
       label: String(node.port), shard: node.shard, fault: faultOf(node),
-      belief: node.heir && node.flags.includes('cut') ? 'still believes that it is the primary' : null,
+      belief: beliefOf(node),
       flags: node.flags, linked: known, slots,
       migrating: this.#plan.slice(0, 1).filter(({from}) => from === node).map(({slot, to}) => [slot, to.id]),
       importing: this.#plan.slice(0, 1).filter(({to}) => to === node).map(({slot, from}) => [slot, from.id]),
@@ -227,6 +227,8 @@ export class FakeCluster {
 }
 
 const faultOf = node => (node.gone === null ? null : node.flags.includes('cut') ? 'partitioned' : 'stopped');
+
+const beliefOf = node => (node.heir && node.flags.includes('cut') ? 'still believes that it is the primary' : null);
 
 const and = parts => new Intl.ListFormat('en').format(parts);
 
