@@ -25,6 +25,7 @@ record RaftSection(RaftMode group) implements InfoSection {
           .line("raft_leader", group.leader() == null ? "" : group.leader().address())
           .line("raft_term", state.term())
           .line("raft_members", log.members().size())
+          .line("raft_last_index", Math.max(log.last(), state.committed()))
           .line("raft_commit_index", state.committed())
           .line("raft_applied_index", state.applied())
           .line("raft_lag", Math.max(0, state.committed() - state.applied()))

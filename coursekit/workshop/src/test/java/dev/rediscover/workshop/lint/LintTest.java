@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The list of exempt files only shrinks, and the text checks report what they should.
 class LintTest {
   /// Lower this number when a file leaves the list. Never raise it.
-  private static final int EXEMPT_FILES = 1927;
+  private static final int EXEMPT_FILES = 1923;
 
   @Test
   void exemptList_namesExistingFiles_andHasNotGrown() throws IOException {
@@ -25,7 +25,7 @@ class LintTest {
     assertThat(exempt.stream().filter(name -> name.endsWith(".java")).count())
         .as("Java files in lint-exempt.txt")
         .isEqualTo(EXEMPT_FILES);
-    assertThat(exempt).filteredOn(name -> !name.endsWith(".java")).hasSize(62);
+    assertThat(exempt).filteredOn(name -> !name.endsWith(".java")).hasSize(61);
   }
 
   @Test
