@@ -8,6 +8,7 @@ import static org.apache.commons.io.ByteOrderMark.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.commons.io.input.BOMInputStream;
@@ -31,7 +32,8 @@ public final class ConfigText {
             .get()) {
       byte[] rest = in.readAllBytes();
       return in.hasBOM() && !in.hasBOM(UTF_8)
-          ? new String(rest, in.getBOMCharsetName()).getBytes(StandardCharsets.UTF_8)
+          ? new String(rest, Charset.forName(in.getBOMCharsetName()))
+              .getBytes(StandardCharsets.UTF_8)
           : rest;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -34,7 +34,8 @@ abstract class Playground {
     this.credentials = new Credentials("", options.setting("requirepass"));
     this.operator = new Operator(credentials);
     this.writes = new TestWrites(credentials);
-    this.observer = new PlaygroundObserver(this);
+    this.observer =
+        new PlaygroundObserver(options, credentials, writes, this::nodes, this::removed);
     this.watch = new ClusterWatch(observer::observe);
   }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.rediscover.web.Belief;
 import dev.rediscover.web.ClusterModel;
 import dev.rediscover.web.ClusterModel.Mode;
+import dev.rediscover.web.NodeClient.Credentials;
 import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.NodeReport;
 import dev.rediscover.web.NodeState;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,18 +30,31 @@ final class PlaygroundObserver {
   /// A process has one member for each Raft group.
   private record Member(NodeProcess process, int group, int port) {}
 
-  private final Playground playground;
+  private final PlaygroundOptions options;
+  private final Credentials credentials;
+  private final TestWrites writes;
+  private final Supplier<List<NodeProcess>> processes;
+  private final Supplier<Set<String>> removedIds;
   private final Survey survey = new Survey();
   private Map<Member, NodeState> states = Map.of();
   private @Nullable ClusterModel last;
   private List<NodeState> lastOutsiders = List.of();
 
-  PlaygroundObserver(Playground playground) {
-    this.playground = playground;
+  PlaygroundObserver(
+      PlaygroundOptions options,
+      Credentials credentials,
+      TestWrites writes,
+      Supplier<List<NodeProcess>> processes,
+      Supplier<Set<String>> removedIds) {
+    this.options = options;
+    this.credentials = credentials;
+    this.writes = writes;
+    this.processes = processes;
+    this.removedIds = removedIds;
   }
 
   ClusterModel observe() {
-    TestWrites.Acknowledged write = playground.writes().last();
+    TestWrites.Acknowledged write = writes.last();
     List<Member> members = members();
     Map<Target, NodeReport> answers =
         survey.ask(
@@ -63,19 +78,19 @@ final class PlaygroundObserver {
       nodes.add(state);
     }
     states = next;
-    Mode mode = playground.options.agrees() ? Mode.RAFT : Mode.CLUSTER;
+    Mode mode = options.agrees() ? Mode.RAFT : Mode.CLUSTER;
     if (mode == Mode.CLUSTER) {
       nodes.addAll(outsiders(nodes));
     }
     var model = new ClusterModel(mode, null, nodes, null);
     last = model;
-    return new ClusterModel(mode, null, nodes, playground.writes().check(write, model));
+    return new ClusterModel(mode, null, nodes, writes.check(write, model));
   }
 
   private List<Member> members() {
     List<Member> members = new ArrayList<>();
-    for (NodeProcess process : playground.nodes()) {
-      List<Integer> ports = playground.options.ports(process.port());
+    for (NodeProcess process : processes.get()) {
+      List<Integer> ports = options.ports(process.port());
       for (int group = 0; group < ports.size(); group++) {
         members.add(new Member(process, group, ports.get(group)));
       }
@@ -84,13 +99,12 @@ final class PlaygroundObserver {
   }
 
   private Target target(Member member, Facts facts) {
-    return new Target(
-        String.valueOf(facts.pid()), Operator.HOST, member.port(), playground.credentials());
+    return new Target(String.valueOf(facts.pid()), Operator.HOST, member.port(), credentials);
   }
 
   /// The nodes that a user has added with CLUSTER MEET, as the playground's nodes last saw them.
   private List<NodeState> outsiders(List<NodeState> own) {
-    Set<String> known = new HashSet<>(playground.removed());
+    Set<String> known = new HashSet<>(removedIds.get());
     own.forEach(node -> known.addAll(List.of(node.id(), node.line().name())));
     List<NodeState> outsiders = new ArrayList<>();
     for (NodeState node : own) {

@@ -18,7 +18,7 @@ public final class Verdict {
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0]);
     if (!Files.exists(file)) {
-      System.out.println(noTestRan(file.getParent().getParent(), System.getProperties()));
+      System.out.println(noTestRan(file.resolve("../..").normalize(), System.getProperties()));
     } else {
       boolean hasPassed = Boolean.parseBoolean(Files.readString(file));
       Files.delete(file);

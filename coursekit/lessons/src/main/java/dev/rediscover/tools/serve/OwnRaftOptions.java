@@ -24,9 +24,6 @@ public record OwnRaftOptions(int port, Path directory) {
   private static final int PORT_MAX = 65_535;
 
   private static final class Flags {
-    @Option(names = FLAG)
-    boolean isOwnRaft;
-
     @Option(names = "--port", paramLabel = "PORT")
     int port = 7001;
 
@@ -46,7 +43,7 @@ public record OwnRaftOptions(int port, Path directory) {
           .setExpandAtFiles(false)
           .setOverwrittenOptionsAllowed(true)
           .setUnmatchedOptionsAllowedAsOptionParameters(false)
-          .parseArgs(words.toArray(String[]::new));
+          .parseArgs(words.stream().filter(word -> !word.equals(FLAG)).toArray(String[]::new));
     } catch (ParameterException e) {
       throw new ServerError(
           e.getMessage() + "\n" + FLAG + " starts three nodes and takes only --port and --dir.");

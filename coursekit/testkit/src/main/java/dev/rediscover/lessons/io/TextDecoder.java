@@ -37,7 +37,7 @@ public final class TextDecoder {
             .setByteArray(bytes)
             .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
             .get()) {
-      String encoding = in.hasBOM() ? in.getBOMCharsetName() : charset.name();
+      Charset encoding = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : charset;
       return new String(in.readAllBytes(), encoding).replace("\r\n", "\n").replace('\r', '\n');
     } catch (IOException e) {
       throw new UncheckedIOException(e);

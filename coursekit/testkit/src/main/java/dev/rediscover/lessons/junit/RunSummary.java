@@ -80,7 +80,7 @@ public final class RunSummary implements LauncherSessionListener, TestExecutionL
             + " skipped");
     skippedByReason.forEach((reason, count) -> lines.add("  skipped " + count + ": " + reason));
     failures.forEach(failure -> lines.add("  failed: " + failure));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String name(TestIdentifier test) {

@@ -30,7 +30,7 @@ class RunSummaryTest {
     @Test
     @Disabled("needs Redis")
     void isDisabled() {
-      crashes();
+      throw new IllegalStateException("never runs");
     }
   }
 

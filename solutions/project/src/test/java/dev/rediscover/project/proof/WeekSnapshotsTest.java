@@ -17,7 +17,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The server that `./course reset p3` installs compiles, passes its last week and fails the next stage.
+/// The server that `./course reset p3` installs compiles, passes its last week and fails the next
+/// stage.
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class WeekSnapshotsTest {
   @TempDir static Path classes;
