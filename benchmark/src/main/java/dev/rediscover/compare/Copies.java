@@ -1,8 +1,9 @@
 package dev.rediscover.compare;
 
+import static dev.rediscover.compare.FreePorts.MEMBERS;
+import static dev.rediscover.compare.FreePorts.OTHER_PORT;
+
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +26,6 @@ record Copies(
   private static final int POLL_MILLIS = 25;
   private static final int GRACE_SECONDS = 15;
 
-  /// Below those that the system gives to connections, with room for the ports that servers talk on.
-  private static final int PORT_MIN = 12_000;
-
-  private static final int OTHER_PORT = 10_000;
-  private static final int MEMBERS = 3;
-
   /// The election timeout of a Raft group.
   enum Elections {
     /// The server's default.
@@ -41,7 +36,7 @@ record Copies(
 
   /// Three of ours that agree on every write.
   static Copies agreeing(Lab lab, Elections elections) throws IOException, InterruptedException {
-    int port = freePorts();
+    int port = FreePorts.first();
     Contestant all = lab.ours().set("raft", "" + MEMBERS).set("admin-port", "0").set("dir", ".");
     if (elections == Elections.RARE) {
       all = all.set("raft-election-timeout", "5000");
@@ -65,7 +60,7 @@ record Copies(
 
   /// A primary of ours with a replica that has each write in memory.
   static Copies waiting(Lab lab) throws IOException, InterruptedException {
-    int port = freePorts();
+    int port = FreePorts.first();
     long begun = System.nanoTime();
     Process primary = start(lab, lab.ours().commandFor(port));
     Contestant copy = lab.ours().set("replicaof", "127.0.0.1 " + port);
@@ -80,7 +75,7 @@ record Copies(
 
   /// Three members of etcd.
   static Copies etcd(Lab lab, Elections elections) throws IOException, InterruptedException {
-    int port = freePorts();
+    int port = FreePorts.first();
     List<String> all = new ArrayList<>();
     for (int i = 0; i < MEMBERS; i++) {
       all.add("m" + i + "=http://127.0.0.1:" + (port + OTHER_PORT + i));
@@ -150,28 +145,6 @@ record Copies(
         }
         Thread.sleep(POLL_MILLIS);
       }
-    }
-  }
-
-  /// @return the first of some, which are free 10,000 above as well
-  static int freePorts() throws IOException {
-    for (int port = PORT_MIN; port < 2 * PORT_MIN; port += MEMBERS) {
-      boolean areFree = true;
-      for (int i = 0; i < MEMBERS; i++) {
-        areFree &= isFree(port + i) && isFree(port + i + OTHER_PORT);
-      }
-      if (areFree) {
-        return port;
-      }
-    }
-    throw new CannotCompare("There are no free ports.");
-  }
-
-  private static boolean isFree(int port) {
-    try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
     }
   }
 

@@ -48,7 +48,7 @@ final class RaftTraining {
     recording.addAll(1, compilerFlags(command.getFirst()));
     List<String> plain =
         recording.stream().filter(word -> !word.startsWith("-XX:AOTCacheOutput")).toList();
-    int port = Copies.freePorts();
+    int port = FreePorts.first();
     Process recorder = start(recording, port, port, children);
     start(plain, port + 1, port, children);
     for (int leader : List.of(port, port + 1)) {

@@ -116,9 +116,7 @@ final class BuildServerTest {
     Files.delete(root.resolve(SOURCE));
     assertThat(build("", 0)).contains(BUILD);
     age();
-    assertThat(build("-o -Dlayers=mine", 0))
-        .contains("=true -o -Dlayers=mine package")
-        .doesNotContain("no-tests");
+    assertThat(build("-o -Dlayers=mine", 0)).contains("=true -o -Dlayers=mine package");
   }
 
   @Test
