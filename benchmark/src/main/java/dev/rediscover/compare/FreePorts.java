@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /// source without the benchmark's libraries.
 @NullMarked
 final class FreePorts {
-  /// Below those that the system gives to connections, with room for the ports that servers talk on.
+  /// Below the ephemeral ports, with room for the ports on which the servers talk to each other.
   private static final int PORT_MIN = 12_000;
 
   static final int OTHER_PORT = 10_000;

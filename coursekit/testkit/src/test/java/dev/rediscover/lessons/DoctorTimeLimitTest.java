@@ -6,7 +6,6 @@ import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,9 +23,9 @@ class DoctorTimeLimitTest {
     assertThat(javac.run(null, null, null, "-d", classes.toString(), "../Doctor.java")).isZero();
     try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
       Class<?> type = loader.loadClass("Doctor");
-      var constructor = type.getDeclaredConstructor(Path.class, List.class);
+      var constructor = type.getDeclaredConstructor(Path.class);
       constructor.setAccessible(true);
-      Object doctor = constructor.newInstance(classes, List.of());
+      Object doctor = constructor.newInstance(classes);
       var execute = type.getDeclaredMethod("execute", ProcessBuilder.class, int.class);
       var explainRun = type.getDeclaredMethod("explain", execute.getReturnType());
       var explain = type.getDeclaredMethod("explain", String.class);
