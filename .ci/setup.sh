@@ -157,7 +157,8 @@ describe_machine() {
   uname -srm
   id -u
   cat "$jdk/release"
-  mvn -B --version
+  # Here, the option -q in .mvn would hide the JDK.
+  (cd / && mvn -B --version)
   git --version
   redis-server --version
   redis-cli --version

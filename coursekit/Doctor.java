@@ -234,7 +234,7 @@ public final class Doctor {
   }
 
   private void maven() {
-    Result said = execute(mavenOn(jdk, List.of(), "-v"), MAVEN_MINUTES);
+    Result said = mavenVersion(jdk);
     Matcher version = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)[\\w.-]*").matcher(said.output);
     if (said.status == Result.NOT_STARTED) {
       problem(
@@ -415,9 +415,15 @@ public final class Doctor {
     return maven.redirectErrorStream(true);
   }
 
+  /// Runs outside the repository, whose option `-q` would reduce the answer to a number.
+  private Result mavenVersion(String home) {
+    return execute(
+        mavenOn(home, List.of(), "-v").directory(root.getRoot().toFile()), MAVEN_MINUTES);
+  }
+
   /// The JDK that Maven reports, which differs from `home` if ~/.mavenrc sets JAVA_HOME.
   private String runtimeOfMaven(String home) {
-    String said = execute(mavenOn(home, List.of(), "-v"), MAVEN_MINUTES).output;
+    String said = mavenVersion(home).output;
     Matcher runtime = Pattern.compile("runtime: (.+)").matcher(said);
     return runtime.find() ? runtime.group(1) : jdk;
   }
