@@ -35,7 +35,7 @@ final class HandoutPages {
   private static final Pattern NEEDS_SOURCE =
       Pattern.compile(
           "course (author|compare|handout|grade|reset p\\d)|--reference"
-              + "|course mock (design|debug)"
+              + "|course mock (design|debug)|course lab (xadd-bench|slot-move-speed)"
               + "|they want the solution|\\]\\([^)]*solutions/"
               + "|solution modules|`solution-\\.\\.\\.`|reference solution under `solutions`");
 

@@ -422,7 +422,7 @@ class HandoutTest {
     Files.delete(student.resolve("week01-cache/target/board.json"));
     assertThat(shell.run(step("Show the board")).status()).as("without a board").isOne();
 
-    assertThat(shell.run("mvn -B test -Dweek=2").output()).contains("Week 2 is not in this");
+    assertThat(shell.run("./course test week2").output()).contains("Week 2 is not in this");
     assertThat(shell.run("./serve").output()).contains("The finished server is not part of this");
     assertThat(shell.run("./course serve").output()).contains("The finished server is not part");
     assertThat(shell.succeed("./course update")).contains("Updated to the version");
