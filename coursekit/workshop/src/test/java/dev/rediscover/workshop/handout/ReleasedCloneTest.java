@@ -153,6 +153,7 @@ class ReleasedCloneTest {
         "package dev.rediscover.raft;\n\nclass OwnTest {\n  RaftNode node;\n}\n");
     // These files have moved to src/given, and the course has changed Records.
     clone.addMember(source(WEEK_1, "bytes/Slice"), "public static int mine;");
+    clone.addMember(source(WEEK_3, "replication/SnapshotFrame"), "public static int mine;");
     String records = source(WEEK_1, "store/Records");
     clone.addMember(records, "public static int mine;");
     clone.edit(records, text -> text.replace("set(handle, 0, 0);", "set(handle, 0, 0); mine++;"));
