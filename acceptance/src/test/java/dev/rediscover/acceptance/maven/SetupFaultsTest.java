@@ -55,7 +55,8 @@ final class SetupFaultsTest {
     javaHome = home.resolve("removed");
     String report = failure(DOCTOR);
     assertThat(report).contains("XX  JAVA_HOME  is " + javaHome).doesNotContain("Install Maven");
-    assertThat(shell(lineWith("export ", report) + "; cd /; mvn -v").succeed()).contains("Apache Maven");
+    assertThat(shell(lineWith("export ", report) + "; cd /; mvn -v").succeed())
+        .contains("Apache Maven");
   }
 
   @Test
