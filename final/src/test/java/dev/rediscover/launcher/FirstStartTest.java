@@ -222,9 +222,12 @@ final class FirstStartTest {
     assumeTrue(JvmMemoryLimits.ofThisJvm().systemBytes() >= 4L << 30, "needs 4 GiB of memory");
   }
 
+  /// The list of processes is not atomic, so it can miss the shell that deletes the files.
   private static void awaitNothingLeft() {
-    await("no process is left", () -> processes().isEmpty());
-    assertThat(leftovers()).isEmpty();
+    Poll.until(
+        () -> "nothing is left, but there are " + processes() + " and " + leftovers(),
+        Duration.ofMinutes(2),
+        () -> processes().isEmpty() && leftovers().isEmpty());
   }
 
   /// Temporary files, caches and marks of a failure.
