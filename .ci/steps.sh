@@ -61,7 +61,7 @@ step lint lint
   proofs sync
 
 step java lint
-  paths '*' '!docs' '!*.md'
+  paths '*' '!docs' '!*.md' coursekit/README.md
   runs lint_java
   tests workshop/rooms SlowTestListTest CiSoakTest
 

@@ -78,7 +78,7 @@ final class PlaygroundObserver {
       nodes.add(state);
     }
     states = next;
-    Mode mode = options.agrees() ? Mode.RAFT : Mode.CLUSTER;
+    Mode mode = options.agrees() ? Mode.GROUP : Mode.CLUSTER;
     if (mode == Mode.CLUSTER) {
       nodes.addAll(outsiders(nodes));
     }

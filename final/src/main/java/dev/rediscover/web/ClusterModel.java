@@ -29,7 +29,7 @@ public final class ClusterModel {
   public enum Mode {
     STANDALONE,
     CLUSTER,
-    RAFT
+    GROUP
   }
 
   /// A test write that one node acknowledged and that its successor does not have.
@@ -58,7 +58,7 @@ public final class ClusterModel {
     isOneHost = nodes.stream().map(ClusterModel::host).distinct().count() == 1;
     Map<Integer, List<NodeState>> groups =
         nodes.stream().collect(groupingBy(NodeState::group, TreeMap::new, toList()));
-    quorums = mode == Mode.RAFT ? groups.values().stream().map(Quorum::of).toList() : List.of();
+    quorums = mode == Mode.GROUP ? groups.values().stream().map(Quorum::of).toList() : List.of();
     // Nodes answer at slightly different times, so a slot that has just moved may be missing from
     // the lines of both. The peers' lines fill such gaps.
     assign(beliefs().flatMap(belief -> belief.view().stream()));
@@ -174,7 +174,7 @@ public final class ClusterModel {
   /// Whether the node has finished joining, and has not been removed from its Raft group.
   boolean isMember(NodeState node) {
     return node.facts().membership() != Membership.JOINING
-        && (mode != Mode.RAFT
+        && (mode != Mode.GROUP
             || quorums.stream()
                 .flatMap(quorum -> quorum.members().stream())
                 .anyMatch(member -> member.id().equals(node.id())));
@@ -185,7 +185,7 @@ public final class ClusterModel {
     if (node.current() == null || !node.leads()) {
       return null;
     }
-    if (mode == Mode.RAFT) {
+    if (mode == Mode.GROUP) {
       boolean leads =
           quorums.stream()
               .flatMap(quorum -> quorum.leader().stream())
@@ -201,7 +201,7 @@ public final class ClusterModel {
   /// A Raft leader holds every reply, even to INFO, until a majority confirms its leadership or it
   /// steps down. So if it has no majority, its silence means that its last answer still holds.
   public boolean holdsReplies(NodeState node) {
-    return mode == Mode.RAFT
+    return mode == Mode.GROUP
         && outdatedBelief(node) != null
         && (node.facts().isPartitioned() || !quorums.get(node.group()).hasMajority());
   }

@@ -26,7 +26,7 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     fields.put("self", model.self().map(NodeState::id).orElse(null));
     fields.put("state", isUp ? "ok" : "fail");
     fields.put("epoch", epoch(model));
-    fields.put("agrees", model.mode() == Mode.RAFT);
+    fields.put("agrees", model.mode() == Mode.GROUP);
     fields.put("playground", model.self().isEmpty());
     fields.put("headline", headline.title());
     fields.put("detail", headline.detail());
@@ -105,7 +105,7 @@ record ClusterView(ClusterModel model, String fields, String ring) {
   /// The bytes or log entries that a replica lacks, or null if that is not known.
   private static @Nullable Long lag(ClusterModel model, NodeState node) {
     Optional<NodeState> source =
-        model.mode() == Mode.RAFT
+        model.mode() == Mode.GROUP
             ? model.quorums().stream()
                 .flatMap(quorum -> quorum.leader().stream())
                 .filter(leader -> leader.group() == node.group() && !node.leads())

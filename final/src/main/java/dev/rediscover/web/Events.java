@@ -83,7 +83,7 @@ record Events(ClusterModel before, ClusterModel now) {
     if (!node.leads() || node.status() == Status.SILENT) {
       return null;
     }
-    if (now.mode() == Mode.RAFT) {
+    if (now.mode() == Mode.GROUP) {
       boolean isNew = !old.leads() || old.term() != node.term();
       return isNew ? "was elected leader in term " + node.term() : null;
     }
@@ -97,7 +97,7 @@ record Events(ClusterModel before, ClusterModel now) {
     if (node.leads() || node.status() == Status.SILENT || !isSettled(old) || !isSettled(node)) {
       return null;
     }
-    if (now.mode() == Mode.RAFT) {
+    if (now.mode() == Mode.GROUP) {
       // A restarted member has no role until it is ready, whatever it was before.
       boolean hasSteppedDown = old.leads() && node.status() != Status.STARTING;
       return hasSteppedDown || hasStarted(old, node)

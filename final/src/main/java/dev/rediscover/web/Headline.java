@@ -27,7 +27,7 @@ record Headline(String title, String detail, boolean isDown) {
                   trouble(model).orElse(HEALTHY),
                   "This is a standalone node, so it stores all keys.");
           case CLUSTER -> ofCluster(model, isMigrating);
-          case RAFT -> ofRaft(model);
+          case GROUP -> ofGroup(model);
         };
     StringBuilder detail = new StringBuilder(plain.detail);
     for (NodeState node : model.nodes()) {
@@ -51,7 +51,7 @@ record Headline(String title, String detail, boolean isDown) {
     return new Headline(title, detail, true);
   }
 
-  private static Headline ofRaft(ClusterModel model) {
+  private static Headline ofGroup(ClusterModel model) {
     String faults = faultsAppended(model);
     if (model.nodes().stream().noneMatch(model::isMember)) {
       return down("Starting", "This node does not know the members of its group yet.");
@@ -216,7 +216,7 @@ record Headline(String title, String detail, boolean isDown) {
   private static List<NodeState> faulty(ClusterModel model) {
     Predicate<NodeState> hasLeft =
         node ->
-            model.mode() == Mode.RAFT && node.status() == Status.LOADING && !model.isMember(node);
+            model.mode() == Mode.GROUP && node.status() == Status.LOADING && !model.isMember(node);
     return select(model, node -> node.fault() != null && !hasLeft.test(node));
   }
 

@@ -88,7 +88,7 @@ record Narration(
   /// nothing. New shards take the free numbers in the order of their lowest addresses.
   private static Map<String, Integer> number(Map<String, Integer> known, ClusterModel model) {
     Map<String, Integer> shards = new HashMap<>();
-    if (model.mode() == Mode.RAFT) {
+    if (model.mode() == Mode.GROUP) {
       model.nodes().forEach(node -> shards.put(node.id(), node.group()));
       return shards;
     }

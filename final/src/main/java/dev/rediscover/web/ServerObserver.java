@@ -42,7 +42,7 @@ public final class ServerObserver {
   public ClusterModel observe() {
     NodeReport report = own().join();
     List<NodeLine> lines = new ArrayList<>(NodeLine.all(report.nodes()));
-    Mode mode = report.agrees() ? Mode.RAFT : lines.isEmpty() ? Mode.STANDALONE : Mode.CLUSTER;
+    Mode mode = report.agrees() ? Mode.GROUP : lines.isEmpty() ? Mode.STANDALONE : Mode.CLUSTER;
     if (mode == Mode.STANDALONE) {
       lines.add(NodeLine.alone(report));
     }
@@ -55,7 +55,7 @@ public final class ServerObserver {
                 .collect(toSet()));
     // In Raft mode, CLUSTER NODES lists one group after another, each with the same members.
     int groups =
-        mode == Mode.RAFT
+        mode == Mode.GROUP
             ? Integer.parseInt(report.cluster().getOrDefault("cluster_size", "1"))
             : 1;
     List<NodeState> nodes = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class ServerObserver {
       int group = nodes.size() * groups / lines.size();
       NodeReport answer = line.isMyself() ? report : answers.get(target(line, login));
       boolean isSilent =
-          mode == Mode.RAFT
+          mode == Mode.GROUP
               ? answer == null && !isVouchedFor(line, report, answers)
               : !line.isMyself() && line.isSuspected();
       NodeState node = NodeState.hearsay(line, group, isSilent);

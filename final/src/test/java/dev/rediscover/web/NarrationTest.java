@@ -53,7 +53,7 @@ final class NarrationTest {
 
   @Test
   void partitionedLeader_stillBelievesThatItLeads() {
-    var group = new SimulatedPlayground(Mode.RAFT, 1);
+    var group = new SimulatedPlayground(Mode.GROUP, 1);
     group.node(7000).isCut = true;
     assertThat(run(group, 0).detail()).endsWith("7000 still believes that it leads term 1.");
     ClusterModel model = group.narrate().model();
@@ -72,7 +72,7 @@ final class NarrationTest {
 
   @Test
   void lastRunningMember_hasNoMajority_evenWhileItBelievesThatItLeads() {
-    var group = new SimulatedPlayground(Mode.RAFT, 1);
+    var group = new SimulatedPlayground(Mode.GROUP, 1);
     group.stop(group.node(7001));
     group.stop(group.node(7002));
     assertThat(run(group, 0))

@@ -49,7 +49,7 @@ final class RandomWalkTest {
     assertThat(everythingSaid.toString())
         .contains("Healthy", "still believes", "has joined", "was removed")
         .contains(
-            mode == Mode.RAFT
+            mode == Mode.GROUP
                 ? List.of("No majority", "No leader", "0 of 3", "was elected")
                 : List.of("The cluster is down", "Every node is stopped", "was promoted", "FAIL"));
   }

@@ -75,11 +75,11 @@ final class SimulatedPlayground {
   SimulatedPlayground(Mode mode, long seed) {
     this.mode = mode;
     this.random = new Random(seed);
-    int shards = mode == Mode.RAFT ? 1 : RANGES.size();
+    int shards = mode == Mode.GROUP ? 1 : RANGES.size();
     for (int shard = 0; shard < shards; shard++) {
       reigns.add(new Reign(nextPort + shard, ++epoch));
     }
-    for (int i = 0; i < (mode == Mode.RAFT ? 3 : 6); i++) {
+    for (int i = 0; i < (mode == Mode.GROUP ? 3 : 6); i++) {
       create(i % shards).boot = 0;
     }
     narration = Narration.of(null, observe());
@@ -107,7 +107,7 @@ final class SimulatedPlayground {
     node.boot = 2;
     node.hasMissed = true;
     node.suspects.clear();
-    node.knowsLeader = mode != Mode.RAFT || lastPid <= 3;
+    node.knowsLeader = mode != Mode.GROUP || lastPid <= 3;
   }
 
   /// Starts a replica or member, which has joined once it is connected.
@@ -128,14 +128,14 @@ final class SimulatedPlayground {
 
   boolean hasMajority() {
     List<Node> voters =
-        mode == Mode.RAFT ? members() : reigns.stream().map(reign -> node(reign.port)).toList();
+        mode == Mode.GROUP ? members() : reigns.stream().map(reign -> node(reign.port)).toList();
     return 2 * voters.stream().filter(Node::isConnected).count() > voters.size();
   }
 
   void tick() {
     boolean hasMajority = hasMajority();
     for (Node node : nodes) {
-      boolean isHeard = node.isConnected() && (hasMajority || mode != Mode.RAFT);
+      boolean isHeard = node.isConnected() && (hasMajority || mode != Mode.GROUP);
       node.ticksAway = isHeard ? 0 : node.ticksAway + 1;
       node.boot = Math.max(0, node.boot - 1);
     }
@@ -158,7 +158,7 @@ final class SimulatedPlayground {
       node.suspects.removeIf(
           port -> nodes.stream().anyMatch(peer -> peer.port == port && peer.isConnected()));
     }
-    if (mode == Mode.RAFT && node.ticksAway >= TIMEOUT) {
+    if (mode == Mode.GROUP && node.ticksAway >= TIMEOUT) {
       node.knowsLeader = false;
     }
     for (Node peer : nodes) {
@@ -175,7 +175,7 @@ final class SimulatedPlayground {
     }
     members().stream()
         .filter(node -> node.shard == shard && node.isConnected())
-        .filter(node -> mode == Mode.RAFT || node.port != old.port)
+        .filter(node -> mode == Mode.GROUP || node.port != old.port)
         .findFirst()
         .ifPresent(heir -> {
           reigns.set(shard, new Reign(heir.port, ++epoch));
@@ -209,9 +209,9 @@ final class SimulatedPlayground {
   private NodeReport report(Node node) {
     String info = "loading:" + node.boot + "\r\n";
     Reign reign = node.reigns.get(node.shard);
-    if (mode == Mode.RAFT && node.boot > 0) {
+    if (mode == Mode.GROUP && node.boot > 0) {
       return NodeReport.of(info + "raft_role:none", "cluster_state:fail", "");
-    } else if (mode == Mode.RAFT) {
+    } else if (mode == Mode.GROUP) {
       info +=
           String.format(
               Locale.ROOT,
@@ -223,7 +223,7 @@ final class SimulatedPlayground {
     }
     boolean isDown = node.reigns.stream().anyMatch(each -> node.suspects.contains(each.port));
     StringBuilder lines = new StringBuilder();
-    for (Node peer : mode == Mode.RAFT ? members() : nodes) {
+    for (Node peer : mode == Mode.GROUP ? members() : nodes) {
       Reign its = node.reigns.get(peer.shard);
       boolean leads = its.port == peer.port;
       lines.append(
@@ -236,7 +236,7 @@ final class SimulatedPlayground {
               node.suspects.contains(peer.port) ? ",fail" : "",
               leads ? "-" : "id" + its.port,
               its.epoch,
-              !leads ? "" : mode == Mode.RAFT ? "0-16383" : RANGES.get(peer.shard)));
+              !leads ? "" : mode == Mode.GROUP ? "0-16383" : RANGES.get(peer.shard)));
     }
     return NodeReport.of(info, isDown ? "cluster_state:fail" : "cluster_state:ok", "" + lines);
   }
