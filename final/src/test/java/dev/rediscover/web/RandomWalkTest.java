@@ -41,7 +41,7 @@ final class RandomWalkTest {
   private final StringBuilder everythingSaid = new StringBuilder();
 
   @ParameterizedTest
-  @EnumSource(names = {"CLUSTER", "RAFT"})
+  @EnumSource(names = {"CLUSTER", "GROUP"})
   void nothingContradictsTheProcesses(Mode mode) {
     for (long seed = 0; seed < SEEDS; seed++) {
       walk(mode, seed);
