@@ -4,12 +4,9 @@ import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendRe
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
-import dev.rediscover.net.AgreedNode;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ScriptedLeader;
-import dev.rediscover.server.testing.ServerBuild;
-import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,13 +42,6 @@ class CommitGuardTest {
   void server_commitsOnlyCheckedEntries() throws IOException {
     try (var hosts = new RaftHosts(folder, members)) {
       hosts.start(0);
-      assertCommitsOnlyCheckedEntries();
-    }
-  }
-
-  @Test
-  void nodeOfWeek8_commitsOnlyCheckedEntries() throws IOException {
-    try (var _ = new AgreedNode(follower, members, folder)) {
       assertCommitsOnlyCheckedEntries();
     }
   }
@@ -96,23 +86,6 @@ class CommitGuardTest {
       Poll.until("the log is open", () -> hosts.ask(0, "RAFT", "NODES").startsWith("*"));
       hosts.server(0).onEngine(() -> "the tasks that the request has queued have run");
       assertThat(hosts.server(0).death()).isNull();
-    }
-  }
-
-  @Test
-  void nodeOfWeek8_withAWrongCommittedEntry_exitsWithInstructions() {
-    List<String> command = ServerBuild.cached().command(AgreedNode.class);
-    command.addAll(List.of(follower.address(), folder.toString()));
-    members.forEach(member -> command.add(member.address()));
-    try (var node = ServerProcess.begin(command)) {
-      leader.awaitFollower(1);
-      assertThat(commitAfter(withEntries(1, 1).setLeaderCommit(0))).isZero();
-      var _ = leader.send(after(2, 0, leader.request(2)));
-
-      Poll.until("the node exits", () -> ProcessHandle.of(node.pid()).isEmpty());
-      assertThat(node.exitCode()).isNotZero();
-      assertThat(node.output())
-          .contains("at index 0", ScriptedLeader.GROUP.getUuid() + " away and start the member");
     }
   }
 

@@ -77,13 +77,9 @@ class LabPortsTest {
   void namedPortIsTaken_oneLineNamesIt() throws Exception {
     int port = ReservedPorts.next(1, 10_000);
     occupy(port + 1);
-    occupy(port + 10_000);
 
     assertRefused(start(FirstServer.class, "" + (port + 1)), "Port " + (port + 1) + " is in use.");
     assertRefused(start(FirstCluster.class, "" + port), "Port " + (port + 1) + " is in use.");
-    assertRefused(
-        start(AgreedNode.class, "127.0.0.1:" + port, "node"),
-        "Port " + (port + 10_000) + " is in use.");
   }
 
   @Test

@@ -20,23 +20,23 @@ final class CopyAge {
 
   private long markIndex;
 
-  /// Exercise 8.3: records a ReadIndex reply, unless an earlier one is still pending.
+  /// Exercise 8.7: records a ReadIndex reply, unless an earlier one is still pending.
   ///
   /// @param at when the follower sent the request
   /// @param committed the leader's commitIndex in the reply
   void heard(long at, long committed) {
-    throw new UnsupportedOperationException("exercise 8.3: record a reply unless one is pending");
+    throw new UnsupportedOperationException("exercise 8.7: record a reply unless one is pending");
   }
 
-  /// Exercise 8.3: the state machine has applied all entries through `index`. If that reaches the
+  /// Exercise 8.7: the state machine has applied all entries through `index`. If that reaches the
   /// pending reply's commitIndex, the replica is fresh as of that reply's request.
   void applied(long index) {
     throw new UnsupportedOperationException(
-        "exercise 8.3: resolve the pending reply once it is applied");
+        "exercise 8.7: resolve the pending reply once it is applied");
   }
 
-  /// Exercise 8.3: the replica's staleness, or [#UNKNOWN] if it has never caught up.
+  /// Exercise 8.7: the replica's staleness, or [#UNKNOWN] if it has never caught up.
   long millis(long now) {
-    throw new UnsupportedOperationException("exercise 8.3: return the replica's staleness");
+    throw new UnsupportedOperationException("exercise 8.7: return the replica's staleness");
   }
 }

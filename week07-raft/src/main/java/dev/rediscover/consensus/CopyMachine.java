@@ -22,7 +22,7 @@ final class CopyMachine extends CopyMachineBase {
     this.leadership = leadership;
   }
 
-  /// Exercise 8.1: applies a committed entry to the state machine and returns a future of its
+  /// Exercise 8.6: applies a committed entry to the state machine and returns a future of its
   /// reply, without blocking. Ratis' applied index includes the entry before this method returns.
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
@@ -30,7 +30,7 @@ final class CopyMachine extends CopyMachineBase {
     TermIndex at = TermIndex.valueOf(entry);
     byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
     throw new UnsupportedOperationException(
-        "exercise 8.1: apply the committed entry without blocking");
+        "exercise 8.6: apply the committed entry without blocking");
   }
 
   /// An answer in the form that Ratis sends to the client.
@@ -38,12 +38,12 @@ final class CopyMachine extends CopyMachineBase {
     return Message.valueOf(ByteString.copyFrom(answer));
   }
 
-  /// Exercise 8.2: resets the state machine to the newest snapshot and sets Ratis' applied index to
+  /// Exercise 8.6: resets the state machine to the newest snapshot and sets Ratis' applied index to
   /// match. Without a snapshot, the state machine is still reset, with `null`.
   private void load() throws IOException {
     SingleFileSnapshotInfo latest = newest();
     throw new UnsupportedOperationException(
-        "exercise 8.2: reset the state machine to the newest snapshot, or to empty");
+        "exercise 8.6: reset the state machine to the newest snapshot, or to empty");
   }
 
   /// The newest snapshot in the folder, or null if there's none.
@@ -56,14 +56,14 @@ final class CopyMachine extends CopyMachineBase {
     return files.getLatestSnapshot();
   }
 
-  /// Exercise 8.2: starts a snapshot unless one is in progress, and returns without waiting for it.
+  /// Exercise 8.6: starts a snapshot unless one is in progress, and returns without waiting for it.
   ///
   /// @return the last index of the newest complete snapshot, or [#NONE]; Ratis may purge up to it
   @Override
   public long takeSnapshot() {
     Path next = files.getSnapshotFile(0, 0).toPath().resolveSibling("next");
     throw new UnsupportedOperationException(
-        "exercise 8.2: start a snapshot without blocking; return the last complete one's index");
+        "exercise 8.6: start a snapshot without blocking; return the last complete one's index");
   }
 
   /// A snapshot has ended, well or not.

@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 public final class GroupMap {
   private GroupMap() {}
 
-  /// Exercise 8.6: assigns each of the 16,384 slots to a group by consistent hashing with bounded
+  /// Exercise 8.9: assigns each of the 16,384 slots to a group by consistent hashing with bounded
   /// loads.
   ///
   /// @param groups how many there are. Their names on the ring are their numbers: `0`, `1` ...
   public static int[] slots(int groups) {
-    throw new UnsupportedOperationException("exercise 8.6: assign every hash slot to a group");
+    throw new UnsupportedOperationException("exercise 8.9: assign every hash slot to a group");
   }
 
-  /// Exercise 8.6: the servers that replicate a group: the preference list of its position on the
+  /// Exercise 8.9: the servers that replicate a group: the preference list of its position on the
   /// ring, which is shorter than `copies` if there are too few servers.
   ///
   /// @param copies the replication factor
@@ -36,6 +36,6 @@ public final class GroupMap {
     List<RingNode> nodes = servers.stream().map(Member::address).map(RingNode::of).toList();
     long place = KeyHash.of("group " + group);
     throw new UnsupportedOperationException(
-        "exercise 8.6: choose the servers that replicate this group");
+        "exercise 8.9: choose the servers that replicate this group");
   }
 }

@@ -18,13 +18,13 @@ public final class LeaderSpread {
 
   private LeaderSpread() {}
 
-  /// Exercise 8.6: the leadership transfer, from a group's leader to one of its `others`, with the
+  /// Exercise 8.9: the leadership transfer, from a group's leader to one of its `others`, with the
   /// largest difference in the number of groups led. The first one wins a tie.
   ///
   /// @return null if no transfer has a difference of two or more
   public static Move next(Collection<Group> groups) {
     throw new UnsupportedOperationException(
-        "exercise 8.6: find the leadership transfer that improves the balance most");
+        "exercise 8.9: find the leadership transfer that improves the balance most");
   }
 
   /// How many groups a server leads.

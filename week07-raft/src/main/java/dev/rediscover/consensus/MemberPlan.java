@@ -27,7 +27,7 @@ public final class MemberPlan {
 
   private MemberPlan() {}
 
-  /// Exercise 8.5: the next step toward `wanted`. Unreachable unwanted members leave first, then
+  /// Exercise 8.8: the next step toward `wanted`. Unreachable unwanted members leave first, then
   /// new members join, then the other unwanted members leave, the leader last. A step needs a
   /// reachable majority both before and after it.
   ///
@@ -38,7 +38,7 @@ public final class MemberPlan {
   public static Step next(
       List<Member> members, List<Member> alive, List<Member> wanted, Member leader) {
     throw new UnsupportedOperationException(
-        "exercise 8.5: choose the next safe reconfiguration step");
+        "exercise 8.8: choose the next safe reconfiguration step");
   }
 
   /// That change, if the group can go on afterwards.
@@ -55,10 +55,10 @@ public final class MemberPlan {
         .orElse(new Step.Wait());
   }
 
-  /// Exercise 8.5: whether more than half of `members` are in `alive`.
+  /// Exercise 8.8: whether more than half of `members` are in `alive`.
   private static boolean canAgree(List<Member> members, List<Member> alive) {
     throw new UnsupportedOperationException(
-        "exercise 8.5: is a majority of these members reachable?");
+        "exercise 8.8: is a majority of these members reachable?");
   }
 
   /// The first ones that are not among the others, in their order.

@@ -38,54 +38,54 @@ final class StoreStateMachine extends BaseStateMachine {
     return transaction;
   }
 
-  /// Exercise 8.8, step 1: executes a committed `SET`, `DEL` or `INCR`, and returns its reply.
+  /// Exercise 8.1, step 1: executes a committed `SET`, `DEL` or `INCR`, and returns its reply.
   @Override
   public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    throw new UnsupportedOperationException("exercise 8.8: execute a committed command");
+    throw new UnsupportedOperationException("exercise 8.1: execute a committed command");
   }
 
-  /// Exercise 8.8, step 1: answers a `GET`, which is not in the log.
+  /// Exercise 8.1, step 1: answers a `GET`, which is not in the log.
   @Override
   public synchronized CompletableFuture<Message> query(Message request) {
     throw new UnsupportedOperationException(
-        "exercise 8.8: answer a read without changing anything");
+        "exercise 8.1: answer a read without changing anything");
   }
 
-  /// Exercise 8.8, step 2: starts the state machine from its newest snapshot, if it has one.
+  /// Exercise 8.1, step 2: starts the state machine from its newest snapshot, if it has one.
   @Override
   public synchronized void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
       throws IOException {
     throw new UnsupportedOperationException(
-        "exercise 8.8: open the storage, restore the newest snapshot and start running");
+        "exercise 8.1: open the storage, restore the newest snapshot and start running");
   }
 
-  /// Exercise 8.8, step 2: tells Ratis where the snapshots are.
+  /// Exercise 8.1, step 2: tells Ratis where the snapshots are.
   @Override
   public StateMachineStorage getStateMachineStorage() {
     throw new UnsupportedOperationException(
-        "exercise 8.8: return the storage that holds the snapshots");
+        "exercise 8.1: return the storage that holds the snapshots");
   }
 
-  /// Exercise 8.8, step 2: writes a snapshot and returns the index of its last entry.
+  /// Exercise 8.1, step 2: writes a snapshot and returns the index of its last entry.
   @Override
   public synchronized long takeSnapshot() throws IOException {
     throw new UnsupportedOperationException(
-        "exercise 8.8: write a snapshot and return its last index");
+        "exercise 8.1: write a snapshot and return its last index");
   }
 
-  /// Exercise 8.8, step 3: prepares for the leader's snapshot to replace this server's.
+  /// Exercise 8.1, step 3: prepares for the leader's snapshot to replace this server's.
   @Override
   public synchronized void pause() {
     SnapshotFiles.syncReceived(storage);
     throw new UnsupportedOperationException(
-        "exercise 8.8: report that the state machine is paused");
+        "exercise 8.1: report that the state machine is paused");
   }
 
-  /// Exercise 8.8, step 3: continues from the snapshot that Ratis has installed.
+  /// Exercise 8.1, step 3: continues from the snapshot that Ratis has installed.
   @Override
   public synchronized void reinitialize() throws IOException {
     SnapshotFiles.syncInstalled(storage);
     throw new UnsupportedOperationException(
-        "exercise 8.8: restore the installed snapshot and run again");
+        "exercise 8.1: restore the installed snapshot and run again");
   }
 }

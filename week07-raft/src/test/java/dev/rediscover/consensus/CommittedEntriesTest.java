@@ -12,7 +12,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 /// What a majority has goes to the copy: all of it, once, and in order.
-@Exercise(value = "8.1", points = 3)
+@Exercise(value = "8.6", points = 3)
 @SeeHint(3)
 class CommittedEntriesTest {
   private final NotedCopy copy = new NotedCopy();

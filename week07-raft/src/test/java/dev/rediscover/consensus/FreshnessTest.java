@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// How old an answer may be, and who gives it.
-@Exercise(value = "8.3", points = 3)
+@Exercise(value = "8.7", points = 3)
 @SmallTests
 @SeeHint(1)
 class FreshnessTest {

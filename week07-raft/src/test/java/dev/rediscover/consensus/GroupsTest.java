@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Many groups on a few servers.
-@Exercise(value = "8.6", points = 3)
+@Exercise(value = "8.9", points = 3)
 @SmallTests
 @SeeHint(2)
 class GroupsTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Files that take the place of a log's beginning.
-@Exercise(value = "8.2", points = 3)
+@Exercise(value = "8.6", points = 3)
 @Step(2)
 @SeeHint(5)
 class LogSnapshotsTest {

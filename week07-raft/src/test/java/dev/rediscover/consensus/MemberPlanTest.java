@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Members come and go while clients write.
-@Exercise(value = "8.5", points = 3)
+@Exercise(value = "8.8", points = 3)
 @SmallTests
 @Step(2)
 @SeeHint(2)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// The client's requests and its handling of replies, over a scripted connection.
-@Exercise(value = "8.8", points = 12)
+@Exercise(value = "8.1", points = 12)
 @Step(5)
 @SeeHint(8)
 class StoreClientTest {

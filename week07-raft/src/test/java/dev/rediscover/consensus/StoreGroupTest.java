@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The store on real Ratis servers.
-@Exercise(value = "8.8", points = 12)
+@Exercise(value = "8.1", points = 12)
 @Timeout(120)
 class StoreGroupTest {
   @TempDir Path folder;

@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.junit.jupiter.api.Test;
 
 /// The description of a group and the settings of its members. No server is started.
-@Exercise(value = "8.8", points = 12)
+@Exercise(value = "8.1", points = 12)
 @Step(4)
 @SeeHint(6)
 class StoreServerTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The state machine takes snapshots, restarts from them, and accepts the leader's.
-@Exercise(value = "8.8", points = 12)
+@Exercise(value = "8.1", points = 12)
 @Step(2)
 @SeeHint(3)
 class StoreSnapshotTest {

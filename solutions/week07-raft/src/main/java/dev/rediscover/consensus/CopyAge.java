@@ -20,34 +20,34 @@ final class CopyAge {
 
   private long markIndex;
 
-  /// Exercise 8.3: records a ReadIndex reply, unless an earlier one is still pending.
+  /// Exercise 8.7: records a ReadIndex reply, unless an earlier one is still pending.
   ///
   /// @param at when the follower sent the request
   /// @param committed the leader's commitIndex in the reply
   void heard(long at, long committed) {
-    // exercise 8.3 begin: record a reply unless one is pending
+    // exercise 8.7 begin: record a reply unless one is pending
     if (markAt == NONE) {
       markAt = at;
       markIndex = committed;
     }
-    // exercise 8.3 end
+    // exercise 8.7 end
   }
 
-  /// Exercise 8.3: the state machine has applied all entries through `index`. If that reaches the
+  /// Exercise 8.7: the state machine has applied all entries through `index`. If that reaches the
   /// pending reply's commitIndex, the replica is fresh as of that reply's request.
   void applied(long index) {
-    // exercise 8.3 begin: resolve the pending reply once it is applied
+    // exercise 8.7 begin: resolve the pending reply once it is applied
     if (markAt != NONE && index >= markIndex) {
       freshAt = markAt;
       markAt = NONE;
     }
-    // exercise 8.3 end
+    // exercise 8.7 end
   }
 
-  /// Exercise 8.3: the replica's staleness, or [#UNKNOWN] if it has never caught up.
+  /// Exercise 8.7: the replica's staleness, or [#UNKNOWN] if it has never caught up.
   long millis(long now) {
-    // exercise 8.3 begin: return the replica's staleness
+    // exercise 8.7 begin: return the replica's staleness
     return freshAt == NONE ? UNKNOWN : now - freshAt;
-    // exercise 8.3 end
+    // exercise 8.7 end
   }
 }

@@ -22,18 +22,18 @@ final class CopyMachine extends CopyMachineBase {
     this.leadership = leadership;
   }
 
-  /// Exercise 8.1: applies a committed entry to the state machine and returns a future of its
+  /// Exercise 8.6: applies a committed entry to the state machine and returns a future of its
   /// reply, without blocking. Ratis' applied index includes the entry before this method returns.
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     var entry = transaction.getLogEntry();
     TermIndex at = TermIndex.valueOf(entry);
     byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
-    // exercise 8.1 begin: apply the committed entry without blocking
+    // exercise 8.6 begin: apply the committed entry without blocking
     var applied = copy.apply(new Place(at.getTerm(), at.getIndex()), data);
     updateLastAppliedTermIndex(at);
     return applied.thenApply(CopyMachine::reply);
-    // exercise 8.1 end
+    // exercise 8.6 end
   }
 
   /// An answer in the form that Ratis sends to the client.
@@ -41,18 +41,18 @@ final class CopyMachine extends CopyMachineBase {
     return Message.valueOf(ByteString.copyFrom(answer));
   }
 
-  /// Exercise 8.2: resets the state machine to the newest snapshot and sets Ratis' applied index to
+  /// Exercise 8.6: resets the state machine to the newest snapshot and sets Ratis' applied index to
   /// match. Without a snapshot, the state machine is still reset, with `null`.
   private void load() throws IOException {
     SingleFileSnapshotInfo latest = newest();
-    // exercise 8.2 begin: reset the state machine to the newest snapshot, or to empty
+    // exercise 8.6 begin: reset the state machine to the newest snapshot, or to empty
     if (latest == null) {
       copy.load(null);
       return;
     }
     copy.load(latest.getFile().getPath());
     setLastAppliedTermIndex(latest.getTermIndex());
-    // exercise 8.2 end
+    // exercise 8.6 end
   }
 
   /// The newest snapshot in the folder, or null if there's none.
@@ -65,19 +65,19 @@ final class CopyMachine extends CopyMachineBase {
     return files.getLatestSnapshot();
   }
 
-  /// Exercise 8.2: starts a snapshot unless one is in progress, and returns without waiting for it.
+  /// Exercise 8.6: starts a snapshot unless one is in progress, and returns without waiting for it.
   ///
   /// @return the last index of the newest complete snapshot, or [#NONE]; Ratis may purge up to it
   @Override
   public long takeSnapshot() {
     Path next = files.getSnapshotFile(0, 0).toPath().resolveSibling("next");
-    // exercise 8.2 begin: start a snapshot without blocking; return the last complete one's index
+    // exercise 8.6 begin: start a snapshot without blocking; return the last complete one's index
     if (isSaving.compareAndSet(false, true)) {
       copy.save(next).whenComplete((last, failure) -> saved(next, last, failure));
     }
     SnapshotInfo latest = files.getLatestSnapshot();
     return latest == null ? NONE : latest.getIndex();
-    // exercise 8.2 end
+    // exercise 8.6 end
   }
 
   /// A snapshot has ended, well or not.

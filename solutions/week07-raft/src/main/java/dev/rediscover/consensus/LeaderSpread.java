@@ -18,12 +18,12 @@ public final class LeaderSpread {
 
   private LeaderSpread() {}
 
-  /// Exercise 8.6: the leadership transfer, from a group's leader to one of its `others`, with the
+  /// Exercise 8.9: the leadership transfer, from a group's leader to one of its `others`, with the
   /// largest difference in the number of groups led. The first one wins a tie.
   ///
   /// @return null if no transfer has a difference of two or more
   public static Move next(Collection<Group> groups) {
-    // exercise 8.6 begin: find the leadership transfer that improves the balance most
+    // exercise 8.9 begin: find the leadership transfer that improves the balance most
     Move best = null;
     long most = 1;
     for (Group group : groups) {
@@ -36,7 +36,7 @@ public final class LeaderSpread {
       }
     }
     return best;
-    // exercise 8.6 end
+    // exercise 8.9 end
   }
 
   /// How many groups a server leads.

@@ -27,7 +27,7 @@ public final class MemberPlan {
 
   private MemberPlan() {}
 
-  /// Exercise 8.5: the next step toward `wanted`. Unreachable unwanted members leave first, then
+  /// Exercise 8.8: the next step toward `wanted`. Unreachable unwanted members leave first, then
   /// new members join, then the other unwanted members leave, the leader last. A step needs a
   /// reachable majority both before and after it.
   ///
@@ -37,7 +37,7 @@ public final class MemberPlan {
   /// @param leader the current leader
   public static Step next(
       List<Member> members, List<Member> alive, List<Member> wanted, Member leader) {
-    // exercise 8.5 begin: choose the next safe reconfiguration step
+    // exercise 8.8 begin: choose the next safe reconfiguration step
     List<Member> unwanted = without(members, wanted);
     List<Member> dead = without(unwanted, alive);
     List<Member> missing = without(wanted, members);
@@ -55,7 +55,7 @@ public final class MemberPlan {
       return change(without(members, List.of(others.getFirst())), alive);
     }
     return unwanted.isEmpty() ? new Step.Done() : transferToFirst(wanted, alive);
-    // exercise 8.5 end
+    // exercise 8.8 end
   }
 
   /// That change, if the group can go on afterwards.
@@ -72,12 +72,12 @@ public final class MemberPlan {
         .orElse(new Step.Wait());
   }
 
-  /// Exercise 8.5: whether more than half of `members` are in `alive`.
+  /// Exercise 8.8: whether more than half of `members` are in `alive`.
   private static boolean canAgree(List<Member> members, List<Member> alive) {
-    // exercise 8.5 begin: is a majority of these members reachable?
+    // exercise 8.8 begin: is a majority of these members reachable?
     long reached = members.stream().filter(alive::contains).count();
     return 2 * reached > members.size();
-    // exercise 8.5 end
+    // exercise 8.8 end
   }
 
   /// The first ones that are not among the others, in their order.

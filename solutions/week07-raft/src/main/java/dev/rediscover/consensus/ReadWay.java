@@ -9,18 +9,18 @@ public enum ReadWay {
   /// It sends the client to the leader.
   REDIRECT;
 
-  /// Exercise 8.3: routes a read. A leader always confirms its leadership. A follower answers if
+  /// Exercise 8.7: routes a read. A leader always confirms its leadership. A follower answers if
   /// its staleness is within the client's bound, and otherwise redirects.
   ///
   /// @param leads whether this server believes that it leads
   /// @param boundMillis the staleness that the client accepts; negative for a linearizable read
   /// @param ageMillis this replica's staleness: see [AgreedLog#ageMillis()]
   public static ReadWay of(boolean leads, long boundMillis, long ageMillis) {
-    // exercise 8.3 begin: choose how to serve this read
+    // exercise 8.7 begin: choose how to serve this read
     if (leads) {
       return CONFIRM;
     }
     return ageMillis <= boundMillis ? ANSWER : REDIRECT;
-    // exercise 8.3 end
+    // exercise 8.7 end
   }
 }

@@ -17,39 +17,39 @@ import org.jspecify.annotations.Nullable;
 final class StoreClient {
   private StoreClient() {}
 
-  /// Exercise 8.8, step 5: builds a client that tries each request at most `maxAttempts` times. The
+  /// Exercise 8.1, step 5: builds a client that tries each request at most `maxAttempts` times. The
   /// caller closes it.
   static RaftClient build(RaftGroup group, int maxAttempts) {
-    // exercise 8.8 begin: build a client with a limited number of attempts
+    // exercise 8.1 begin: build a client with a limited number of attempts
     TimeDuration pause = TimeDuration.valueOf(100, TimeUnit.MILLISECONDS);
     return RaftClient.newBuilder()
         .setRaftGroup(group)
         .setProperties(new RaftProperties())
         .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(maxAttempts, pause))
         .build();
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 5: sends a command such as `INCR hits` through the log, and returns its
+  /// Exercise 8.1, step 5: sends a command such as `INCR hits` through the log, and returns its
   /// result.
   ///
   /// @throws IllegalArgumentException if the reply is an error, so the command had no effect
   /// @throws IOException if there is no reply, so the command may or may not take effect
   static @Nullable String write(RaftClient client, String command) throws IOException {
-    // exercise 8.8 begin: send a write and decode its reply
+    // exercise 8.1 begin: send a write and decode its reply
     return decode(client.io().send(Message.valueOf(command)));
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 5: sends a query such as `GET hits`, and returns its result or null. It
+  /// Exercise 8.1, step 5: sends a query such as `GET hits`, and returns its result or null. It
   /// throws the same exceptions as [#write(RaftClient, String)].
   static @Nullable String read(RaftClient client, String query) throws IOException {
-    // exercise 8.8 begin: send a read and decode its reply
+    // exercise 8.1 begin: send a read and decode its reply
     return decode(client.io().sendReadOnly(Message.valueOf(query)));
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  // solution 8.8 begin
+  // solution 8.1 begin
   private static @Nullable String decode(RaftClientReply reply) {
     String text = reply.getMessage().getContent().toStringUtf8();
     return switch (text.charAt(0)) {
@@ -59,5 +59,5 @@ final class StoreClient {
     };
   }
 
-  // solution 8.8 end
+  // solution 8.1 end
 }

@@ -29,21 +29,21 @@ import org.jspecify.annotations.NullMarked;
 final class StoreServer {
   private StoreServer() {}
 
-  /// Exercise 8.8, step 4: describes a group to its servers and clients.
+  /// Exercise 8.1, step 4: describes a group to its servers and clients.
   ///
   /// @param addresses each member's `host:port`, by its name
   static RaftGroup group(UUID groupId, Map<String, String> addresses) {
-    // exercise 8.8 begin: describe the group and its members
+    // exercise 8.1 begin: describe the group and its members
     var peers = new ArrayList<RaftPeer>();
     addresses.forEach((name, address) ->
         peers.add(RaftPeer.newBuilder().setId(name).setAddress(address).build()));
     return RaftGroup.valueOf(RaftGroupId.valueOf(groupId), peers);
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 4: returns the settings of the member `self`.
+  /// Exercise 8.1, step 4: returns the settings of the member `self`.
   static RaftProperties properties(RaftPeer self, Path directory) {
-    // exercise 8.8 begin: configure the storage, address, elections, reads and compaction
+    // exercise 8.1 begin: configure the storage, address, elections, reads and compaction
     var properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     InetSocketAddress address = NetUtils.createSocketAddr(self.getAddress());
@@ -60,13 +60,13 @@ final class StoreServer {
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("64KB"));
     return properties;
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 4: builds the server of the member `id`, without starting it.
+  /// Exercise 8.1, step 4: builds the server of the member `id`, without starting it.
   static RaftServer build(RaftGroup group, RaftPeerId id, Path directory, StateMachine machine)
       throws IOException {
-    // exercise 8.8 begin: build a server for a new or an existing directory
+    // exercise 8.1 begin: build a server for a new or an existing directory
     return RaftServer.newBuilder()
         .setServerId(id)
         .setGroup(group)
@@ -75,6 +75,6 @@ final class StoreServer {
         .setStateMachine(machine)
         .setOption(RaftStorage.StartupOption.RECOVER)
         .build();
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 }

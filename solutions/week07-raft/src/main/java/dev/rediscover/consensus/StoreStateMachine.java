@@ -47,18 +47,18 @@ final class StoreStateMachine extends BaseStateMachine {
     return transaction;
   }
 
-  /// Exercise 8.8, step 1: executes a committed `SET`, `DEL` or `INCR`, and returns its reply.
+  /// Exercise 8.1, step 1: executes a committed `SET`, `DEL` or `INCR`, and returns its reply.
   @Override
   public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    // exercise 8.8 begin: execute a committed command
+    // exercise 8.1 begin: execute a committed command
     LogEntryProto entry = transaction.getLogEntry();
     String reply = execute(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     return CompletableFuture.completedFuture(Message.valueOf(reply));
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  // solution 8.8 begin
+  // solution 8.1 begin
   private String execute(String command) {
     String[] words = command.split(" ", 3);
     if (words.length == 3 && words[0].equals("SET")) {
@@ -81,36 +81,36 @@ final class StoreStateMachine extends BaseStateMachine {
     }
   }
 
-  // solution 8.8 end
+  // solution 8.1 end
 
-  /// Exercise 8.8, step 1: answers a `GET`, which is not in the log.
+  /// Exercise 8.1, step 1: answers a `GET`, which is not in the log.
   @Override
   public synchronized CompletableFuture<Message> query(Message request) {
-    // exercise 8.8 begin: answer a read without changing anything
+    // exercise 8.1 begin: answer a read without changing anything
     String[] words = request.getContent().toStringUtf8().split(" ", 3);
     if (words.length != 2 || !words[0].equals("GET")) {
       return CompletableFuture.completedFuture(Message.valueOf("-invalid query"));
     }
     String value = data.get(words[1]);
     return CompletableFuture.completedFuture(Message.valueOf(value == null ? "_" : "+" + value));
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 2: starts the state machine from its newest snapshot, if it has one.
+  /// Exercise 8.1, step 2: starts the state machine from its newest snapshot, if it has one.
   @Override
   public synchronized void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
       throws IOException {
-    // exercise 8.8 begin: open the storage, restore the newest snapshot and start running
+    // exercise 8.1 begin: open the storage, restore the newest snapshot and start running
     getLifeCycle()
         .startAndTransition(() -> {
           super.initialize(server, group, raftStorage);
           storage.init(raftStorage);
           loadLatestSnapshot();
         });
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  // solution 8.8 begin
+  // solution 8.1 begin
   private void loadLatestSnapshot() throws IOException {
     SingleFileSnapshotInfo snapshot = SnapshotFiles.findLatest(storage);
     if (snapshot == null) {
@@ -124,20 +124,20 @@ final class StoreStateMachine extends BaseStateMachine {
     setLastAppliedTermIndex(snapshot.getTermIndex());
   }
 
-  // solution 8.8 end
+  // solution 8.1 end
 
-  /// Exercise 8.8, step 2: tells Ratis where the snapshots are.
+  /// Exercise 8.1, step 2: tells Ratis where the snapshots are.
   @Override
   public StateMachineStorage getStateMachineStorage() {
-    // exercise 8.8 begin: return the storage that holds the snapshots
+    // exercise 8.1 begin: return the storage that holds the snapshots
     return storage;
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 2: writes a snapshot and returns the index of its last entry.
+  /// Exercise 8.1, step 2: writes a snapshot and returns the index of its last entry.
   @Override
   public synchronized long takeSnapshot() throws IOException {
-    // exercise 8.8 begin: write a snapshot and return its last index
+    // exercise 8.1 begin: write a snapshot and return its last index
     TermIndex last = getLastAppliedTermIndex();
     if (last.getIndex() == RaftLog.INVALID_LOG_INDEX) {
       return RaftLog.INVALID_LOG_INDEX;
@@ -150,25 +150,25 @@ final class StoreStateMachine extends BaseStateMachine {
     }
     SnapshotFiles.write(storage, last, bytes.toByteArray());
     return last.getIndex();
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 3: prepares for the leader's snapshot to replace this server's.
+  /// Exercise 8.1, step 3: prepares for the leader's snapshot to replace this server's.
   @Override
   public synchronized void pause() {
     SnapshotFiles.syncReceived(storage);
-    // exercise 8.8 begin: report that the state machine is paused
+    // exercise 8.1 begin: report that the state machine is paused
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 
-  /// Exercise 8.8, step 3: continues from the snapshot that Ratis has installed.
+  /// Exercise 8.1, step 3: continues from the snapshot that Ratis has installed.
   @Override
   public synchronized void reinitialize() throws IOException {
     SnapshotFiles.syncInstalled(storage);
-    // exercise 8.8 begin: restore the installed snapshot and run again
+    // exercise 8.1 begin: restore the installed snapshot and run again
     getLifeCycle().startAndTransition(this::loadLatestSnapshot);
-    // exercise 8.8 end
+    // exercise 8.1 end
   }
 }
