@@ -26,8 +26,7 @@ test('the sidebar lists every page once, and each week with its exercises in the
     assert.deepEqual(items.map(item => item.text).filter(title => !/^\d/.test(title)).slice(0, 5),
       ['Introduction', 'Predictions', 'Bug hunts', 'Wrap-up', 'Day-by-day plan'], text);
     const numbers = linksOf(items).flatMap(to => to.match(/\/\d\.(\d+)-/)?.[1] ?? []).map(Number);
-    const inOrder = text.startsWith('Week 8') ? [0, 8, 1, 2, 3, 4, 5, 6, 7, 21, 22, 23, 31, 32, 33] : numbers.toSorted((a, b) => a - b);
-    assert.deepEqual(numbers, inOrder, text);
+    assert.deepEqual(numbers, numbers.toSorted((a, b) => a - b), text);
   }
   const project = linksOf(groups.find(({text}) => text === 'Project track')?.items ?? []);
   assert.deepEqual(project.sort(), pages.filter(({path}) => /^(exercises|solutions)\/project\//.test(path)).map(link).sort());
