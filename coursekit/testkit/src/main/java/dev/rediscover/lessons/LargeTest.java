@@ -6,8 +6,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.jspecify.annotations.NullMarked;
 
-/// Exempts a test from the limit of [SmallTests]. It runs after the small tests of its class.
+/// Marks tests that run after the quick ones.
+///
+/// A method is exempt from the limit of [SmallTests], and runs after the small tests of its class.
+///
+/// A class holds tests on real servers, which wait for a long time if the code is wrong. It runs
+/// after all other classes, and a learner's run omits it while a quicker check of its step fails.
 @NullMarked
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LargeTest {}

@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.course;
 
 import java.util.Comparator;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /// The id of an exercise: a number in a week (`1.2` is the second of week 1), or for an interview
@@ -10,15 +9,11 @@ public final class ExerciseId {
   /// What an id looks like, as a regular expression without a group.
   public static final String REGEX = "(?:\\d+\\.\\d+|[a-z]+(?:-[a-z]+)*)";
 
-  /// The exercises that are not taught in numeric order, each with the exercise that it follows.
-  private static final Map<String, String> TAUGHT_AFTER = Map.of("8.8", "8.0");
-
   /// Exercises in the order in which they are taught: no id first, then the drills by name, then
-  /// 1.2 before 1.10. An ID never changes, so a few exercises come earlier than their numbers.
+  /// 1.2 before 1.10.
   public static final Comparator<String> IN_ORDER =
       Comparator.comparingInt(ExerciseId::week)
-          .thenComparingInt(id -> place(TAUGHT_AFTER.getOrDefault(exercise(id), id)))
-          .thenComparing(id -> TAUGHT_AFTER.containsKey(exercise(id)))
+          .thenComparingInt(ExerciseId::place)
           .thenComparing(ExerciseId::exercise)
           .thenComparingInt(ExerciseId::step)
           .thenComparing(Comparator.naturalOrder());
