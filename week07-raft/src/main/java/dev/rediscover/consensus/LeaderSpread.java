@@ -2,18 +2,18 @@ package dev.rediscover.consensus;
 
 import java.util.Collection;
 
-/// Spreads the leaders of many groups over the servers: a leader does most of the work, and after a failure one server
-/// may have them all.
+/// Balances the leaders of many Raft groups across the servers. A leader does more work than a
+/// follower, and after a failure one server may lead every group.
 ///
 /// Thread: any.
 public final class LeaderSpread {
-  /// A group as it is now.
+  /// A group's current state.
   ///
-  /// @param leader who leads it
-  /// @param others who else could: its followers that can be reached
+  /// @param leader its leader
+  /// @param others its reachable followers
   public record Group(int number, Member leader, Collection<Member> others) {}
 
-  /// A group is to be led by another one of its members.
+  /// A transfer of a group's leadership to one of its followers.
   public record Move(int group, Member to) {}
 
   private LeaderSpread() {}

@@ -6,11 +6,11 @@ import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.MemberPlan;
 import java.util.List;
 
-/// Your tests for three wrong solutions of week 8. The reports that they begin with are in the lesson.
+/// Your tests for the bugs of week 8. Each bug hunt's page has the report.
 ///
-/// Say with `assert` what must hold: `assert step instanceof MemberPlan.Step.Done : step;`. Here assertions
-/// are always on. What you test is not your own week, but ours and a wrong one.
-/// The lesson names [MemberPlan], [GroupMap] and [LeaderSpread], so they are imported.
+/// State what must hold with `assert`, which is always enabled here:
+/// `assert step instanceof MemberPlan.Step.Done : step;`. A test runs against the reference and a
+/// faulty version of [MemberPlan], [GroupMap] or [LeaderSpread], never against your own.
 ///
 /// Exercises 8.31, 8.32 and 8.33.
 public final class AgreementHunts {

@@ -14,17 +14,16 @@ import dev.rediscover.sharding.Ring;
 import dev.rediscover.sharding.RingNode;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Many groups on a few servers.
+/// The placement of Multi-Raft groups, and the balance of their leaders.
 @Exercise(value = "8.9", points = 3)
 @SmallTests
-@SeeHint(2)
+@SeeHint(1)
 class GroupsTest {
   private static final List<Member> SERVERS =
       IntStream.range(0, 5).mapToObj(i -> new Member("10.0.0." + i, 7000)).toList();
@@ -34,8 +33,7 @@ class GroupsTest {
 
   @LargeTest
   @Test
-  @SeeHint(1)
-  void slots_areSharedEvenly() {
+  void slots_areEvenlyDistributed() {
     int[] slots = GroupMap.slots(8);
     rule("each of the 16,384 slots has a group").expect(16_384).got(slots.length);
     int[] counts = new int[8];
@@ -47,7 +45,6 @@ class GroupsTest {
   }
 
   @Test
-  @SeeHint(1)
   void moreGroups_moveFewSlots() {
     int[] before = GroupMap.slots(8);
     int[] after = GroupMap.slots(9);
@@ -59,27 +56,30 @@ class GroupsTest {
   }
 
   @Test
-  void group_isOnDifferentServers_andEverybodyAgrees() {
-    for (int group = 0; group < 16; group++) {
-      List<Member> members = GroupMap.members(group, SERVERS, 3);
-      rule("a group's replicas are on distinct servers")
-          .did("group " + group + ", five servers, three replicas")
-          .expect(3)
-          .got(new HashSet<>(members).size());
-      rule("placement does not depend on the order of the server list")
-          .did("group " + group + ", the same servers in another order")
-          .expect(members)
-          .got(GroupMap.members(group, SERVERS.reversed(), 3));
+  void slot_mapsToTheSameServers_onEveryNode() {
+    int[] here = GroupMap.slots(4);
+    int[] there = GroupMap.slots(4);
+    Ring ring =
+        Ring.of(Ring.PLACES, SERVERS.stream().map(it -> RingNode.of(it.address())).toList());
+    for (int slot = 0; slot < here.length; slot += 2_000) {
+      String[] servers = new String[SERVERS.size()];
+      ring.preferred(KeyHash.of("group " + here[slot]), servers);
+      for (int copies : new int[] {3, 6}) {
+        rule("every node maps a slot to the same group, and so to that group's preference list")
+            .did("4 groups, five servers, replication factor " + copies, "slot " + slot)
+            .did("a second node, which lists the servers in reverse, looks it up")
+            .expect(Arrays.stream(servers).limit(copies).toList())
+            .got(
+                GroupMap.members(there[slot], SERVERS.reversed(), copies).stream()
+                    .map(Member::address)
+                    .toList());
+      }
     }
-    rule("with fewer servers than replicas, each server is listed once")
-        .did("two servers, three replicas")
-        .expect(2)
-        .got(GroupMap.members(0, List.of(A, B), 3).size());
   }
 
   @Test
-  @SeeHint(4)
-  void leaders_moveFromTheBusiestToTheIdlest() {
+  @SeeHint(3)
+  void transfer_hasTheLargestDifference() {
     var groups =
         List.of(
             new Group(0, A, List.of(B, C)),
@@ -93,8 +93,8 @@ class GroupsTest {
   }
 
   @Test
-  @SeeHint(4)
-  void leaders_comeToRest() {
+  @SeeHint(3)
+  void transfers_stopAtABalance() {
     rule("a difference of one is balanced, so there is no transfer")
         .did("A leads the groups 0 and 1, B leads 2")
         .expect(null)
@@ -140,7 +140,7 @@ class GroupsTest {
   }
 
   @Test
-  @SeeHint(3)
+  @SeeHint(2)
   void leadership_movesOnlyWithinItsGroup() {
     rule("leadership moves only to one of that group's own reachable followers")
         .did("a leads groups 10, 20 and 30, b leads 40, c leads none", "c follows only group 40")
@@ -166,37 +166,15 @@ class GroupsTest {
   }
 
   @Test
-  void placement_followsTheRing() {
-    var used = new HashSet<Member>();
-    for (int group = 0; group < 16; group++) {
-      used.addAll(GroupMap.members(group, SERVERS, 3));
-    }
-    rule("different groups have different preference lists, so every server gets some")
-        .did("16 groups, five servers, three replicas", "how many servers hold a replica?")
-        .expect(5)
-        .got(used.size());
+  void everyGroup_ownsSlots() {
     rule("every group gets slots, also when its number has two digits")
         .did("12 groups", "how many of them own a slot?")
         .expect(12L)
         .got(Arrays.stream(GroupMap.slots(12)).distinct().count());
   }
 
-  @Test
-  void newServer_takesReplicasOnlyForItself() {
-    for (int group = 0; group < 16; group++) {
-      List<Member> before = GroupMap.members(group, SERVERS.subList(0, 4), 3);
-      var others = new ArrayList<>(GroupMap.members(group, SERVERS, 3));
-      others.remove(SERVERS.getLast());
-      rule("on a ring, a new server joins a preference list without reordering the other servers")
-          .did("group " + group + ", three replicas", "a fifth server joins; where are the rest?")
-          .expect(before.subList(0, others.size()))
-          .got(others);
-    }
-  }
-
   @LargeTest
   @Test
-  @SeeHint(1)
   void slots_belongToTheirOwnersOnTheBoundedRing() {
     int[] slots = GroupMap.slots(2);
     String[] owners = BoundedLoads.slots(List.of(RingNode.of("0"), RingNode.of("1")));
@@ -209,22 +187,7 @@ class GroupsTest {
   }
 
   @Test
-  void members_areThePreferenceList_inRingOrder() {
-    Ring ring =
-        Ring.of(Ring.PLACES, SERVERS.stream().map(it -> RingNode.of(it.address())).toList());
-    for (int copies = 1; copies <= SERVERS.size(); copies++) {
-      List<Member> members = GroupMap.members(7, SERVERS, copies);
-      String[] expected = new String[copies];
-      ring.preferred(KeyHash.of("group 7"), expected);
-      rule("a group's members are the preference list at place, in ring order")
-          .did("group 7, five servers, copies = " + copies)
-          .expect(List.of(expected))
-          .got(members.stream().map(Member::address).toList());
-    }
-  }
-
-  @Test
-  @SeeHint(4)
+  @SeeHint(3)
   void bestTransfer_isChosenAcrossGroups_andTiesFollowTheLists() {
     rule("the largest difference wins, then the earlier group, then the earlier server in others()")
         .did(
@@ -242,20 +205,7 @@ class GroupsTest {
   }
 
   @Test
-  void shortPreferenceList_isAlsoInRingOrder() {
-    for (int size = 1; size <= 3; size++) {
-      List<Member> servers = SERVERS.subList(0, size);
-      for (List<Member> listed : List.of(servers, servers.reversed())) {
-        rule("with fewer servers than copies, all servers are listed, still in ring order")
-            .did("group 7 on " + listed + ", copies = 4")
-            .expect(GroupMap.members(7, SERVERS, 5).stream().filter(servers::contains).toList())
-            .got(GroupMap.members(7, listed, 4));
-      }
-    }
-  }
-
-  @Test
-  @SeeHint(4)
+  @SeeHint(3)
   void transfer_dependsOnlyOnTheDifference_forAnyNumberOfGroups() {
     for (int a = 0; a <= 5; a++) {
       for (int b = 0; b <= a; b++) {
@@ -276,7 +226,7 @@ class GroupsTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(3)
   void serversOnOneHost_areDistinct_inLargeGroupsToo() {
     List<Member> servers = IntStream.range(0, 7).mapToObj(i -> new Member("a", 7000 + i)).toList();
     var groups = new ArrayList<Group>();
@@ -285,13 +235,8 @@ class GroupsTest {
       others.remove(servers.get(leader));
       groups.add(new Group(groups.size(), servers.get(leader), others));
     }
-    var check =
-        rule("every server counts separately, even if it shares its host")
-            .did("seven servers differ only in their ports, and each is in every group");
-    check
-        .expect(7, "distinct members with copies = 7")
-        .got(new HashSet<>(GroupMap.members(0, servers, 7)).size());
-    check
+    rule("every server counts separately, even if it shares its host")
+        .did("seven servers differ only in their ports, and each is in every group")
         .did("the first leads groups 0 and 1, the last leads none, the others lead one each")
         .expect(new Move(0, servers.getLast()))
         .got(LeaderSpread.next(new LinkedHashSet<>(groups)));

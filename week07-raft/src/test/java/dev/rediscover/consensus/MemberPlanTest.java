@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Members come and go while clients write.
+/// The steps of a reconfiguration. Each letter is a member, and the first reachable one leads.
 @Exercise(value = "8.8", points = 3)
 @SmallTests
 @Step(2)
@@ -31,7 +31,7 @@ class MemberPlanTest {
     };
   }
 
-  /// Does step after step.
+  /// Performs steps until the plan is done, while all members are reachable.
   private static List<String> all(String members, String wanted) {
     var steps = new ArrayList<String>();
     String now = members;
@@ -50,7 +50,7 @@ class MemberPlanTest {
   }
 
   @Test
-  void newMember_comesBeforeAnOldOneGoes() {
+  void newMember_joinsBeforeAnOldOneIsRemoved() {
     rule("a new member joins before a reachable old member is removed")
         .did("A leads A B C; C is to be replaced by D")
         .expect(List.of("ABCD", "ABD", "done"))
@@ -58,7 +58,7 @@ class MemberPlanTest {
   }
 
   @Test
-  void members_comeAndGo_oneAtATime() {
+  void eachStep_changesOneMember() {
     rule("each step adds or removes one member, the first in list order")
         .did("A leads A B C D; C and D are to be replaced by E and F")
         .expect(List.of("ABCDE", "ABCDEF", "ABDEF", "ABEF", "done"))
@@ -71,7 +71,7 @@ class MemberPlanTest {
 
   @Test
   @SeeHint(4)
-  void leader_handsOver_beforeItGoes() {
+  void leader_transfersLeadership_beforeItIsRemoved() {
     rule("an unwanted leader transfers leadership first and is removed last")
         .did("A leads A B C; only B and D are wanted")
         .expect(List.of("ABCD", "ABD", "B leads", "BD", "done"))
@@ -79,7 +79,7 @@ class MemberPlanTest {
   }
 
   @Test
-  void deadMember_goesFirst() {
+  void unreachableMember_isRemovedFirst() {
     rule("an unreachable, unwanted member is removed before a new member joins")
         .did("A leads A B C; C is unreachable and is to be replaced by D")
         .expect("AB")
@@ -105,7 +105,7 @@ class MemberPlanTest {
 
   @Test
   @SeeHint(4)
-  void leader_handsOver_toAMemberThatLives() {
+  void leadership_goesToAReachableMember() {
     rule("leadership goes to the first wanted member that is reachable")
         .did("A leads A B C; B is unreachable; B and C are to stay")
         .expect("C leads")

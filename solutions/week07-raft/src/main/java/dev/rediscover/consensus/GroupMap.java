@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Which group has which slots, and which servers keep a group. Both follow from the ring of week 5, so whoever knows
-/// the servers and the number of groups finds the same.
+/// The placement of Multi-Raft: the group of each hash slot, and the servers of each group. Both
+/// use week 5's ring, so every node computes the same placement without a metadata service.
 ///
 /// ```
 ///   key ──▶ slot ── the ring of groups ──▶ group ── the ring of servers ──▶ its members
@@ -34,8 +34,8 @@ public final class GroupMap {
     // exercise 8.9 end
   }
 
-  /// Exercise 8.9: the servers that replicate a group: the preference list of its position on the
-  /// ring, which is shorter than `copies` if there are too few servers.
+  /// The servers that replicate a group: the preference list of its position on the ring, which is
+  /// shorter than `copies` if there are too few servers. Bug hunt 8.32 is about this method.
   ///
   /// @param copies the replication factor
   public static List<Member> members(int group, List<Member> servers, int copies) {
@@ -43,10 +43,8 @@ public final class GroupMap {
         servers.stream().collect(Collectors.toMap(Member::address, Function.identity()));
     List<RingNode> nodes = servers.stream().map(Member::address).map(RingNode::of).toList();
     long place = KeyHash.of("group " + group);
-    // exercise 8.9 begin: choose the servers that replicate this group
     String[] names = new String[copies];
     int count = Ring.of(Ring.PLACES, nodes).preferred(place, names);
     return Arrays.stream(names, 0, count).map(byName::get).toList();
-    // exercise 8.9 end
   }
 }

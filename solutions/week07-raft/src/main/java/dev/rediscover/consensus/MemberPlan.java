@@ -3,25 +3,26 @@ package dev.rediscover.consensus;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a group gets other members while it serves: in steps, each of which leaves a group that can go on.
+/// Plans the reconfiguration of a running Raft group as single-server changes, each of which leaves
+/// a reachable majority.
 ///
-/// It remembers nothing. Whoever leads asks for the next step, does it, and asks again: so a new leader can go on where
-/// the old one was.
+/// It is stateless: the leader asks for a step, performs it and asks again, so a new leader
+/// continues from whatever configuration it finds.
 ///
 /// Thread: any.
 public final class MemberPlan {
   /// What to do next.
   public sealed interface Step {
-    /// These are the members from now on: one more than before, or one fewer.
+    /// A new configuration, with one member more or one fewer than the current one.
     record Change(List<Member> members) implements Step {}
 
-    /// Another member is to lead, since the leader is to go.
+    /// A leadership transfer, which precedes the removal of the leader.
     record HandOver(Member to) implements Step {}
 
-    /// No step is safe at the moment: too few members can be reached.
+    /// No step is safe now, because too few members are reachable.
     record Wait() implements Step {}
 
-    /// The members are those that were wanted.
+    /// The configuration is the target configuration.
     record Done() implements Step {}
   }
 
@@ -58,7 +59,7 @@ public final class MemberPlan {
     // exercise 8.8 end
   }
 
-  /// That change, if the group can go on afterwards.
+  /// A change to `next`, or `Wait` if `next` would have no reachable majority.
   private static Step change(List<Member> next, List<Member> alive) {
     return canAgree(next, alive) ? new Step.Change(next) : new Step.Wait();
   }
@@ -80,7 +81,7 @@ public final class MemberPlan {
     // exercise 8.8 end
   }
 
-  /// The first ones that are not among the others, in their order.
+  /// The elements of `all` that are not in `others`, in order.
   private static List<Member> without(List<Member> all, List<Member> others) {
     return all.stream().filter(member -> !others.contains(member)).toList();
   }

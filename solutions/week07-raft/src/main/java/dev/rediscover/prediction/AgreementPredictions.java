@@ -11,8 +11,8 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What comes next in week 8. The questions are in the lesson; each method returns your answer as a
-/// text. Write it down before you run anything.
+/// Your predictions for week 8. Each question is on its own page, and its method returns your
+/// answer as a string. Work it out before you run anything.
 ///
 /// Exercises 8.21, 8.22 and 8.23.
 public final class AgreementPredictions {
