@@ -86,7 +86,9 @@ final class DroppedWork {
     String starter = clone.find(merge + "^2:" + path).orElse("");
     String text = MovedHelpers.restore(clone.read(path), mine, starter);
     boolean hasHelpers = stageIfChanged(path, text, "the private methods that your code calls");
-    return restoreImports(path, merge + "^1") || hasHelpers;
+    String renumbered = RenumberedPlaceholders.correct(text, starter);
+    boolean hasIds = stageIfChanged(path, renumbered, "your unfinished methods, with new IDs");
+    return restoreImports(path, merge + "^1") || hasHelpers || hasIds;
   }
 
   private boolean stageIfChanged(String path, String text, String restored) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -45,6 +46,10 @@ final class RetiredWork {
           raft("hunt/RaftHunts.java", "", ""),
           raft("prediction/RaftPredictions.java", "\\bdev\\.rediscover\\.raft\\.", "7\\.2[123]"));
 
+  /// The update that deletes one of these files moves all [OrphanedFiles] of its module.
+  private static final List<String> REBUILT =
+      List.of("week07-raft/src/main/java/dev/rediscover/net/NodeCopy.java");
+
   /// The class is given code that delegates to an exercise, and so does a deliberate copy of it.
   private static Row aof(String name, String delegate) {
     return new Row(
@@ -64,40 +69,57 @@ final class RetiredWork {
 
   private final WorkingCopy clone;
   private final String merge;
+  private final String base;
   private final List<String> edited;
-  private final Map<String, Row> rowByPath = new TreeMap<>();
+  private final Map<String, String> passesByPath = new TreeMap<>();
 
   /// @param merge the update's commit, whose parents are the learner's and the course's
   RetiredWork(Path root, String merge) {
     this.merge = merge;
     clone = new WorkingCopy(root);
     var git = new Git(root);
-    String base = git.run("merge-base", merge + "^1", merge + "^2").text().strip();
+    base = git.run("merge-base", merge + "^1", merge + "^2").text().strip();
     edited = MovedSource.changed(git, "AM", base, merge + "^1").toList();
     List<String> deleted = MovedSource.changed(git, "D", base, merge + "^2").toList();
+    for (String path : REBUILT.stream().filter(deleted::contains).toList()) {
+      OrphanedFiles.find(clone, merge, sources(edited, path), sources(deleted, path))
+          .forEach(orphan -> passesByPath.put(orphan, ""));
+    }
     for (Row row : ROWS) {
       List<String> files = edited.stream().filter(path -> path.matches(row.files)).toList();
       if (deleted.stream().anyMatch(path -> path.endsWith(row.removed))
           && files.stream().anyMatch(path -> row.isOld.test(clone.show(merge + "^1:" + path)))) {
-        files.forEach(path -> rowByPath.put(path, row));
+        files.forEach(path -> passesByPath.put(path, row.passes));
       }
     }
   }
 
+  /// The Java files among `paths` that are in the same module as `file`.
+  private static List<String> sources(List<String> paths, String file) {
+    return paths.stream()
+        .filter(path -> path.startsWith(module(file) + "/src/") && path.endsWith(".java"))
+        .toList();
+  }
+
+  private static String module(String path) {
+    return path.substring(0, path.indexOf("/src/"));
+  }
+
   /// The paths that the retired files had before the update.
   Set<String> paths() {
-    return rowByPath.keySet();
+    return passesByPath.keySet();
   }
 
   /// Moves and commits the files, unless that has been done, and returns whether it moved any.
   boolean setAside() {
-    if (rowByPath.isEmpty()
+    if (passesByPath.isEmpty()
         || !clone.must("rev-list", "--grep=^" + SUBJECT + "$", merge + "..HEAD").isEmpty()) {
       return false;
     }
     Tree head = Tree.of(clone, "HEAD");
     Tree course = Tree.of(clone, merge + "^2");
     var changed = new ArrayList<String>();
+    var successors = new TreeSet<>(UpdateCheck.renamed(clone, paths(), base, merge + "^2"));
     for (String path : paths()) {
       // The merge may have dropped the file, or mixed it with a new starter.
       if (clone.isUntouchedSince(merge, path)) {
@@ -113,19 +135,21 @@ final class RetiredWork {
       if (head.has(path)) {
         changed.add(path);
       }
-      // Git carries the learner's edits along if the file has become a given one.
-      String given = MovedSource.given(path);
-      if (course.has(given) && !edited.contains(given) && clone.isUntouchedSince(merge, given)) {
-        checkOut(merge + "^2", given);
-        changed.add(given);
+      successors.add(MovedSource.given(path));
+    }
+    if (changed.isEmpty()) {
+      return false;
+    }
+    // Git carries the learner's edits along if a file has moved, or has become a given one.
+    for (String path : successors) {
+      if (course.has(path) && !edited.contains(path) && clone.isUntouchedSince(merge, path)) {
+        checkOut(merge + "^2", path);
+        changed.add(path);
       }
     }
-    if (!changed.isEmpty()) {
-      clone.commit(SUBJECT, changed.toArray(String[]::new));
-      rowByPath.forEach(
-          (path, row) -> freeze(path.substring(0, path.indexOf("/src/")), row.passes));
-    }
-    return !changed.isEmpty();
+    clone.commit(SUBJECT, changed.toArray(String[]::new));
+    passesByPath.forEach((path, ids) -> freeze(module(path), ids));
+    return true;
   }
 
   /// What to tell the learner after [#setAside].

@@ -33,8 +33,7 @@ public final class UpdateCheck {
   }
 
   /// The new paths of the edited files that the course has renamed. The edits follow them.
-  private static Set<String> renamed(
-      WorkingCopy clone, Set<String> edited, String base, String course) {
+  static Set<String> renamed(WorkingCopy clone, Set<String> edited, String base, String course) {
     List<String> fields =
         clone.list(
             "diff-tree", "-r", "-z", "-M", "-l0", "--name-status", "--diff-filter=R", base, course);

@@ -2,6 +2,7 @@ package dev.rediscover.tools.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,23 @@ class DroppedWorkTest {
         .contains(code, "void send(String line)", "void flush()")
         .doesNotContain("void unused()");
     assertThat(toy.git("status", "--porcelain")).isEmpty();
+    assertThat(Update.finish(root)).isEmpty();
+  }
+
+  @Test
+  void placeholderOfAnUnfinishedMethod_getsItsNewIdOnce() {
+    String starter = STARTER.replace("// TODO", "throw new Error(\"exercise 1.8: run\");");
+    toy.merge(Map.of(LINK, starter));
+    String begun = starter.replace("throw new", "flush(); throw new");
+    toy.commit("Begin", Map.of(LINK, begun));
+    toy.merge(Map.of(LINK, starter.replace("1.8", "1.2")));
+    // The real updaters resolve this conflict with the learner's method.
+    ToyRepository.write(root.resolve(LINK), begun + "// The course's comment.\n");
+    toy.git("commit", "--quiet", "--all", "--amend", "--no-edit");
+
+    assertThat(Update.finish(root)).isNotEmpty().noneMatch(line -> line.contains("!"));
+
+    assertThat(root.resolve(LINK)).content().startsWith(begun.replace("1.8", "1.2"));
     assertThat(Update.finish(root)).isEmpty();
   }
 

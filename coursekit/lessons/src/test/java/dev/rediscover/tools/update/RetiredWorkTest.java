@@ -161,6 +161,71 @@ class RetiredWorkTest {
   }
 
   @Test
+  void rebuiltModule_losesTheFilesThatNeedARemovedClass_andKeepsTheOthers() {
+    String node = WEEK_7 + "net/NodeCopy.java";
+    String place = MovedSource.given(WEEK_7 + "consensus/Place.java");
+    String log = MovedSource.given(WEEK_7 + "consensus/AgreedLog.java");
+    String quiet = MovedSource.given(WEEK_7 + "consensus/Quiet.java");
+    String store = WEEK_7 + "consensus/Store.java";
+    String movedLog = "final/src/main/java/AgreedLog.java";
+    String logText = OLD_QUEUE.replace("CommitQueue", "AgreedLog");
+    Map<String, String> orphans =
+        Map.of(
+            node,
+            "class NodeCopy { int mine; }",
+            log,
+            logText.replace("int a", "int mine"),
+            MovedSource.copy(place),
+            "class Place { int mine; }",
+            WEEK_7 + "consensus/Helper.java",
+            "class Helper { Place place; }",
+            WEEK_7 + "mine/Wildcard.java",
+            "import dev.rediscover.consensus.*;\nclass Wildcard { AgreedLog log; }",
+            WEEK_7.replace("main", "test") + "mine/HelperTest.java",
+            "import dev.rediscover.consensus.Helper;\nclass HelperTest {}");
+    Map<String, String> others =
+        Map.of(
+            store,
+            "class Store { Codec codec; }",
+            WEEK_7 + "consensus/Codec.java",
+            "/// Unlike a Place.\nclass Codec { String text = \"AgreedLog\"; Quiet quiet; }",
+            WEEK_7 + "consensus/Nested.java",
+            "class Nested { record Place() {} }",
+            WEEK_7 + "mine/Elsewhere.java",
+            "class Elsewhere<Place> {}");
+    var toy =
+        new ToyUpdate(
+            root,
+            Map.of(node, "a", place, "b", log, logText, store, "c", MovedSource.copy(quiet), "d"));
+    toy.commit("Solve", orphans);
+    toy.commit("Solve more", others);
+    toy.merge(
+        Map.of(
+            node,
+            "",
+            place,
+            "",
+            log,
+            "",
+            movedLog,
+            logText,
+            MovedSource.copy(quiet),
+            "",
+            quiet,
+            "d"));
+    assertThat(root.resolve(movedLog)).content().contains("int mine");
+
+    assertThat(Update.finish(root)).anyMatch(line -> line.contains("retired/"));
+
+    orphans.forEach((path, text) -> assertThat(retired(path)).hasContent(text));
+    others.forEach((path, text) -> assertThat(root.resolve(path)).hasContent(text));
+    assertThat(toy.git("diff", "--name-only", "--no-renames", "course", "--", ":!retired").lines())
+        .hasSameElementsAs(others.keySet());
+    assertThat(toy.git("status", "--porcelain")).isEmpty();
+    assertThat(Update.finish(root)).isEmpty();
+  }
+
+  @Test
   void classThatReusesAnOldNameLater_stays() {
     ToyUpdate toy = oldClone();
     retire(toy);
