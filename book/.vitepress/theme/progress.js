@@ -5,7 +5,7 @@
  * @returns {Map<string, {state: string}>}
  */
 export function fromProgress(text) {
-  const lines = [...text.matchAll(/^(\S+) (done|open|stale) \d+ \S+$/gm)];
+  const lines = [...text.matchAll(/^(\S+) (done|open|stale) \d+ (?!retired:)\S+$/gm)];
   return new Map(lines.map(([, id, word]) => [id, {state: word === 'open' ? 'not done' : word}]));
 }
 

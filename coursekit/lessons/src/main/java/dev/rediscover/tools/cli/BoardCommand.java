@@ -54,6 +54,7 @@ final class BoardCommand implements Callable<Integer> {
       Progress progress = Progress.read(module, options);
       // The book reads the stale marks from the file.
       progress.write(module, options);
+      notes.addAll(ProgressNotes.retired(progress));
       notes.addAll(ProgressNotes.stale(progress));
       catalog.ids(module).stream()
           .collect(Collectors.groupingBy(Catalog::weekIn, TreeMap::new, Collectors.toList()))

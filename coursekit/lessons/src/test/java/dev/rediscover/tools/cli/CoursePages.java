@@ -8,6 +8,7 @@ import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
 import dev.rediscover.lessons.progress.RetiredPasses;
+import dev.rediscover.lessons.progress.StateFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -64,17 +65,16 @@ final class CoursePages {
 
   /// Records a test run at the given time that ended at `position`.
   static void record(Path module, int second, String position, String... done) throws IOException {
-    Path target = Files.createDirectories(module.resolve("target"));
-    Path progress = target.resolve("progress.txt");
     LearnerCode code = CurrentCode.of(module, Map.of());
-    var lines = new ArrayList<String>();
+    var lines = new ArrayList<>(StateFile.RESULTS.read(module, Map.of()));
     for (String id : done) {
       // A legacy fingerprint fits any code, but would make some passes retired ones.
       boolean isReplaced = RetiredPasses.isRetired(id, "code");
       lines.add(id + " done 1 " + (isReplaced ? code.fingerprint(id, "") : "code"));
     }
-    Files.write(progress, lines);
-    Files.setLastModifiedTime(progress, FileTime.fromMillis(second * 1000L));
-    Files.writeString(target.resolve("position.txt"), position);
+    StateFile.RESULTS.write(module, Map.of(), lines);
+    StateFile.POSITION.write(module, Map.of(), List.of(position));
+    Files.setLastModifiedTime(
+        StateFile.POSITION.path(module, Map.of()), FileTime.fromMillis(second * 1000L));
   }
 }

@@ -48,31 +48,26 @@ class NextExerciseTest {
   void retiredPass_isShown_butDoesNotSkipTheCurrentExercise() throws IOException {
     Path week7 = catalog.root().resolve("week07-raft");
     CoursePages.record(week7, 100, "7.0");
-    Files.writeString(week7.resolve("target/progress.txt"), "7.0 done 1 retired:5f0c\n");
+    Files.writeString(week7.resolve(".progress/progress.txt"), "7.0 done 1 retired:5f0c\n");
 
     assertThat(next("")).isEqualTo("7.0");
     assertThat(CoursePages.run(catalog.root(), 0, "board week7"))
-        .containsPattern("\\[x] 7.0 .*\\(retired version\\)")
-        .contains("next: 7.0 ");
+        .contains("[ ] 7.0 ", "you passed the former 7.0", "next: 7.0 ");
     assertThat(next("week8")).isEqualTo("8.0");
   }
 
   @Test
-  void week8_beginsWithThePlainStore() throws IOException {
-    Path module = catalog.root().resolve("week07-raft");
-    CoursePages.record(module, 100, "8.0", "8.0");
-    assertThat(next("")).isEqualTo("8.8.1");
-    CoursePages.record(module, 100, "8.8", "8.0", "8.8");
-    assertThat(next("")).isEqualTo("8.1");
-  }
+  void passesOfTheFormerWeek8_skipNoExercise() throws IOException {
+    Path state = Files.createDirectories(catalog.root().resolve("week07-raft/.progress"));
+    Files.writeString(state.resolve("position.txt"), "8.4\n");
+    Files.writeString(
+        state.resolve("progress.txt"),
+        "8.0 done 1 5f0c\n8.1 done 3 own:a:\n8.4 done 3 own:b:\n8.8 done 12 own:c:\n");
 
-  @Test
-  void week8_begunInNumericOrder_isContinuedInThatOrder() throws IOException {
-    Path module = catalog.root().resolve("week07-raft");
-    CoursePages.record(module, 100, "8.1", "8.0", "8.1");
-    assertThat(next("")).isEqualTo("8.3");
-    CoursePages.record(module, 100, "8.4", "8.0", "8.1", "8.2", "8.3", "8.4");
-    assertThat(next("")).isEqualTo("8.8.1");
+    assertThat(next("")).matches("8\\.1(\\.1)?");
+    assertThat(board())
+        .contains("[x] 8.0 ", "[ ] 8.1 ", "[ ] 8.4 ", "[ ] 8.8 ", "former 8.1, 8.4, 8.8", " 18, ")
+        .doesNotContain("stale");
   }
 
   @Test
@@ -119,10 +114,10 @@ class NextExerciseTest {
   @Test
   void endOfWeek8_leadsToTheFinalProjects_ifTheCopyHasThem() throws IOException {
     Path module = catalog.root().resolve("week07-raft");
-    CoursePages.record(module, 100, "8.4", "8.0", "8.8", "8.1", "8.2", "8.3", "8.4");
-    assertThat(next("")).isEqualTo("8.4");
+    CoursePages.record(module, 100, "8.6", "8.0", "8.1", "8.2", "8.3", "8.4", "8.5", "8.6");
+    assertThat(next("")).isEqualTo("8.6");
     assertThat(board())
-        .containsSubsequence("week8/wrap-up.md", "next: a final project", "optional  8.5");
+        .containsSubsequence("week8/wrap-up.md", "next: a final project", "optional  8.7");
 
     Files.delete(catalog.root().resolve(CoursePath.FINAL_PROJECTS));
     assertThat(board()).contains("week8/wrap-up.md").doesNotContain("next:");

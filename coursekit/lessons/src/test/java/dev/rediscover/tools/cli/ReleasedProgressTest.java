@@ -96,7 +96,7 @@ class ReleasedProgressTest {
     // Since 1.5.0, the unsolved step is the inline parser, which 2.21 and 2.22 need.
     assertThat(Progress.read(week).points()).isEqualTo(release.equals("1.5.0") ? 29 : 31);
     assertThat(LearnerPosition.read(week)).contains("2.8");
-    assertThat(Progress.read(root.resolve("week07-raft")).hasRetiredPass("7.0"))
+    assertThat(Progress.read(root.resolve("week07-raft")).retired().containsKey("7.0"))
         .isEqualTo(hasCode());
   }
 

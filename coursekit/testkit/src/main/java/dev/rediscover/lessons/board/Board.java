@@ -87,7 +87,8 @@ public final class Board {
       // The checks after a stage's first failure never run, so they are not mentioned.
       return concat(project().rows(), notes(concat(gap, next)));
     }
-    List<String> end = concat(gap, ProgressNotes.stale(around.progress()), next);
+    List<String> retired = run.isFocused() ? List.of() : ProgressNotes.retired(around.progress());
+    List<String> end = concat(gap, retired, ProgressNotes.stale(around.progress()), next);
     return concat(warnings, warnings.isEmpty() ? List.of() : gap, learners(), notes(end));
   }
 
@@ -124,7 +125,7 @@ public final class Board {
     }
     List<String> done =
         run.numbered().stream()
-            .filter(each -> around.progress().hasPoints(each.id(), each.state()))
+            .filter(each -> each.state() == ExerciseResult.State.DONE)
             .map(ExerciseResult::id)
             .toList();
     Map<String, Integer> points =
@@ -198,9 +199,6 @@ public final class Board {
       }
       lines.add(row(exercise));
       lesson.stepsOf(id).forEach(step -> lines.add(stepRow(exercise, step)));
-      if (exercise.earned() == 0 && around.progress().hasRetiredPass(id)) {
-        lines.add("    your solution of the retired version keeps the points");
-      }
     }
     if (run.numbered().stream().anyMatch(this::isMarked)) {
       lines.add(" " + OPTIONAL + " optional");

@@ -10,19 +10,14 @@ public final class Json {
   private Json() {}
 
   public static String of(RunResult run) {
-    return of(run, Surroundings.NONE.progress());
-  }
-
-  /// The report, including the points that retired versions have earned in `progress`.
-  public static String of(RunResult run, Progress progress) {
     var text = new StringWriter();
     var json = new JsonWriter(text);
     json.setIndent("  ");
-    Unchecked.run(() -> write(json, run, progress));
+    Unchecked.run(() -> write(json, run));
     return text + "\n";
   }
 
-  private static void write(JsonWriter json, RunResult run, Progress progress) throws IOException {
+  private static void write(JsonWriter json, RunResult run) throws IOException {
     var numbered = run.numbered();
     json.beginObject();
     json.name("module").value(run.module());
@@ -32,7 +27,7 @@ public final class Json {
     json.name("tests").value(run.tests());
     json.name("failed").value(run.failed());
     json.name("skipped").value(run.skipped());
-    json.name("points").value(numbered.stream().mapToInt(one -> earned(run, one, progress)).sum());
+    json.name("points").value(numbered.stream().mapToInt(one -> earned(run, one)).sum());
     json.name("pointsMax").value(numbered.stream().mapToInt(ExerciseResult::points).sum());
     json.name("exercises").beginArray();
     for (ExerciseResult exercise : run.exercises()) {
@@ -40,7 +35,7 @@ public final class Json {
       json.name("id").value(exercise.id());
       json.name("state").value(state(run, exercise).word);
       json.name("waitsFor").value(exercise.waitsFor());
-      json.name("points").value(earned(run, exercise, progress));
+      json.name("points").value(earned(run, exercise));
       json.name("pointsMax").value(exercise.points());
       json.name("checks").beginArray();
       for (CheckResult check : exercise.checks()) {
@@ -63,8 +58,8 @@ public final class Json {
         : exercise.state();
   }
 
-  private static int earned(RunResult run, ExerciseResult exercise, Progress progress) {
-    return progress.hasPoints(exercise.id(), state(run, exercise)) ? exercise.points() : 0;
+  private static int earned(RunResult run, ExerciseResult exercise) {
+    return state(run, exercise) == ExerciseResult.State.DONE ? exercise.points() : 0;
   }
 
   private static String reason(CheckResult check) {

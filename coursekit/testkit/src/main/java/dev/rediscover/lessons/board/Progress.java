@@ -1,6 +1,5 @@
 package dev.rediscover.lessons.board;
 
-import dev.rediscover.lessons.course.ClassPoints;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.progress.CurrentCode;
@@ -10,7 +9,7 @@ import dev.rediscover.lessons.progress.StateFile;
 import dev.rediscover.lessons.project.ProjectServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ import java.util.function.UnaryOperator;
 ///
 /// @param results the last result of each exercise by its id
 /// @param stale the IDs of the stale results
-/// @param retired the [RetiredPasses], which keep their points
+/// @param retired the [RetiredPasses], which keep their points but count for no current exercise
 public record Progress(
     Map<String, Result> results, Set<String> stale, Map<String, Result> retired) {
   /// @param done whether all its checks passed
@@ -186,26 +185,15 @@ public record Progress(
       String state = isStale(id) ? "stale" : result.done ? "done" : "open";
       lines.add(result.line(id, state));
     });
-    // The book takes the last line of an ID.
     retired.forEach((id, pass) -> lines.add(pass.line(id, "done")));
-    if (!lines.equals(StateFile.RESULTS.read(module, options))) {
+    if (!StateFile.RESULTS.holds(module, options, lines)) {
       StateFile.RESULTS.write(module, options, lines);
     }
   }
 
-  /// Whether an exercise or step counts as done, in its current or its retired version.
+  /// The same as [#hasPassed].
   public boolean isDone(String id) {
-    return hasPassed(id) || hasRetiredPass(id);
-  }
-
-  /// Whether an exercise has its points after a run that left it in this state.
-  public boolean hasPoints(String id, ExerciseResult.State state) {
-    return state == ExerciseResult.State.DONE || hasRetiredPass(id);
-  }
-
-  /// Whether the retired version of an exercise has earned its points.
-  public boolean hasRetiredPass(String id) {
-    return retired.containsKey(id);
+    return hasPassed(id);
   }
 
   /// Whether the current version passes. A step without a result of its own has its exercise's.
@@ -221,32 +209,29 @@ public record Progress(
 
   /// What a board appends to the title of an exercise or step.
   public String note(String id) {
-    if (hasRetiredPass(id) && !hasPassed(id)) {
-      return " (retired version)";
-    }
     return isStale(id) ? " (stale)" : "";
   }
 
+  /// The points of all passes, including the retired ones.
   public int points() {
-    return points(ClassPoints.NONE);
+    return points(results.keySet()) + retiredPoints();
   }
 
-  /// The same by a class's list, which may have changed since the results were recorded.
-  public int points(ClassPoints list) {
-    return passes().entrySet().stream()
-        .mapToInt(pass -> list.points(pass.getKey(), pass.getValue().points))
+  /// The points of the retired passes, less what the same code has since earned under another ID.
+  public int retiredPoints() {
+    return retired.entrySet().stream()
+        .mapToInt(pass -> pass.getValue().points - points(RetiredPasses.successors(pass.getKey())))
+        .filter(rest -> rest > 0)
         .sum();
   }
 
-  public int done() {
-    return (int) passes().keySet().stream().filter(id -> !ExerciseId.isStep(id)).count();
+  private int points(Collection<String> ids) {
+    return ids.stream().filter(this::hasPassed).mapToInt(id -> results.get(id).points).sum();
   }
 
-  private Map<String, Result> passes() {
-    var passes = new HashMap<>(results);
-    passes.keySet().removeIf(id -> !hasPassed(id));
-    retired.forEach(passes::putIfAbsent);
-    return passes;
+  public int done() {
+    return (int)
+        results.keySet().stream().filter(id -> hasPassed(id) && !ExerciseId.isStep(id)).count();
   }
 
   /// The exercises that count as done although the code has changed since they were tested.

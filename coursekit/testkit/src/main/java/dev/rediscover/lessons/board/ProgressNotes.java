@@ -63,6 +63,16 @@ public final class ProgressNotes {
         Layout.row("retest", CourseCommand.of("test") + " " + String.join(" ", ids)));
   }
 
+  /// Names the retired passes and the points that they add. Empty if they add none.
+  public static List<String> retired(Progress progress) {
+    if (progress.retiredPoints() == 0) {
+      return List.of();
+    }
+    return List.of(
+        "retired: you passed the former " + list(List.copyOf(progress.retired().keySet())),
+        Layout.row("points", progress.retiredPoints() + ", on top of the current exercises'"));
+  }
+
   /// The first few IDs, and the number of the others.
   public static String list(List<String> ids) {
     String first = ids.stream().limit(LISTED).collect(Collectors.joining(", "));

@@ -289,7 +289,7 @@ public final class BoardListener implements TestExecutionListener {
   private void recordAndPrint(RunResult run, CheckResult printed) {
     Surroundings around =
         run.learners() ? Surroundings.of(run, graderNotes.join()) : Surroundings.NONE;
-    write(folder.resolve("target"), Json.of(run, around.progress()));
+    write(folder.resolve("target"), Json.of(run));
     var board = new Board(run, Lesson.read(folder), around);
     screen.print(printable(board.text(printed, screen.rowsBelowReport())));
   }

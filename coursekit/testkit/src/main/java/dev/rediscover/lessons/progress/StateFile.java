@@ -51,19 +51,29 @@ public enum StateFile {
 
   /// The lines that are not blank; none if the file does not exist.
   public List<String> read(Path module, Map<String, String> options) {
-    return lines(path(module, options));
+    return lines(path(module, options)).stream()
+        .flatMap(line -> ReusedIds.decode(this, line))
+        .toList();
+  }
+
+  /// Whether [#write] would leave the file's content as it is.
+  public boolean holds(Path module, Map<String, String> options, List<String> lines) {
+    return lines(path(module, options)).equals(encode(lines));
   }
 
   /// Replaces the file atomically, so that an interrupted run loses nothing.
   public void write(Path module, Map<String, String> options, List<String> lines) {
-    replace(path(module, options), lines);
+    replace(path(module, options), encode(lines));
+  }
+
+  private static List<String> encode(List<String> lines) {
+    return lines.stream().map(ReusedIds::encode).toList();
   }
 
   /// Appends a line, and returns how many times the file already had it.
   public int add(Path module, String line) {
-    Path file = path(module, Map.of());
-    List<String> before = lines(file);
-    replace(file, Stream.concat(before.stream(), Stream.of(line)).toList());
+    List<String> before = read(module, Map.of());
+    write(module, Map.of(), Stream.concat(before.stream(), Stream.of(line)).toList());
     return Collections.frequency(before, line);
   }
 

@@ -2,9 +2,14 @@ package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.progress.ExerciseSources;
+import dev.rediscover.lessons.progress.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +58,69 @@ class ProgressTest {
     assertThat(read.points()).isEqualTo(7);
     assertThat(read.hasPassed("7.1")).isFalse();
     assertThat(read.isDone("7.1.1")).isFalse();
-    assertThat(read.note("7.1")).isEqualTo(" (retired version)");
+    assertThat(read.isDone("7.1")).isFalse();
+  }
+
+  /// Lines as release 1.8.0 stored them.
+  private void store(String file, String lines) throws IOException {
+    Files.writeString(Files.createDirectories(module.resolve(".progress")).resolve(file), lines);
+  }
+
+  /// Records a pass of a current exercise, and reads the progress again.
+  private Progress pass(String id, int points) {
+    Progress before = Progress.read(module);
+    var results = new HashMap<>(before.results());
+    String code = ExerciseSources.of(module).fingerprint(id, "");
+    results.put(id, new Progress.Result(true, points, code));
+    new Progress(results, before.stale(), before.retired()).write(module);
+    return Progress.read(module);
+  }
+
+  @Test
+  void passOfAReusedId_isRetired_evenIfItsFingerprintFitsTheCurrentCode() throws IOException {
+    String code = ExerciseSources.of(module).fingerprint("8.3", "");
+    store(
+        "progress.txt",
+        "8.0 done 1 X\n8.3 done 3 X\n8.4 open 0 X\n8.8.1 done 0 X\n8.21 done 1 X\n"
+            .replace("X", code));
+
+    Progress read = Progress.read(module);
+
+    assertThat(read.results().keySet()).containsExactly("8.0", "8.21");
+    assertThat(read.retired().keySet()).containsExactly("8.3");
+    assertThat(read.points()).isEqualTo(5);
+    read.write(module);
+    assertThat(Progress.read(module)).isEqualTo(read);
+    // The book reads the file, and skips the lines with this prefix.
+    assertThat(Progress.file(module, Map.of())).content().contains("8.3 done 3 retired:");
+    assertThat(pass("8.3", 4).hasPassed("8.3")).isTrue();
+    assertThat(Progress.read(module).points()).isEqualTo(9);
+  }
+
+  @Test
+  void workThatCarriesOver_isPaidOnce_andLosesNoPoints() throws IOException {
+    store("progress.txt", "8.5 done 3 own:a:\n8.8 done 12 own:b:\n");
+
+    assertThat(pass("8.1", 4).points()).isEqualTo(15);
+    assertThat(pass("8.2", 4).points()).isEqualTo(15);
+    assertThat(pass("8.8", 4).points()).isEqualTo(16);
+    assertThat(ProgressNotes.retired(Progress.read(module)))
+        .containsExactly(
+            "retired: you passed the former 8.5, 8.8",
+            Layout.row("points", "4, on top of the current exercises'"));
+  }
+
+  @Test
+  void positionAndHintsOfAReusedId_startAgain() throws IOException {
+    store("position.txt", "8.4\n");
+    store("hints.txt", "8.4\n8.4\n8.31\n");
+
+    assertThat(LearnerPosition.read(module)).contains("8.0");
+    assertThat(StateFile.HINTS.add(module, "8.4")).isZero();
+    assertThat(StateFile.HINTS.add(module, "8.4")).isOne();
+    assertThat(StateFile.HINTS.add(module, "8.31")).isOne();
+    StateFile.POSITION.write(module, Map.of(), List.of("8.4"));
+    assertThat(LearnerPosition.read(module)).contains("8.4");
   }
 
   @Test

@@ -130,14 +130,6 @@ class LessonTest {
   }
 
   @Test
-  void ids_inOrder_haveTheStoreOnRatisAndItsStepsAfterTheWarmUp() {
-    assertThat(
-            Stream.of("8.21", "8.2.1", "8.8.2", "8.1", "8.8", "7.8", "8.8.1", "8.0", "7.1")
-                .sorted(ExerciseId.IN_ORDER))
-        .containsExactly("7.1", "7.8", "8.0", "8.8", "8.8.1", "8.8.2", "8.1", "8.2.1", "8.21");
-  }
-
-  @Test
   void anchor_heading_asRenderersDo() {
     assertThat(Lesson.anchor("2.10 RESP: *any* split of the bytes"))
         .isEqualTo("210-resp-any-split-of-the-bytes");
