@@ -33,7 +33,12 @@ final class SnapshotFiles {
   /// Stores `content` durably as the snapshot through `last`, and records it in `storage`.
   static void write(SimpleStateMachineStorage storage, TermIndex last, byte[] content)
       throws IOException {
-    register(storage, Files.write(directory(storage).resolve("next"), content), last);
+    register(storage, Files.write(temporary(storage), content), last);
+  }
+
+  /// The file that holds a snapshot until [#register] publishes it.
+  static Path temporary(SimpleStateMachineStorage storage) {
+    return directory(storage).resolve("next");
   }
 
   /// Returns the content of a snapshot.
@@ -111,7 +116,7 @@ final class SnapshotFiles {
   }
 
   /// Flushes a file or a directory to disk. Only POSIX systems can do that for a directory.
-  static void sync(Path path) throws IOException {
+  private static void sync(Path path) throws IOException {
     boolean isDirectory = Files.isDirectory(path);
     if (isDirectory && !path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       return;

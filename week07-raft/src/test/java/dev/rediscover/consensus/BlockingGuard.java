@@ -46,8 +46,8 @@ final class BlockingGuard {
         if (pending != null) {
           pending.cancel(false);
         }
-        rule(name + " must not block on the state machine's future: attach a callback instead")
-            .did("Ratis calls " + name, "the future that Copy returned is still pending")
+        rule(name + " must not block on the engine's future: attach a callback instead")
+            .did("Ratis calls " + name, "the future that the engine returned is still pending")
             .expectThat(RETURNS, String.class, RETURNS::equals)
             .got(waitsBy);
       }

@@ -1,12 +1,13 @@
 package dev.rediscover.server.raft;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.consensus.AgreedLog;
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
-import dev.rediscover.consensus.Identity;
-import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.consensus.RedisEngine;
+import dev.rediscover.server.raft.log.AgreedLog;
+import dev.rediscover.server.raft.log.AgreedLogs;
+import dev.rediscover.server.raft.log.Identity;
+import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.rpc.LoopbackRule;
 import dev.rediscover.server.raft.rpc.RaftSecret;
 import dev.rediscover.server.raft.rpc.RaftTls;
@@ -87,7 +88,7 @@ final class OpenLog {
   /// @param conflict receives instructions if this member's data contradicts the leader's log
   void open(
       Member self,
-      AgreedLogs.Part part,
+      RedisEngine engine,
       AgreedLogs.Customizer customizer,
       Consumer<Long> opened,
       Consumer<String> failed,
@@ -128,7 +129,7 @@ final class OpenLog {
                 folder,
                 settings,
                 cuts,
-                _ -> part,
+                _ -> engine,
                 List.of(tls, transport, address, customizer));
         started = all;
         address.start(self.host(), listening);

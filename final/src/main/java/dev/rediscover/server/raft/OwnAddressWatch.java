@@ -1,6 +1,6 @@
 package dev.rediscover.server.raft;
 
-import dev.rediscover.consensus.AgreedLogs;
+import dev.rediscover.server.raft.log.AgreedLogs;
 import dev.rediscover.server.transport.HostNamePoller;
 import dev.rediscover.server.transport.HostNames;
 import java.net.InetAddress;

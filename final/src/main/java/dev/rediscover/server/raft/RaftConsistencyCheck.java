@@ -1,7 +1,6 @@
 package dev.rediscover.server.raft;
 
 import dev.rediscover.consensus.Member;
-import dev.rediscover.consensus.Place;
 import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.resp.Words;
 import dev.rediscover.server.core.NodeContext;
@@ -18,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +83,7 @@ final class RaftConsistencyCheck {
         });
   }
 
-  private static CheckResult result(Place at, Map<Member, CompletableFuture<String>> answers) {
+  private static CheckResult result(TermIndex at, Map<Member, CompletableFuture<String>> answers) {
     Map<Member, String> digests = new LinkedHashMap<>();
     Map<Member, String> errors = new LinkedHashMap<>();
     answers.forEach((member, answer) -> {
@@ -93,7 +93,7 @@ final class RaftConsistencyCheck {
         digests.put(member, answer.resultNow());
       }
     });
-    return new CheckResult(at.index(), digests, errors);
+    return new CheckResult(at.getIndex(), digests, errors);
   }
 
   private static CompletableFuture<String> fetch(

@@ -1,15 +1,13 @@
 package dev.rediscover.server.raft;
 
 import dev.rediscover.connection.blocked.BlockedClients;
-import dev.rediscover.consensus.AgreedLog;
-import dev.rediscover.consensus.Copy;
-import dev.rediscover.consensus.Leadership;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.consensus.Place;
+import dev.rediscover.consensus.RedisEngine;
 import dev.rediscover.engine.admission.Share;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
 import dev.rediscover.server.process.Environment;
+import dev.rediscover.server.raft.log.AgreedLog;
 import dev.rediscover.storage.Spool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,12 +27,11 @@ import org.slf4j.LoggerFactory;
 /// Connects one [RaftSession] to one Ratis node and to the engine. Each opening of the log gets its
 /// own driver, so a late callback from a closed node reaches only a closed session.
 ///
-/// Thread: engine. The methods of [Copy] and [Leadership] are called by Ratis and move to the
+/// Thread: engine. The methods of [RedisEngine] are called by Ratis and move to the
 /// engine's thread, whose task queue preserves their order.
 @NullMarked
-final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
+final class RaftDriver implements RedisEngine, RaftSession.Effects {
   private static final Logger LOG = LoggerFactory.getLogger(RaftDriver.class);
-  private static final byte[] NO_REPLY = {};
 
   /// How long clients stay paused for a new leader to commit its first entry.
   private static final long NEW_LEADER_MILLIS = 1_000;
@@ -205,23 +203,18 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   // only hints to take a new sample.
 
   @Override
-  public void lead() {
+  public void onRaftRoleChanged() {
     context.loop().execute(this::poll);
   }
 
   @Override
-  public void follow(@Nullable Member leader) {
-    context.loop().execute(this::poll);
-  }
-
-  @Override
-  public void broken(Throwable why) {
+  public void onLogFailed(Throwable why) {
     context.loop().execute(() -> session.restart("the log cannot be written: " + why.getMessage()));
   }
 
   @Override
-  public CompletableFuture<byte[]> apply(Place at, byte[] entry) {
-    CompletableFuture<byte[]> done = new CompletableFuture<>();
+  public CompletableFuture<Void> apply(TermIndex at, byte[] entry) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
     boolean mustWait = queuedBytes.addAndGet(entry.length) > bufferBytes / 2;
     context
         .loop()
@@ -231,11 +224,12 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
           } catch (RuntimeException | Error fault) {
             LOG.error("Applying the Raft log failed", fault);
             session.close();
-            owner.fatal("Raft entry " + at.index() + " cannot be applied: " + fault.getMessage());
+            owner.fatal(
+                "Raft entry " + at.getIndex() + " cannot be applied: " + fault.getMessage());
           }
           queuedBytes.addAndGet(-entry.length);
           compaction.onCommitted(entry.length);
-          done.complete(NO_REPLY);
+          done.complete(null);
         });
     if (mustWait) {
       done.join();
@@ -273,8 +267,8 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   }
 
   @Override
-  public CompletableFuture<Place> save(Path file) {
-    CompletableFuture<Place> result = new CompletableFuture<>();
+  public CompletableFuture<TermIndex> save(Path file) {
+    CompletableFuture<TermIndex> result = new CompletableFuture<>();
     context
         .loop()
         .execute(() -> {
@@ -300,12 +294,13 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
 
   /// Runs on the disk thread, because completing `result` checksums and renames the file, and
   /// because the log is closed only after that thread's pending work.
-  private void publish(RatisNode open, Path file, Place at, CompletableFuture<Place> result) {
+  private void publish(
+      RatisNode open, Path file, TermIndex at, CompletableFuture<TermIndex> result) {
     long fileBytes = file.toFile().length();
     boolean isPublished = false;
     try {
       result.complete(at);
-      isPublished = open.snapshotIndex() >= at.index();
+      isPublished = open.snapshotIndex() >= at.getIndex();
       open.compact();
     } catch (IOException | RuntimeException failure) {
       LOG.warn("The Raft log could not be compacted: {}", failure.toString());
@@ -375,8 +370,8 @@ final class RaftDriver implements Copy, Leadership, RaftSession.Effects {
   }
 
   @Override
-  public void apply(List<byte[]> chunks, Place at) {
-    applier.apply(chunks, at.index() <= replayEnd);
+  public void apply(List<byte[]> chunks, TermIndex at) {
+    applier.apply(chunks, at.getIndex() <= replayEnd);
   }
 
   @Override

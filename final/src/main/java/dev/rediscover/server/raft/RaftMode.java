@@ -4,8 +4,6 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.WriteLog;
 import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.connection.gate.Pause;
-import dev.rediscover.consensus.AgreedLog;
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.server.core.ClientIo;
@@ -16,6 +14,8 @@ import dev.rediscover.server.process.Environment;
 import dev.rediscover.server.raft.RaftConsistencyCheck.CheckResult;
 import dev.rediscover.server.raft.RaftSession.State;
 import dev.rediscover.server.raft.gate.RaftGate;
+import dev.rediscover.server.raft.log.AgreedLog;
+import dev.rediscover.server.raft.log.AgreedLogs;
 import dev.rediscover.server.raft.shards.RaftShard;
 import dev.rediscover.server.raft.shards.RaftShards;
 import dev.rediscover.server.raft.shards.ShardRoutes;
@@ -201,7 +201,7 @@ public final class RaftMode implements RaftDriver.Owner, AutoCloseable {
     }
     open.open(
         self(),
-        new AgreedLogs.Part(next, next),
+        next,
         RatisNode.settings(context.engine().budget().ceiling()),
         lastIndex -> onOpened(next, lastIndex),
         why -> {

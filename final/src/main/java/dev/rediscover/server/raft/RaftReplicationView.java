@@ -1,10 +1,10 @@
 package dev.rediscover.server.raft;
 
-import dev.rediscover.consensus.AgreedLog;
-import dev.rediscover.consensus.LogState;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.server.info.InfoLines;
+import dev.rediscover.server.raft.log.AgreedLog;
+import dev.rediscover.server.raft.log.LogState;
 import dev.rediscover.server.replication.ReportedRole;
 import java.io.IOException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.rediscover.server.raft;
 
-import dev.rediscover.consensus.AgreedLog;
-import dev.rediscover.consensus.LogState;
 import dev.rediscover.server.info.InfoLines;
 import dev.rediscover.server.info.InfoSection;
+import dev.rediscover.server.raft.log.AgreedLog;
+import dev.rediscover.server.raft.log.LogState;
 import java.io.IOException;
 import java.util.Locale;
 

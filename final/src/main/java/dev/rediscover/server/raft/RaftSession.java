@@ -2,7 +2,7 @@ package dev.rediscover.server.raft;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.consensus.Place;
+import dev.rediscover.consensus.ReplyRounds;
 import dev.rediscover.storage.Durability;
 import dev.rediscover.storage.Spool;
 import java.io.IOException;
@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,7 @@ final class RaftSession implements Durability {
     void transfer(Member target, Consumer<Status> done);
 
     /// Executes a committed batch that the engine does not have yet.
-    void apply(List<byte[]> chunks, Place at);
+    void apply(List<byte[]> chunks, TermIndex at);
 
     /// Ends an event-loop iteration after this delay even if no client is active.
     void wakeIn(long nanos);
@@ -125,10 +126,10 @@ final class RaftSession implements Durability {
   private @Nullable RaftWriteBatcher batcher;
   private @Nullable Member otherLeader;
   private @Nullable Transfer transfer;
-  private @Nullable CompletableFuture<Place> snapshot;
+  private @Nullable CompletableFuture<TermIndex> snapshot;
 
   /// The position of the last committed batch; null if there has been none since the last load.
-  private @Nullable Place committed;
+  private @Nullable TermIndex committed;
 
   /// Whether the engine has a change that could not be added to the log.
   private boolean hasUnloggedChange;
@@ -190,18 +191,18 @@ final class RaftSession implements Durability {
   private boolean canLead(Status status) {
     return status.isReadyLeader()
         && !hasUnloggedChange
-        && (committed == null || committed.term() <= status.term());
+        && (committed == null || committed.getTerm() <= status.term());
   }
 
   private void lead(long term) {
-    batcher = new RaftWriteBatcher(term);
+    batcher = new RaftWriteBatcher(term, new RoundRequests());
     otherLeader = null;
     isWakeUpScheduled = false;
     moveTo(State.LEADER);
   }
 
   /// Takes the next committed entry.
-  void onCommitted(Place at, byte[] chunk) {
+  void onCommitted(TermIndex at, byte[] chunk) {
     if (batcher != null && batcher.isOwn(at, chunk)) {
       long batch = EntryChunks.batchNumber(chunk);
       if (batch > 0) {
@@ -216,7 +217,7 @@ final class RaftSession implements Durability {
     if (state == State.CLOSED) {
       return;
     }
-    if (EntryChunks.isFenced(chunk, at.term())) {
+    if (EntryChunks.isFenced(chunk, at.getTerm())) {
       assembler.clear();
       return;
     }
@@ -277,7 +278,7 @@ final class RaftSession implements Durability {
   /// @param hasReplies whether clients began to wait in it
   void endIteration(boolean hasReplies) {
     restartIfUnlogged();
-    if (batcher != null && batcher.isRoundDue(hasReplies)) {
+    if (batcher != null && batcher.rounds().isDue(hasReplies, batcher.hasWrites())) {
       long delay = batcher.delayNanos(nanoClock.getAsLong());
       if (delay <= 0) {
         startRound(batcher);
@@ -299,39 +300,59 @@ final class RaftSession implements Durability {
 
   private void startRound(RaftWriteBatcher owner) {
     isWakeUpScheduled = false;
-    long round = owner.startRound();
-    long startNanos = nanoClock.getAsLong();
-    Consumer<Boolean> done = succeeded -> onRoundEnded(owner, round, startNanos, succeeded);
-    if (!owner.hasWrites()) {
-      effects.confirm(done);
-      return;
-    }
-    boolean accepted;
-    try {
-      accepted = effects.append(owner.takeBatch(), done);
-    } catch (OutOfMemoryError _) {
-      accepted = false;
-    }
-    if (!accepted) {
-      restart("the Raft log rejected a write");
-    }
+    owner.rounds().start(owner.hasWrites());
   }
 
-  private void onRoundEnded(RaftWriteBatcher owner, long round, long start, boolean succeeded) {
-    if (!owner.equals(batcher)) {
-      return;
+  /// Carries out the requests of the current batcher's rounds, and drops an outcome that arrives
+  /// after its leadership has ended.
+  private final class RoundRequests implements ReplyRounds.Raft {
+    @Override
+    public void append(Consumer<Boolean> done) {
+      RaftWriteBatcher owner = Objects.requireNonNull(batcher);
+      long startNanos = nanoClock.getAsLong();
+      boolean accepted;
+      try {
+        List<byte[]> chunks = owner.takeBatch();
+        long batch = owner.lastBatch();
+        accepted =
+            effects.append(
+                chunks,
+                succeeded -> {
+                  if (succeeded) {
+                    long now = nanoClock.getAsLong();
+                    owner.finishBatch(batch, now, now - startNanos);
+                  }
+                  report(owner, done, succeeded);
+                });
+      } catch (OutOfMemoryError _) {
+        accepted = false;
+      }
+      if (!accepted) {
+        restart("the Raft log rejected a write");
+      }
     }
-    if (succeeded) {
-      long now = nanoClock.getAsLong();
-      owner.finishRound(round, now, now - start);
-    } else {
-      stepDown(NO_MAJORITY);
+
+    @Override
+    public void confirmLeadership(Consumer<Boolean> done) {
+      RaftWriteBatcher owner = Objects.requireNonNull(batcher);
+      effects.confirm(succeeded -> report(owner, done, succeeded));
+    }
+
+    private void report(RaftWriteBatcher owner, Consumer<Boolean> done, boolean succeeded) {
+      if (owner.equals(batcher)) {
+        done.accept(succeeded);
+      }
+    }
+
+    @Override
+    public void stepDown() {
+      RaftSession.this.stepDown(NO_MAJORITY);
     }
   }
 
   /// The log position that matches the engine's data at this moment. The future completes when that
   /// position is committed, and fails if the session closes first.
-  CompletableFuture<Place> position() {
+  CompletableFuture<TermIndex> position() {
     restartIfUnlogged();
     if (batcher != null && batcher.hasWrites()) {
       startRound(batcher);
@@ -350,11 +371,11 @@ final class RaftSession implements Durability {
   ///
   /// @param write starts writing the file, and returns a future that completes when it is durable
   /// @return the position to publish the file under; fails if the file must not be published
-  CompletableFuture<Place> snapshot(Supplier<CompletableFuture<?>> write) {
+  CompletableFuture<TermIndex> snapshot(Supplier<CompletableFuture<?>> write) {
     if (snapshot != null && !snapshot.isDone()) {
       return CompletableFuture.failedFuture(new IOException("another one is in progress"));
     }
-    CompletableFuture<Place> position = position();
+    CompletableFuture<TermIndex> position = position();
     snapshot =
         position.isCompletedExceptionally() ? position : write.get().thenCompose(_ -> position);
     return snapshot;
@@ -493,12 +514,12 @@ final class RaftSession implements Durability {
 
   @Override
   public long appended() {
-    return batcher == null ? 0 : batcher.currentRound();
+    return batcher == null ? 0 : batcher.rounds().currentRound();
   }
 
   /// Without a batcher, every reply that is still held was acknowledged before a transfer.
   @Override
   public long acknowledged() {
-    return batcher == null ? Long.MAX_VALUE : batcher.acknowledgedRound();
+    return batcher == null ? Long.MAX_VALUE : batcher.rounds().releasedRound();
   }
 }

@@ -1,9 +1,9 @@
 package dev.rediscover.server.raft;
 
 import dev.rediscover.consensus.LeaderSpread;
-import dev.rediscover.consensus.LogState;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.server.core.NodeContext;
+import dev.rediscover.server.raft.log.LogState;
 import dev.rediscover.server.raft.shards.RaftShard;
 import dev.rediscover.server.raft.shards.RaftShards;
 import dev.rediscover.server.raft.shards.ShardSettings;

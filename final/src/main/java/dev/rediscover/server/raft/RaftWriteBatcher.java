@@ -1,7 +1,7 @@
 package dev.rediscover.server.raft;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.consensus.Place;
+import dev.rediscover.consensus.ReplyRounds;
 import dev.rediscover.storage.GroupCommit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -10,54 +10,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.NullMarked;
 
-/// Batches the writes of one period of leadership, and tracks which replies may be sent. It is
-/// created when the member becomes the leader and discarded when it steps down.
-///
-/// Replies wait for a numbered *round*. A round with writes appends a batch to the log; a round
-/// with only reads confirms the leadership (ReadIndex or lease).
-///
-/// ```
-///   round 7: SET, GET  ──▶ append a batch ──▶ committed ──▶ the replies of round 7 are sent
-///   round 8: GET       ──▶ ReadIndex      ──▶ confirmed ──▶ the replies of round 8 are sent
-/// ```
+/// Batches the writes of one period of leadership, whose [ReplyRounds] decide when a batch is
+/// appended. It is created when the member becomes the leader and discarded when it steps down.
 ///
 /// Normally one batch is in flight, and writes that arrive meanwhile form the next.
 ///
 /// Thread: engine.
-/// Invariant: rounds are acknowledged in order, and batches are committed in order.
+/// Invariant: batches are committed in order.
 @NullMarked
 final class RaftWriteBatcher {
-  private static final int ROUNDS_IN_FLIGHT_MAX = 8;
   private static final int NO_DATABASE = -1;
 
   private record Deferred(long batch, Runnable action) {}
 
   private final long term;
+  private final ReplyRounds rounds;
   private final EntryChunks.Writer writes = new EntryChunks.Writer();
   private final GroupCommit groupCommit = new GroupCommit();
-  private final TreeSet<Long> finishedOutOfOrder = new TreeSet<>();
-  private final Map<Long, CompletableFuture<Place>> commitWaiters = new HashMap<>();
+  private final Map<Long, CompletableFuture<TermIndex>> commitWaiters = new HashMap<>();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
   private int database = NO_DATABASE;
   private long writeCount;
-  private long lastRound;
-  private long acknowledgedRound;
-
-  /// The round whose batch is in flight, or 0.
-  private long writeRound;
-
-  private boolean isRoundPending;
   private long lastBatch;
   private long committedBatch;
 
   /// The size of the batches that are in flight.
   private long sentBytes;
 
-  RaftWriteBatcher(long term) {
+  RaftWriteBatcher(long term, ReplyRounds.Raft raft) {
     this.term = term;
+    this.rounds = new ReplyRounds(raft);
+  }
+
+  ReplyRounds rounds() {
+    return rounds;
   }
 
   long term() {
@@ -89,55 +79,40 @@ final class RaftWriteBatcher {
     return !writes.isEmpty();
   }
 
-  /// Whether a round can start at the end of this event-loop iteration.
-  ///
-  /// @param hasReplies whether clients began to wait in this iteration
-  boolean isRoundDue(boolean hasReplies) {
-    isRoundPending |= hasReplies || hasWrites();
-    long inFlight = lastRound - acknowledgedRound - finishedOutOfOrder.size();
-    return isRoundPending && (hasWrites() ? writeRound == 0 : inFlight < ROUNDS_IN_FLIGHT_MAX);
-  }
-
   /// How long a due round should wait for clients that are about to write; not positive if it
   /// should start now.
   long delayNanos(long nowNanos) {
     return hasWrites() ? groupCommit.patienceNanos(writeCount, nowNanos) : 0;
   }
 
-  /// Starts a round and returns its number.
-  long startRound() {
-    isRoundPending = false;
-    return ++lastRound;
-  }
-
   /// Takes the pending writes as the batch of the round that has just started.
   List<byte[]> takeBatch() {
-    writeRound = lastRound;
     sentBytes += writes.size();
     groupCommit.begins(writeCount);
     database = NO_DATABASE;
     return writes.take(EntryChunks.authorOf(term), ++lastBatch);
   }
 
-  void finishRound(long round, long nowNanos, long tookNanos) {
-    if (round == writeRound) {
-      writeRound = 0;
+  /// The number of the newest batch that was taken.
+  long lastBatch() {
+    return lastBatch;
+  }
+
+  /// Records that the round of a batch has succeeded.
+  void finishBatch(long batch, long nowNanos, long tookNanos) {
+    if (batch == lastBatch) {
       sentBytes = 0;
       groupCommit.ends(writeCount, nowNanos, tookNanos);
-    }
-    finishedOutOfOrder.add(round);
-    while (finishedOutOfOrder.remove(acknowledgedRound + 1)) {
-      acknowledgedRound++;
     }
   }
 
   /// Whether a committed entry came from this batcher, so that the engine already has its writes.
-  boolean isOwn(Place at, byte[] chunk) {
-    return at.term() == term && EntryChunks.author(chunk) == EntryChunks.authorOf(term);
+  boolean isOwn(TermIndex at, byte[] chunk) {
+    return at.getTerm() == term && EntryChunks.author(chunk) == EntryChunks.authorOf(term);
   }
 
   /// Records that the last chunk of a batch is committed.
-  void onCommitted(long batch, Place at) {
+  void onCommitted(long batch, TermIndex at) {
     if (batch != committedBatch + 1 || batch > lastBatch) {
       throw new IllegalStateException("Batch " + batch + " committed after " + committedBatch);
     }
@@ -145,14 +120,14 @@ final class RaftWriteBatcher {
     while (!deferred.isEmpty() && deferred.getFirst().batch() == batch) {
       deferred.removeFirst().action().run();
     }
-    CompletableFuture<Place> waiter = commitWaiters.remove(batch);
+    CompletableFuture<TermIndex> waiter = commitWaiters.remove(batch);
     if (waiter != null) {
       waiter.complete(at);
     }
   }
 
   /// The log position of the newest batch, which must be uncommitted, once it is committed.
-  CompletableFuture<Place> whenCommitted() {
+  CompletableFuture<TermIndex> whenCommitted() {
     return commitWaiters.computeIfAbsent(lastBatch, _ -> new CompletableFuture<>()).copy();
   }
 
@@ -168,15 +143,6 @@ final class RaftWriteBatcher {
 
   /// Whether every write is committed and no reply is waiting.
   boolean isIdle() {
-    return !isAhead() && !isRoundPending && acknowledgedRound == lastRound;
-  }
-
-  /// The round that replies written in this event-loop iteration wait for.
-  long currentRound() {
-    return isRoundPending ? lastRound + 1 : lastRound;
-  }
-
-  long acknowledgedRound() {
-    return acknowledgedRound;
+    return !isAhead() && rounds.isIdle();
   }
 }

@@ -1,10 +1,10 @@
 package dev.rediscover.server.raft;
 
-import dev.rediscover.consensus.AgreedLog;
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.engine.admission.Share;
+import dev.rediscover.server.raft.log.AgreedLog;
+import dev.rediscover.server.raft.log.AgreedLogs;
 import dev.rediscover.server.raft.rpc.RaftTransport;
 import dev.rediscover.server.raft.rpc.RatisReplication;
 import java.io.IOException;
@@ -88,12 +88,8 @@ final class RatisNode {
     long term = info.getCurrentTerm();
     RaftPeerId leader = info.getLeaderId();
     boolean isReady = info.isLeaderReady() && info.getCurrentTerm() == term;
-    return new RaftSession.Status(term, isReady, leader == null ? null : member(leader));
-  }
-
-  /// A member's id is its address with an underscore for the last colon.
-  private static Member member(RaftPeerId id) {
-    return Member.parse(id.toString().replaceFirst("_(\\d+)$", ":$1")).getFirst();
+    return new RaftSession.Status(
+        term, isReady, leader == null ? null : Member.ofId(leader.toString()));
   }
 
   /// Appends entries in order. Ratis accepts or rejects each one before it returns, so no entry can
@@ -115,8 +111,8 @@ final class RatisNode {
     return CompletableFuture.allOf(commits);
   }
 
-  /// Unlike [AgreedLog#append(byte[])], this calls the division itself. Ratis' server would pass
-  /// the request to another thread and block this one until that has run.
+  /// Calls the division itself, because Ratis' server would pass the request to another thread and
+  /// block this one until that has run.
   private CompletableFuture<Void> submit(byte[] entry) throws IOException {
     var request =
         RaftClientRequest.newBuilder()

@@ -6,7 +6,7 @@
 /// 1. [RaftWriteBatcher] collects the effects of one event-loop iteration into a batch.
 /// 2. The leader appends the batch to the log as one entry, or as [EntryChunks] if it is large. One
 ///    batch is in flight at a time, and the writes that arrive in the meantime form the next.
-/// 3. Once a majority has persisted the entry, the leader releases the replies.
+/// 3. Once a majority has persisted the entry, week 8's `ReplyRounds` releases the replies.
 /// 4. [BatchApplier] applies it to each follower's engine.
 ///
 /// For a batch of reads, the leader confirms its leadership by lease or ReadIndex. Published

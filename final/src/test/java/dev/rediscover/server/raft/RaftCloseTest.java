@@ -3,14 +3,12 @@ package dev.rediscover.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.consensus.AgreedLogs;
-import dev.rediscover.consensus.Copy;
 import dev.rediscover.consensus.Cuts;
-import dev.rediscover.consensus.Leadership;
-import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.consensus.Place;
+import dev.rediscover.consensus.RedisEngine;
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.server.raft.log.AgreedLogs;
+import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.rpc.EvictionStop;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.RaftGroup;
@@ -27,6 +25,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.AwaitToRun;
@@ -49,25 +48,19 @@ class RaftCloseTest {
         }
       };
 
-  private static final class Idle implements Copy, Leadership {
+  private static final class Idle implements RedisEngine {
     @Override
-    public CompletableFuture<byte[]> apply(Place at, byte[] entry) {
-      return CompletableFuture.completedFuture(entry);
+    public CompletableFuture<Void> apply(TermIndex at, byte[] entry) {
+      return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public void load(Path snapshot) {}
 
     @Override
-    public CompletableFuture<Place> save(Path file) {
+    public CompletableFuture<TermIndex> save(Path file) {
       return CompletableFuture.failedFuture(new IOException("no snapshots here"));
     }
-
-    @Override
-    public void lead() {}
-
-    @Override
-    public void follow(Member leader) {}
   }
 
   /// Whether a thread of this member is blocked inside a method of the log.
@@ -97,9 +90,9 @@ class RaftCloseTest {
   @Test
   void failedOpening_leavesNoThreadThatRetainsTheLog(@TempDir Path folder) throws IOException {
     Member self = new Member("127.0.0.1", RaftGroup.freePort());
-    var part = new AgreedLogs.Part(new Idle(), new Idle());
+    Idle idle = new Idle();
     Path current;
-    try (AgreedLogs logs = AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> part)) {
+    try (AgreedLogs logs = AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> idle)) {
       current =
           logs.join(0, List.of())
               .division()
@@ -110,7 +103,7 @@ class RaftCloseTest {
     }
     Files.writeString(current.resolve("log_0-1"), "not a log segment");
 
-    assertThatThrownBy(() -> AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> part))
+    assertThatThrownBy(() -> AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> idle))
         .hasMessageContaining("Failed to initRaftLog");
     Poll.soon("the eviction thread ends", () -> !hasEvictionThread(self));
   }
@@ -133,7 +126,7 @@ class RaftCloseTest {
             folder,
             LogSettings.DEFAULT,
             new Cuts(),
-            _ -> new AgreedLogs.Part(idle, idle),
+            _ -> idle,
             byRatis ? List.of(ALWAYS_EVICTS, stop) : List.of(ALWAYS_EVICTS));
     var division = logs.join(0, List.of()).division();
     var log = (SegmentedRaftLog) division.getRaftLog();

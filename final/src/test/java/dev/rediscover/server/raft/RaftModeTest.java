@@ -2,10 +2,10 @@ package dev.rediscover.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.consensus.AgreedLog;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.raft.log.AgreedLog;
 import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;

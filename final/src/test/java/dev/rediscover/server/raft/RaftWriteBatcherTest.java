@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.consensus.Place;
 import dev.rediscover.replication.CommandBytes;
 import dev.rediscover.resp.Words;
 import dev.rediscover.storage.Spool;
@@ -12,24 +11,20 @@ import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which round a reply waits for, and how a batch is split into log entries and reassembled.
+/// When a batch is appended, and how it is split into log entries and reassembled.
 class RaftWriteBatcherTest {
-  private static final int ROUNDS_IN_FLIGHT_MAX = 8;
   private static final long TERM = 414;
   private static final long NOW = 1_000_000;
   private static final long TOOK = 400;
 
-  private final RaftWriteBatcher batcher = new RaftWriteBatcher(TERM);
+  private final RaftWriteBatcher batcher = new RaftWriteBatcher(TERM, null);
 
   private void write(String text) {
     batcher.append(0, Slice.of(text));
-  }
-
-  private void finish(long round) {
-    batcher.finishRound(round, NOW, TOOK);
   }
 
   private static byte[] payload(List<byte[]> chunks) {
@@ -48,19 +43,11 @@ class RaftWriteBatcherTest {
   @Test
   void writesDuringARound_formTheNextBatch() {
     write("a");
-    assertThat(batcher.isRoundDue(true)).isTrue();
-    assertThat(batcher.startRound()).isEqualTo(1);
     batcher.takeBatch();
-    assertThat(batcher.currentRound()).isEqualTo(1);
     write("b");
-    assertThat(batcher.isRoundDue(true)).isFalse();
-    assertThat(batcher.currentRound()).as("the writer of b waits for round 2").isEqualTo(2);
     write("c");
-    assertThat(batcher.isRoundDue(true)).isFalse();
-    finish(1);
-    assertThat(batcher.acknowledgedRound()).isEqualTo(1);
-    assertThat(batcher.isRoundDue(false)).isTrue();
-    assertThat(batcher.startRound()).isEqualTo(2);
+    batcher.finishBatch(1, NOW, TOOK);
+    assertThat(batcher.hasWrites()).isTrue();
     assertThat(new String(payload(batcher.takeBatch()), US_ASCII)).isEqualTo("SELECT 0\r\nbc");
   }
 
@@ -69,38 +56,13 @@ class RaftWriteBatcherTest {
     write("a");
     write("b");
     assertThat(batcher.delayNanos(NOW)).isNotPositive();
-    batcher.startRound();
     batcher.takeBatch();
-    finish(1);
+    batcher.finishBatch(1, NOW, TOOK);
     write("a");
-    assertThat(batcher.isRoundDue(true)).isTrue();
     assertThat(batcher.delayNanos(NOW)).isEqualTo(TOOK / 2);
     assertThat(batcher.delayNanos(NOW + TOOK)).isNotPositive();
     write("b");
     assertThat(batcher.delayNanos(NOW)).isNotPositive();
-  }
-
-  @Test
-  void readRounds_overlapABatch_butAreAcknowledgedInOrder() {
-    write("a");
-    batcher.startRound();
-    batcher.takeBatch();
-    for (int i = 2; i <= ROUNDS_IN_FLIGHT_MAX; i++) {
-      assertThat(batcher.isRoundDue(true)).isTrue();
-      assertThat(batcher.startRound()).isEqualTo(i);
-    }
-    assertThat(batcher.isRoundDue(true)).isFalse();
-    finish(2);
-    assertThat(batcher.acknowledgedRound()).isZero();
-    assertThat(batcher.isRoundDue(false)).isTrue();
-    finish(1);
-    assertThat(batcher.acknowledgedRound()).isEqualTo(2);
-  }
-
-  @Test
-  void iterationWithoutCommands_startsNoRound() {
-    assertThat(batcher.isRoundDue(false)).isFalse();
-    assertThat(batcher.isRoundDue(true)).isTrue();
   }
 
   @Test
@@ -122,19 +84,18 @@ class RaftWriteBatcherTest {
   @Test
   void entry_isOwn_onlyInTheTermThatWroteIt() {
     write("x".repeat(1_500_000));
-    batcher.startRound();
     List<byte[]> chunks = batcher.takeBatch();
     assertThat(chunks).extracting(EntryChunks::batchNumber).containsExactly(-1L, 1L);
-    assertThat(batcher.isOwn(new Place(TERM, 9), chunks.get(1))).isTrue();
-    assertThat(batcher.isOwn(new Place(TERM + 2, 9), chunks.get(1))).isFalse();
+    assertThat(batcher.isOwn(TermIndex.valueOf(TERM, 9), chunks.get(1))).isTrue();
+    assertThat(batcher.isOwn(TermIndex.valueOf(TERM + 2, 9), chunks.get(1))).isFalse();
     assertThat(batcher.isAhead()).isTrue();
-    batcher.onCommitted(1, new Place(TERM, 9));
+    batcher.onCommitted(1, TermIndex.valueOf(TERM, 9));
     assertThat(batcher.isAhead()).isFalse();
 
     assertThat(EntryChunks.isFenced(chunks.get(1), TERM)).isFalse();
     assertThat(EntryChunks.isFenced(chunks.get(1), TERM + 2)).isTrue();
     byte[] versionOne = split(0x1234_5678_9abc_def0L, new byte[3]).getFirst();
     assertThat(EntryChunks.isFenced(versionOne, TERM)).isFalse();
-    assertThat(batcher.isOwn(new Place(TERM, 10), versionOne)).isFalse();
+    assertThat(batcher.isOwn(TermIndex.valueOf(TERM, 10), versionOne)).isFalse();
   }
 }

@@ -3,11 +3,11 @@ package dev.rediscover.server.raft;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.consensus.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /// The committed log of a simulated Raft group, and the data that it must produce.
 ///
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /// that its leader had when it executed it, so a write computed from outdated data is detected.
 final class SimulatedRaftLog {
   @SuppressWarnings("ArrayRecordComponent")
-  record Entry(Place at, byte[] chunk) {}
+  record Entry(TermIndex at, byte[] chunk) {}
 
   private final List<Entry> entries = new ArrayList<>();
   private final List<String> data = new ArrayList<>();
@@ -32,13 +32,13 @@ final class SimulatedRaftLog {
 
   /// @param isInItsTerm whether the entry was appended in the term in which it was executed
   void commit(long term, byte[] chunk, boolean isInItsTerm) {
-    Place at = new Place(term, entries.size());
+    TermIndex at = TermIndex.valueOf(term, entries.size());
     entries.add(new Entry(at, chunk));
     for (String write : isInItsTerm ? writesOf(chunk) : List.<String>of()) {
       assertThat(write).as("a write is executed on all earlier ones").endsWith("@" + data.size());
       data.add(write);
     }
-    sizeAtIndex.put(at.index(), data.size());
+    sizeAtIndex.put(at.getIndex(), data.size());
   }
 
   /// Commits a write of another leader.

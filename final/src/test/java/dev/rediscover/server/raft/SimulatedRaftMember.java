@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.consensus.Member;
-import dev.rediscover.consensus.Place;
 import dev.rediscover.server.raft.RaftSession.State;
 import dev.rediscover.server.raft.RaftSession.Status;
 import dev.rediscover.storage.Spool;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /// One member's [RaftSession]s in a simulated world. A seed decides the order of elections,
 /// commits, client commands, snapshots, transfers and crashes, and how long each callback is
@@ -144,7 +144,7 @@ final class SimulatedRaftMember {
     }
 
     @Override
-    public void apply(List<byte[]> chunks, Place at) {
+    public void apply(List<byte[]> chunks, TermIndex at) {
       assertThat(session.state()).isIn(State.RECOVERING, State.FOLLOWER, State.TRANSFERRING);
       engine.addAll(SimulatedRaftLog.writesOf(chunks.getFirst()));
     }
@@ -254,16 +254,16 @@ final class SimulatedRaftMember {
     List<String> contents = List.copyOf(engine);
     CompletableFuture<Void> written = new CompletableFuture<>();
     delayed.add(() -> tasks.add(() -> written.complete(null)));
-    CompletableFuture<Place> snapshot = requester.session.snapshot(() -> written);
+    CompletableFuture<TermIndex> snapshot = requester.session.snapshot(() -> written);
     CompletableFuture<Void> published =
         snapshot.thenAccept(at -> {
           count("snapshot");
           assertThat(requester.session.state()).as("publishing state").isNotEqualTo(State.CLOSED);
           assertThat(contents)
               .as("a snapshot holds exactly the writes up to its index")
-              .isEqualTo(log.dataAt(at.index()));
-          if (at.index() > onDisk.index()) {
-            onDisk = new Snapshot((int) at.index(), contents);
+              .isEqualTo(log.dataAt(at.getIndex()));
+          if (at.getIndex() > onDisk.index()) {
+            onDisk = new Snapshot((int) at.getIndex(), contents);
           }
         });
     published.whenComplete((_, failure) -> {

@@ -18,17 +18,24 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.jspecify.annotations.NullMarked;
 
-/// Members that this server doesn't hear: for those who want to see what a group does when its network breaks. If
-/// both ends have cut each other, it's as if the cable between them were gone.
+/// Simulates a network partition by rejecting the Raft RPCs that arrive from some members. It cuts
+/// one direction, so a full partition needs a cut on both sides.
 ///
 /// Thread: any.
+@NullMarked
 public final class Cuts implements GrpcServices.Customizer, ServerInterceptor {
-  private volatile Set<String> silent = Set.of();
+  private volatile Set<String> blocked = Set.of();
 
-  /// Hears all members but these.
+  /// Rejects the RPCs of exactly these members from now on.
   public void set(List<Member> members) {
-    silent = members.stream().map(Member::id).collect(Collectors.toUnmodifiableSet());
+    setIds(members.stream().map(Member::id).collect(Collectors.toSet()));
+  }
+
+  /// As [#set], by Ratis peer ID.
+  public void setIds(Set<String> ids) {
+    blocked = Set.copyOf(ids);
   }
 
   @Override
@@ -45,7 +52,7 @@ public final class Cuts implements GrpcServices.Customizer, ServerInterceptor {
 
       @Override
       public void onMessage(Q message) {
-        if (!isCut && isFromSilent(message)) {
+        if (!isCut && isBlocked(message)) {
           isCut = true;
           call.close(Status.UNAVAILABLE, new Metadata());
           super.onCancel();
@@ -64,8 +71,8 @@ public final class Cuts implements GrpcServices.Customizer, ServerInterceptor {
     };
   }
 
-  private boolean isFromSilent(Object message) {
-    if (silent.isEmpty()) {
+  private boolean isBlocked(Object message) {
+    if (blocked.isEmpty()) {
       return false;
     }
     RaftRpcRequestProto request =
@@ -77,6 +84,6 @@ public final class Cuts implements GrpcServices.Customizer, ServerInterceptor {
           case StartLeaderElectionRequestProto start -> start.getServerRequest();
           default -> RaftRpcRequestProto.getDefaultInstance();
         };
-    return silent.contains(request.getRequestorId().toStringUtf8());
+    return blocked.contains(request.getRequestorId().toStringUtf8());
   }
 }

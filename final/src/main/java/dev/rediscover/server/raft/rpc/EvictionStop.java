@@ -1,6 +1,6 @@
 package dev.rediscover.server.raft.rpc;
 
-import dev.rediscover.consensus.AgreedLogs;
+import dev.rediscover.server.raft.log.AgreedLogs;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.server.raftlog.RaftLog;

@@ -1,6 +1,6 @@
 package dev.rediscover.server.raft.rpc;
 
-import dev.rediscover.consensus.AgreedLogs;
+import dev.rediscover.server.raft.log.AgreedLogs;
 import dev.rediscover.server.tls.TlsKeyMaterial;
 import dev.rediscover.server.tls.TlsPolicy;
 import javax.net.ssl.TrustManager;

@@ -1,9 +1,9 @@
 package dev.rediscover.server.raft.rpc;
 
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.CommitGuard;
 import dev.rediscover.consensus.Cuts;
-import dev.rediscover.consensus.LogSettings;
+import dev.rediscover.server.raft.log.AgreedLogs;
+import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.storage.CommitMark;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import java.io.IOException;
@@ -116,11 +116,6 @@ public final class RaftTransport implements AgreedLogs.Customizer {
   @Override
   public CompletableFuture<Void> beforeRead(Division division) {
     return confirmation.confirm(division);
-  }
-
-  @Override
-  public boolean confirmsLeadership() {
-    return true;
   }
 
   /// Starts to accept calls, once the member has joined its group. Ratis listens before that, and a

@@ -3,11 +3,11 @@ package dev.rediscover.server.raft.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
-import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.server.raft.log.AgreedLogs;
+import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ScriptedLeader;
@@ -143,12 +143,7 @@ class DurableRepliesTest {
             cuts);
     logs =
         AgreedLogs.open(
-            follower,
-            directory,
-            SETTINGS,
-            cuts,
-            _ -> new AgreedLogs.Part(null, null),
-            List.of(transport, new Follower()));
+            follower, directory, SETTINGS, cuts, _ -> null, List.of(transport, new Follower()));
     log = logs.join(0, List.of(leader, follower)).division().getRaftLog();
     transport.acceptCalls();
   }

@@ -3,11 +3,11 @@ package dev.rediscover.server.raft.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
-import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.server.raft.log.AgreedLogs;
+import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.rpc.FirstElection.Answer;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
@@ -216,7 +216,7 @@ class FirstElectionTest {
               folder(i),
               SETTINGS,
               cuts,
-              _ -> new AgreedLogs.Part(null, null),
+              _ -> null,
               List.of(transport, new NoTimeouts()));
       nodes.put(i, new Node(logs, transport, logs.join(0, members).division()));
       transport.acceptCalls();

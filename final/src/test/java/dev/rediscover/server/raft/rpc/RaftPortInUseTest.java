@@ -3,10 +3,10 @@ package dev.rediscover.server.raft.rpc;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.config.Config;
-import dev.rediscover.consensus.AgreedLogs;
 import dev.rediscover.consensus.Cuts;
-import dev.rediscover.consensus.LogSettings;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.server.raft.log.AgreedLogs;
+import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.testing.FreePorts;
 import java.io.IOException;

@@ -1,5 +1,6 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
+import dev.rediscover.consensus.Member;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;

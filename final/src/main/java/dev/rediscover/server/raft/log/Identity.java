@@ -1,4 +1,4 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
 import java.io.File;
 import javax.net.ssl.X509ExtendedTrustManager;

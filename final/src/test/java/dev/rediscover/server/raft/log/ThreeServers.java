@@ -1,5 +1,7 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
+import dev.rediscover.consensus.Member;
+import dev.rediscover.consensus.RedisEngine;
 import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /// Three servers of this process with real agreed logs. Their copies are lists of words.
 ///
@@ -24,17 +31,15 @@ final class ThreeServers implements AutoCloseable {
   /// What one server makes of one log.
   ///
   /// Thread: those of the log, and the test's.
-  static final class Text implements Copy, Leadership {
+  static final class Text implements RedisEngine {
     private final List<String> words = new ArrayList<>();
-    private Place last = new Place(0, 0);
-    private volatile boolean leads;
+    private TermIndex last = TermIndex.valueOf(0, 0);
 
     @Override
-    public synchronized CompletableFuture<byte[]> apply(Place at, byte[] entry) {
+    public synchronized CompletableFuture<Void> apply(TermIndex at, byte[] entry) {
       last = at;
       words.add(new String(entry, StandardCharsets.UTF_8));
-      return CompletableFuture.completedFuture(
-          ("word " + words.size()).getBytes(StandardCharsets.UTF_8));
+      return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -46,23 +51,13 @@ final class ThreeServers implements AutoCloseable {
     }
 
     @Override
-    public synchronized CompletableFuture<Place> save(Path file) {
+    public synchronized CompletableFuture<TermIndex> save(Path file) {
       try {
         Files.write(file, words);
         return CompletableFuture.completedFuture(last);
       } catch (IOException failed) {
         return CompletableFuture.failedFuture(failed);
       }
-    }
-
-    @Override
-    public void lead() {
-      leads = true;
-    }
-
-    @Override
-    public void follow(Member leader) {
-      leads = false;
     }
 
     synchronized List<String> words() {
@@ -74,7 +69,7 @@ final class ThreeServers implements AutoCloseable {
   private final Path folder;
   private final LogSettings settings;
   private final AgreedLogs[] servers = new AgreedLogs[3];
-  private final Cuts[] cuts = {new Cuts(), new Cuts(), new Cuts()};
+  private final ClientId client = ClientId.randomId();
   private final List<Map<Integer, Text>> texts = new ArrayList<>();
 
   ThreeServers(Path folder, LogSettings settings) throws IOException {
@@ -96,19 +91,8 @@ final class ThreeServers implements AutoCloseable {
             members.get(server),
             folder.resolve("" + server),
             settings,
-            cuts[server],
-            group -> {
-              Text text = own.computeIfAbsent(group, _ -> new Text());
-              return new AgreedLogs.Part(text, text);
-            });
+            group -> own.computeIfAbsent(group, _ -> new Text()));
     return servers[server];
-  }
-
-  /// Drops the requests that a server sends. It still receives and answers those of the others.
-  void mute(int server) {
-    for (Cuts each : cuts) {
-      each.set(List.of(members.get(server)));
-    }
   }
 
   void stop(int server) throws IOException {
@@ -124,42 +108,43 @@ final class ThreeServers implements AutoCloseable {
     return servers[server].join(group, members);
   }
 
-  /// Waits until a server leads a group.
-  int leader(int group) {
-    int[] found = {-1};
-    Poll.until(
-        "somebody leads group " + group,
-        () -> {
-          for (int i = 0; i < servers.length; i++) {
-            if (servers[i] != null && text(i, group).leads) {
-              found[0] = i;
-            }
-          }
-          return found[0] >= 0;
-        });
-    return found[0];
-  }
-
-  /// Appends to whoever leads until that's acknowledged, under one number.
-  String append(int group, UUID who, long number, String word) {
-    var answer = new String[1];
+  /// Sends a word to the leader until it is committed. Ratis' retry cache drops repeated call IDs.
+  void append(int group, long callId, String word) {
     Poll.until(
         "\"" + word + "\" is acknowledged",
         () -> {
           try {
-            byte[] bytes =
-                log(leader(group), group)
-                    .append(who, number, word.getBytes(StandardCharsets.UTF_8))
-                    .get(ANSWER_SECONDS, TimeUnit.SECONDS);
-            answer[0] = new String(bytes, StandardCharsets.UTF_8);
-            return true;
+            for (int server = 0; server < servers.length; server++) {
+              if (servers[server] != null && submit(log(server, group).division(), callId, word)) {
+                return true;
+              }
+            }
+            return false;
           } catch (IOException | ExecutionException | TimeoutException again) {
             return false;
           } catch (InterruptedException ended) {
             throw new IllegalStateException(ended);
           }
         });
-    return answer[0];
+  }
+
+  private boolean submit(RaftServer.Division member, long callId, String word)
+      throws IOException, ExecutionException, TimeoutException, InterruptedException {
+    var request =
+        RaftClientRequest.newBuilder()
+            .setClientId(client)
+            .setServerId(member.getId())
+            .setGroupId(member.getMemberId().getGroupId())
+            .setCallId(callId)
+            .setMessage(Message.valueOf(word))
+            .setType(RaftClientRequest.writeRequestType())
+            .build();
+    return member.getInfo().isLeaderReady()
+        && member
+            .getRaftServer()
+            .submitClientRequestAsync(request)
+            .get(ANSWER_SECONDS, TimeUnit.SECONDS)
+            .isSuccess();
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

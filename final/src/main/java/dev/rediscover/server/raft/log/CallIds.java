@@ -1,4 +1,4 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
 import java.util.concurrent.atomic.AtomicLong;
 

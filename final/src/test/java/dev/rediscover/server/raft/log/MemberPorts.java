@@ -1,5 +1,6 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
+import dev.rediscover.consensus.Member;
 import dev.rediscover.server.testing.FreePorts;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
+import dev.rediscover.consensus.Member;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -31,27 +32,17 @@ public final class AgreedLog {
   private static final long HAND_OVER_MILLIS = 3_000;
   private static final long SNAPSHOT_MILLIS = 60_000;
 
-  /// The minimum interval between the ReadIndex requests that measure staleness.
-  private static final long READ_INDEX_MILLIS = 50;
-
   private final RaftServer server;
   private final RaftGroupId group;
   private final LogSettings settings;
-  private final boolean checksTerm;
   private final ClientId client = ClientId.randomId();
-  private final CopyAge age = new CopyAge();
   private final Function<RaftServer.Division, CompletableFuture<Void>> beforeRead;
-
-  /// Guarded by `age`.
-  private long nextReadIndexAt = Long.MIN_VALUE;
 
   AgreedLog(
       RaftServer server,
       RaftGroupId group,
       LogSettings settings,
-      boolean checksTerm,
       Function<RaftServer.Division, CompletableFuture<Void>> beforeRead) {
-    this.checksTerm = checksTerm;
     this.beforeRead = beforeRead;
     this.server = server;
     this.group = group;
@@ -66,48 +57,19 @@ public final class AgreedLog {
         .build();
   }
 
-  /// Puts an entry into the log. Only the leader can.
-  ///
-  /// @return ends with what the copy has answered, once the entry is committed. If it fails nobody knows yet whether it
-  ///     will be.
-  public CompletableFuture<byte[]> append(byte[] entry) {
-    return append(client, CallIds.next(), entry);
-  }
-
-  /// Puts an entry into the log that may have been put there before, perhaps by another leader. If it has, it isn't
-  /// taken once more, and the answer is that of the first time. The group remembers that for a minute, and no longer
-  /// than its oldest snapshot.
-  ///
-  /// @param who asked for it
-  /// @param number which of its wishes it is. It asks for the next one when it has the answer.
-  public CompletableFuture<byte[]> append(UUID who, long number, byte[] entry) {
-    return append(ClientId.valueOf(who), number, entry);
-  }
-
-  private CompletableFuture<byte[]> append(ClientId who, long number, byte[] entry) {
-    Message message = Message.valueOf(ByteString.copyFrom(entry));
-    return ask(who, number, message, RaftClientRequest.writeRequestType())
-        .thenApply(reply -> reply.getMessage().getContent().toByteArray());
-  }
-
   /// Asks whether this server still leads, and has all that was committed before.
   ///
   /// @return ends when that's certain; fails if it doesn't
   public CompletableFuture<Void> confirm() {
     try {
-      RaftServer.Division division = division();
-      return checkTerm(division)
-          .thenCompose(_ -> beforeRead.apply(division))
+      return beforeRead
+          .apply(division())
           .thenCompose(
               _ -> ask(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType()))
           .thenAccept(_ -> {});
     } catch (IOException closed) {
       return CompletableFuture.failedFuture(closed);
     }
-  }
-
-  private CompletableFuture<Void> checkTerm(RaftServer.Division division) {
-    return checksTerm ? TermCheck.confirm(division) : CompletableFuture.completedFuture(null);
   }
 
   private CompletableFuture<RaftClientReply> ask(
@@ -205,16 +167,6 @@ public final class AgreedLog {
     return members().stream().filter(member -> !silent.contains(member)).toList();
   }
 
-  /// The term that this server is in.
-  public long term() throws IOException {
-    return division().getInfo().getCurrentTerm();
-  }
-
-  /// The last entry that this server's copy has taken.
-  public long applied() throws IOException {
-    return division().getInfo().getLastAppliedIndex();
-  }
-
   /// The last entry that this server's log has, committed or not; -1 if it has none.
   public long last() throws IOException {
     TermIndex last = division().getRaftLog().getLastEntryTermIndex();
@@ -224,57 +176,5 @@ public final class AgreedLog {
   /// How the log and the group are now.
   public LogState state() throws IOException {
     return LogState.of(division());
-  }
-
-  /// A follower's staleness in milliseconds: it has applied every entry that was committed that
-  /// long ago. This also sends the next ReadIndex request, so call it ten times a second.
-  public long ageMillis() throws IOException {
-    RaftServer.Division division = division();
-    RaftPeerId leader = division.getInfo().getLeaderId();
-    synchronized (age) {
-      long now = System.nanoTime() / 1_000_000;
-      if (leader != null && now >= nextReadIndexAt) {
-        nextReadIndexAt = now + READ_INDEX_MILLIS;
-        checkTerm(division)
-            .thenCompose(_ -> readIndex(division))
-            .thenAccept(index -> onReadIndex(division, now, index));
-      }
-      age.applied(applied());
-      return age.millis(now);
-    }
-  }
-
-  private void onReadIndex(RaftServer.Division division, long sentAt, long readIndex) {
-    synchronized (age) {
-      age.heard(sentAt, readIndex);
-      age.applied(division.getInfo().getLastAppliedIndex());
-    }
-  }
-
-  /// Asks the leader for its commitIndex, without waiting until this server has applied it.
-  private CompletableFuture<Long> readIndex(RaftServer.Division division) {
-    RaftPeerId leader = division.getInfo().getLeaderId();
-    if (leader == null) {
-      return CompletableFuture.failedFuture(new IOException("no leader is known"));
-    }
-    var read = request(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType());
-    var request =
-        ReadIndexRequestProto.newBuilder()
-            .setServerRequest(
-                ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), leader))
-            .setClientRequest(ClientProtoUtils.toRaftClientRequestProto(read, false))
-            .build();
-    try {
-      return server
-          .getServerRpc()
-          .async()
-          .readIndexAsync(request)
-          .thenCompose(reply ->
-              reply.getServerReply().getSuccess()
-                  ? CompletableFuture.completedFuture(reply.getReadIndex())
-                  : CompletableFuture.failedFuture(new IOException(leader + " does not lead")));
-    } catch (IOException unreachable) {
-      return CompletableFuture.failedFuture(unreachable);
-    }
   }
 }

@@ -1,5 +1,10 @@
-package dev.rediscover.consensus;
+package dev.rediscover.server.raft.log;
 
+import dev.rediscover.consensus.CommitGuard;
+import dev.rediscover.consensus.Cuts;
+import dev.rediscover.consensus.Member;
+import dev.rediscover.consensus.RedisEngine;
+import dev.rediscover.consensus.RedisStateMachine;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -41,9 +46,6 @@ import org.apache.ratis.util.TimeDuration;
 ///
 /// Thread: any.
 public final class AgreedLogs implements AutoCloseable {
-  /// What a server does with a log.
-  public record Part(Copy copy, Leadership leadership) {}
-
   /// Adjusts the Ratis server before it starts.
   public interface Customizer {
     /// Changes Ratis' configuration, which already holds the values from [LogSettings].
@@ -57,12 +59,6 @@ public final class AgreedLogs implements AutoCloseable {
     /// Runs before each [AgreedLog#confirm()], which waits for the result and fails with it.
     default CompletableFuture<Void> beforeRead(RaftServer.Division division) {
       return CompletableFuture.completedFuture(null);
-    }
-
-    /// Whether the transport makes a leader confirm its leadership for every ReadIndex request.
-    /// Otherwise a member asks a majority for their terms first.
-    default boolean confirmsLeadership() {
-      return false;
     }
 
     /// Runs after [AgreedLogs#close()].
@@ -87,19 +83,20 @@ public final class AgreedLogs implements AutoCloseable {
   /// snapshots.
   ///
   /// @param folder where the logs are kept
-  /// @param parts is asked once for each group, at the latest when this server joins it
+  /// @param engines is asked once for each group, at the latest when this server joins it
   public static AgreedLogs open(
-      Member self, Path folder, LogSettings settings, IntFunction<Part> parts) throws IOException {
-    return open(self, folder, settings, new Cuts(), parts);
+      Member self, Path folder, LogSettings settings, IntFunction<RedisEngine> engines)
+      throws IOException {
+    return open(self, folder, settings, new Cuts(), engines);
   }
 
   /// As [#open(Member, Path, LogSettings, IntFunction)].
   ///
   /// @param cuts members that this server doesn't hear
   public static AgreedLogs open(
-      Member self, Path folder, LogSettings settings, Cuts cuts, IntFunction<Part> parts)
+      Member self, Path folder, LogSettings settings, Cuts cuts, IntFunction<RedisEngine> engines)
       throws IOException {
-    return open(self, folder, settings, cuts, parts, List.of());
+    return open(self, folder, settings, cuts, engines, List.of());
   }
 
   /// As [#open(Member, Path, LogSettings, Cuts, IntFunction)].
@@ -110,7 +107,7 @@ public final class AgreedLogs implements AutoCloseable {
       Path folder,
       LogSettings settings,
       Cuts cuts,
-      IntFunction<Part> parts,
+      IntFunction<RedisEngine> engines,
       List<Customizer> customizers)
       throws IOException {
     var guard = new CommitGuard();
@@ -130,8 +127,7 @@ public final class AgreedLogs implements AutoCloseable {
             .setProperties(properties)
             .setParameters(parameters)
             .setStateMachineRegistry(id -> {
-              Part part = parts.apply(GroupIds.number(id));
-              StateMachine machine = new CopyMachine(part.copy(), part.leadership());
+              StateMachine machine = new RedisStateMachine(engines.apply(GroupIds.number(id)));
               for (Customizer customizer : customizers) {
                 machine = customizer.stateMachine(machine);
               }
@@ -222,8 +218,7 @@ public final class AgreedLogs implements AutoCloseable {
   }
 
   private AgreedLog log(RaftGroupId id) {
-    boolean checksTerm = customizers.stream().noneMatch(Customizer::confirmsLeadership);
-    return new AgreedLog(server, id, settings, checksTerm, this::beforeRead);
+    return new AgreedLog(server, id, settings, this::beforeRead);
   }
 
   private CompletableFuture<Void> beforeRead(RaftServer.Division division) {

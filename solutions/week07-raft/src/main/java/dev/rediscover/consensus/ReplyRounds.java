@@ -1,0 +1,124 @@
+package dev.rediscover.consensus;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides when a leader may send its replies. The engine executes each command at once, but its
+/// reply is held for a **round**, numbered from 1. Each period of leadership has its own instance.
+///
+/// ```
+///   round 7: SET, GET ──▶ append the writes      ──▶ committed ──▶ round 7 is released
+///   round 8: GET      ──▶ confirm the leadership ──▶ confirmed ──▶ round 8 is released
+/// ```
+///
+/// Thread: the engine's, including all callbacks.
+/// Invariant: a round is released only if it and all earlier rounds have succeeded.
+@NullMarked
+public final class ReplyRounds {
+  /// What a round asks of Raft. `done` is called later, with whether the request has succeeded.
+  public interface Raft {
+    /// Appends the collected writes to the log. It succeeds when they are committed.
+    void append(Consumer<Boolean> done);
+
+    /// Checks with a majority that this server is still the leader.
+    void confirmLeadership(Consumer<Boolean> done);
+
+    /// Ends the leadership, and disconnects the clients whose replies are held.
+    void stepDown();
+  }
+
+  /// With this many rounds in flight, a round with only reads has to wait.
+  public static final int IN_FLIGHT_MAX = 8;
+
+  private final Raft raft;
+
+  /// The rounds that have succeeded, but wait for an earlier one.
+  private final Set<Long> finished = new HashSet<>();
+
+  /// The newest round that has started, or 0.
+  private long lastRound;
+
+  /// The newest round that is released, or 0.
+  private long releasedRound;
+
+  /// The newest round with writes while it is in flight, otherwise 0.
+  private long writeRound;
+
+  /// Whether replies or writes wait for a round that has not started.
+  private boolean isPending;
+
+  public ReplyRounds(Raft raft) {
+    this.raft = raft;
+  }
+
+  /// Exercise 8.6, step 1: ends an event-loop iteration, and tells whether a round may start.
+  ///
+  /// @param hasReplies whether this iteration has produced replies, which are reported only once
+  /// @param hasWrites whether there are writes that no round has appended yet
+  public boolean isDue(boolean hasReplies, boolean hasWrites) {
+    // exercise 8.6 begin: remember pending work, and tell whether its round may start
+    isPending |= hasReplies || hasWrites;
+    if (!isPending) {
+      return false;
+    }
+    if (hasWrites) {
+      return writeRound == 0;
+    }
+    long inFlight = lastRound - releasedRound - finished.size();
+    return inFlight < IN_FLIGHT_MAX;
+    // exercise 8.6 end
+  }
+
+  /// Exercise 8.6, step 1: starts the next round. A snapshot may start one that is not due.
+  public void start(boolean hasWrites) {
+    // exercise 8.6 begin: start a round that commits the writes or confirms the leadership
+    long round = ++lastRound;
+    isPending = false;
+    Consumer<Boolean> done = succeeded -> finish(round, succeeded);
+    if (hasWrites) {
+      writeRound = round;
+      raft.append(done);
+    } else {
+      raft.confirmLeadership(done);
+    }
+    // exercise 8.6 end
+  }
+
+  /// Exercise 8.6, step 1: takes the outcome of a round. Outcomes arrive in any order.
+  private void finish(long round, boolean succeeded) {
+    // exercise 8.6 begin: release the rounds in order, or step down
+    if (!succeeded) {
+      raft.stepDown();
+      return;
+    }
+    if (round == writeRound) {
+      writeRound = 0;
+    }
+    finished.add(round);
+    while (finished.remove(releasedRound + 1)) {
+      releasedRound++;
+    }
+    // exercise 8.6 end
+  }
+
+  /// Exercise 8.6, step 1: returns the round that the newest replies wait for.
+  public long currentRound() {
+    // exercise 8.6 begin: return the round that the newest replies wait for
+    return isPending ? lastRound + 1 : lastRound;
+    // exercise 8.6 end
+  }
+
+  /// Exercise 8.6, step 1: tells whether nothing is pending and every round is released.
+  public boolean isIdle() {
+    // exercise 8.6 begin: tell whether no reply or write is waiting
+    return !isPending && releasedRound == lastRound;
+    // exercise 8.6 end
+  }
+
+  /// The server sends the replies of all rounds up to this one.
+  public long releasedRound() {
+    return releasedRound;
+  }
+}
