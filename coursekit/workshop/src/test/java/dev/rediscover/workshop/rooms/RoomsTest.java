@@ -107,7 +107,8 @@ class RoomsTest {
               "server.replication.fullsync server.replication server.persistence",
               "server.cluster",
               "server.migration.keys server.migration",
-              "server.raft.storage server.raft.rpc server.raft.gate server.raft.forwarding",
+              "server.raft.log server.raft.storage server.raft.rpc",
+              "server.raft.gate server.raft.forwarding",
               "server.raft.shards server.raft",
               "server.management server"));
 
