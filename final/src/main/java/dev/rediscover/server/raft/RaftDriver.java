@@ -3,6 +3,7 @@ package dev.rediscover.server.raft;
 import dev.rediscover.connection.blocked.BlockedClients;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.RedisEngine;
+import dev.rediscover.consensus.StalenessTracker;
 import dev.rediscover.engine.admission.Share;
 import dev.rediscover.server.core.ClientIo;
 import dev.rediscover.server.core.NodeContext;
@@ -63,7 +64,7 @@ final class RaftDriver implements RedisEngine, RaftSession.Effects {
   private final RaftCompaction compaction;
   private final BatchApplier applier;
   private final PacedAppends appends;
-  private final Staleness staleness;
+  private final StalenessTracker staleness;
   private final AtomicLong queuedBytes = new AtomicLong();
   private final CommitRecords records = new CommitRecords(System.nanoTime());
 
@@ -102,7 +103,8 @@ final class RaftDriver implements RedisEngine, RaftSession.Effects {
             chunks -> openNode().append(chunks),
             context.loop()::execute,
             (int) (bufferBytes / EntryChunks.PAYLOAD_BYTES));
-    this.staleness = new Staleness(this::readIndex, context.loop()::execute, System::nanoTime);
+    this.staleness =
+        new StalenessTracker(this::readIndex, context.loop()::execute, System::nanoTime);
   }
 
   RaftSession session() {
@@ -113,7 +115,7 @@ final class RaftDriver implements RedisEngine, RaftSession.Effects {
     return compaction;
   }
 
-  Staleness staleness() {
+  StalenessTracker staleness() {
     return staleness;
   }
 
