@@ -20,18 +20,17 @@ import java.util.TreeSet;
 ///
 /// A column of the picture is a beginning or an end, so its length says nothing of time.
 final class AnomalyTable {
-  private static final int ROWS = 24;
   private static final int WORD_MAX = 30;
 
   private final Anomaly anomaly;
   private final List<Operation> shown = new ArrayList<>();
 
-  AnomalyTable(Anomaly anomaly) {
+  AnomalyTable(Anomaly anomaly, int rows) {
     this.anomaly = anomaly;
     List<Operation> sorted =
         anomaly.operations().stream().sorted(Comparator.comparingLong(Operation::from)).toList();
     Operation origin = null;
-    int cut = Math.max(0, sorted.size() - ROWS);
+    int cut = Math.max(0, sorted.size() - rows);
     for (Operation operation : sorted.subList(0, cut)) {
       List<String> arguments = operation.command().subList(2, operation.command().size());
       origin = arguments.contains(anomaly.wrong().answer()) ? operation : origin;

@@ -10,6 +10,8 @@ import java.util.Set;
 /// @param wrong the last answer in it; without that one there is an order
 /// @param possible what it could have been instead. It may be empty, if another answer depends on this one
 public record Anomaly(List<Operation> operations, Operation wrong, Set<String> possible) {
+  private static final int ROWS = 24;
+
   /// Finds the beginning, in a history that has no order.
   ///
   /// @param explained all that was answered before this moment has one
@@ -49,6 +51,12 @@ public record Anomaly(List<Operation> operations, Operation wrong, Set<String> p
   /// The end of the beginning as a table, with a picture of what overlaps what.
   @Override
   public String toString() {
-    return new AnomalyTable(this).toString();
+    return table(ROWS);
+  }
+
+  /// As [#toString()], with the last `rows` operations. The wrong reply and the write that it
+  /// returned are shown even if they are older.
+  public String table(int rows) {
+    return new AnomalyTable(this, rows).toString();
   }
 }
