@@ -24,17 +24,23 @@ final class NodeProcess {
   private static final long END_SECONDS_MAX = 15;
   private static final int LOG_LINES = 5;
 
+  /// The election timeout of a slow member, which is the highest that the server accepts.
+  private static final List<String> SLOW_FLAGS = List.of("--raft-election-timeout", "60000");
+
   private final int port;
   private final Path folder;
   private final List<String> flags;
   private Process process;
   private Writer orders;
   private boolean isCut;
+  private boolean isSlow;
   private Membership membership = Membership.MEMBER;
 
   /// @param folder where its files are
   /// @param flags its settings, but for port and folder
-  NodeProcess(int port, Path folder, List<String> flags) {
+  /// @param isSlow whether it has a very long election timeout until it is first killed
+  NodeProcess(int port, Path folder, List<String> flags, boolean isSlow) {
+    this.isSlow = isSlow;
     this.port = port;
     this.folder = folder;
     this.flags = flags;
@@ -56,6 +62,9 @@ final class NodeProcess {
     ProcessBuilder node = new ProcessBuilder(command());
     SecretArguments.addTo(node, flags);
     node.command().addAll(List.of("--port", "" + port, "--dir", folder.toString()));
+    if (isSlow) {
+      node.command().addAll(SLOW_FLAGS);
+    }
     process =
         node.redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.to(log().toFile()))
@@ -99,6 +108,12 @@ final class NodeProcess {
     return isRunning() && isCut;
   }
 
+  /// Whether the page may ask for its state. A slow leader would not answer in a partition, and
+  /// the unanswered request would hold back the replies to all later ones.
+  synchronized boolean isObservable() {
+    return isRunning() && !(isSlow && isCut);
+  }
+
   /// Notes whether it has been cut off from the others.
   synchronized void isCut(boolean yes) {
     isCut = yes;
@@ -115,6 +130,7 @@ final class NodeProcess {
 
   /// As a power cut: it has no time to do anything.
   synchronized void kill() {
+    isSlow = false;
     if (process != null) {
       process.destroyForcibly().onExit().join();
     }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// Thread: any, but one [Change] at a time.
 @NullMarked
 abstract class Playground {
+  /// Makes the first node a slow member, so that the course's finale can test a deposed leader.
+  private static final String SLOW_MEMBER_PROPERTY = "rediscover.slowMember";
+
   final PlaygroundOptions options;
   final Operator operator;
   private final Credentials credentials;
@@ -99,8 +102,9 @@ abstract class Playground {
       throws IOException {
     List<String> flags = new ArrayList<>(options.flags());
     flags.addAll(settings);
+    boolean isSlow = nodes.isEmpty() && Boolean.getBoolean(SLOW_MEMBER_PROPERTY);
     NodeProcess node =
-        new NodeProcess(port, options.folder().toAbsolutePath().resolve("" + port), flags);
+        new NodeProcess(port, options.folder().toAbsolutePath().resolve("" + port), flags, isSlow);
     node.membership(membership);
     node.start();
     nodes.put(port, node);

@@ -59,7 +59,7 @@ final class PlaygroundObserver {
     Map<Target, NodeReport> answers =
         survey.ask(
             members.stream()
-                .filter(member -> member.process().isRunning())
+                .filter(member -> member.process().isObservable())
                 .map(member -> target(member, member.process().facts()))
                 .collect(toSet()));
     Map<Member, NodeState> next = new HashMap<>();
