@@ -1,6 +1,9 @@
 package dev.rediscover.tools.cli;
 
 import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.tools.finale.Finale;
+import dev.rediscover.tools.finale.FinaleOptions;
+import dev.rediscover.tools.finale.Pace;
 import dev.rediscover.tools.serve.LearnerClasses;
 import dev.rediscover.tools.serve.MixtureCheck;
 import dev.rediscover.tools.serve.OwnRaftCluster;
@@ -18,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -35,7 +39,10 @@ final class ServeCommand implements Callable<Integer> {
       description = {
         "The flags of ./serve, such as --port 6380, --appendonly yes, --cluster 3 or --raft 3.",
         "To list them: ./serve --help",
-        "Or --own-raft [--port PORT] [--dir DIR] for three nodes on your Raft of week 7."
+        "Or --own-raft [--port PORT] [--dir DIR] for three nodes on your Raft of week 7.",
+        "Or --raft 3 --finale [--port PORT] [--admin-port PORT] to check your server for"
+            + " linearizability under faults, for about a minute. It exits with 0 if it passes, 1"
+            + " if it fails, and 2 if it is not judged."
       })
   private List<String> flags = new ArrayList<>();
 
@@ -46,6 +53,9 @@ final class ServeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
+      if (flags.contains(FinaleOptions.FLAG)) {
+        return runFinale();
+      }
       return flags.contains(OwnRaftOptions.FLAG)
           ? serveOwnRaft()
           : serve(ServedProgram.SERVER, this::runServer);
@@ -60,12 +70,33 @@ final class ServeCommand implements Callable<Integer> {
   }
 
   private int serve(ServedProgram program, Launcher launcher) throws IOException {
-    Catalog catalog = context.catalog();
-    var build = new Build(catalog, context.options());
-    if (!"yes".equals(System.getenv("REDISCOVER_PREPARED"))
-        && build.exclusively(this::buildReference) != 0) {
+    if (!isReferenceBuilt()) {
       return 1;
     }
+    LearnerClasses mine = compile(program);
+    mine.banner().forEach(System.out::println);
+    return launch(program, mine, System.err::print, launcher);
+  }
+
+  private int runFinale() throws IOException {
+    var finale = new Finale(FinaleOptions.parse(flags), Pace.FULL, System.out);
+    if (!isReferenceBuilt()) {
+      return 1;
+    }
+    LearnerClasses mine = compile(ServedProgram.SERVER);
+    mine.recordExecution();
+    return launch(ServedProgram.SERVER, mine, finale::onFault, java -> finale.run(java).status());
+  }
+
+  private boolean isReferenceBuilt() {
+    var build = new Build(context.catalog(), context.options());
+    return "yes".equals(System.getenv("REDISCOVER_PREPARED"))
+        || build.exclusively(this::buildReference) == 0;
+  }
+
+  private LearnerClasses compile(ServedProgram program) throws IOException {
+    Catalog catalog = context.catalog();
+    var build = new Build(catalog, context.options());
     ReferenceServer server = ReferenceServer.in(catalog.root());
     var incompatible = new HashSet<String>();
     Unchecked.Query<LearnerClasses> compile =
@@ -77,14 +108,20 @@ final class ServeCommand implements Callable<Integer> {
     do {
       mine = build.exclusively(() -> Unchecked.get(compile));
     } while (incompatible.addAll(mine.incompatible(check)));
-    mine.banner().forEach(System.out::println);
-    List<String> extensions = mine.extensions();
-    try (var run = new ServerRun(catalog.root(), mine.classes())) {
+    return mine;
+  }
+
+  private int launch(
+      ServedProgram program, LearnerClasses mine, Consumer<String> onFault, Launcher launcher)
+      throws IOException {
+    Path root = context.catalog().root();
+    Path server = ReferenceServer.in(root).jar();
+    try (var run = new ServerRun(root, mine.classes(), onFault)) {
       return launcher.run(arguments -> {
         var words = new ArrayList<>(run.javaArguments(program, System.getenv()));
         words.addAll(arguments);
-        words.addAll(extensions);
-        return Programs.java(List.of(run.jar(), server.jar()), Map.of(), words);
+        words.addAll(mine.extensions());
+        return Programs.java(List.of(run.jar(), server), Map.of(), words);
       });
     }
   }

@@ -82,9 +82,19 @@ public final class LearnerClasses {
       }
     }
     MissingMembers.check(classes, references, server);
-    FaultHandlers.addTo(classes, ownMethods);
-    try (InputStream report = FaultReport.class.getResourceAsStream("FaultReport.class")) {
-      classes.add(Objects.requireNonNull(report).readAllBytes());
+    ExerciseHooks.addFaultReports(classes, ownMethods);
+    copyIntoServer(FaultReport.class);
+  }
+
+  /// Makes the learner's methods leave an [ExecutionRecord].
+  public void recordExecution() throws IOException {
+    ExerciseHooks.addExecutionRecords(classes, ownMethods);
+    copyIntoServer(ExecutionRecord.class);
+  }
+
+  private void copyIntoServer(Class<?> type) throws IOException {
+    try (InputStream file = type.getResourceAsStream(type.getSimpleName() + ".class")) {
+      classes.add(Objects.requireNonNull(file).readAllBytes());
     }
   }
 

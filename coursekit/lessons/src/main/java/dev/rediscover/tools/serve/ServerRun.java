@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,12 +23,16 @@ public final class ServerRun implements AutoCloseable {
   private final Path root;
   private final Path folder;
   private final InputStream faults;
+  private final Consumer<String> onFault;
   private final ScheduledExecutorService printer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
 
-  /// Writes the classes, and prints what [FaultReport] writes from now on.
-  public ServerRun(Path root, ClassSet classes) throws IOException {
+  /// Writes the classes.
+  ///
+  /// @param onFault receives what [FaultReport] writes from now on, on another thread
+  public ServerRun(Path root, ClassSet classes, Consumer<String> onFault) throws IOException {
     this.root = root;
+    this.onFault = onFault;
     Path runs = Files.createDirectories(root.resolve("target/serve"));
     folder = Files.createTempDirectory(runs, "run");
     classes.writeJar(jar());
@@ -77,7 +82,7 @@ public final class ServerRun implements AutoCloseable {
 
   private void printFaults() {
     try {
-      System.err.print(new String(faults.readAllBytes(), StandardCharsets.UTF_8));
+      onFault.accept(new String(faults.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
       System.err.println("Cannot read " + faultFile() + ": " + e);
       printer.shutdown();

@@ -2,6 +2,7 @@ package dev.rediscover.tools.serve;
 
 import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_Throwable;
+import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
@@ -20,14 +21,30 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// Makes the learner's methods pass each exception to [FaultReport] before they throw it on. The
-/// server catches exceptions in many places and threads, and often logs only their message.
+/// Adds calls of [FaultReport] and [ExecutionRecord] to the learner's methods and their lambdas.
 @NullMarked
-final class FaultHandlers {
-  private FaultHandlers() {}
+final class ExerciseHooks {
+  /// Writes a method's new body.
+  private interface Hook {
+    void write(CodeModel body, String method, String exercise, CodeBuilder code);
+  }
 
+  private ExerciseHooks() {}
+
+  /// Makes each method pass an exception to [FaultReport] before it throws it on. The server
+  /// catches exceptions in many places and threads, and often logs only their message.
+  ///
   /// @param exercises the exercise of each of the learner's methods
-  static void addTo(ClassSet mine, Map<MemberId, String> exercises) {
+  static void addFaultReports(ClassSet mine, Map<MemberId, String> exercises) {
+    add(mine, exercises, ExerciseHooks::reportFaults);
+  }
+
+  /// Makes each method call [ExecutionRecord] first.
+  static void addExecutionRecords(ClassSet mine, Map<MemberId, String> exercises) {
+    add(mine, exercises, ExerciseHooks::recordExecution);
+  }
+
+  private static void add(ClassSet mine, Map<MemberId, String> exercises, Hook hook) {
     var byTitle = new HashMap<String, String>();
     exercises.forEach((method, exercise) -> byTitle.put(method.title(), exercise));
     List<ClassModel> types =
@@ -49,7 +66,7 @@ final class FaultHandlers {
                         method.methodName(),
                         method.methodType(),
                         method.flags().flagsMask(),
-                        code -> wrap(method.code().orElseThrow(), id.title(), exercise, code));
+                        code -> hook.write(method.code().orElseThrow(), id.title(), exercise, code));
                     return;
                   }
                 }
@@ -58,7 +75,19 @@ final class FaultHandlers {
     }
   }
 
-  private static void wrap(CodeModel body, String method, String exercise, CodeBuilder code) {
+  private static void recordExecution(
+      CodeModel body, String method, String exercise, CodeBuilder code) {
+    code.loadConstant(exercise + " " + method)
+        .invokestatic(
+            ClassDesc.of(ExecutionRecord.class.getName()),
+            "record",
+            MethodTypeDesc.of(CD_void, CD_String));
+    body.forEach(code);
+    body.findAttribute(Attributes.stackMapTable())
+        .ifPresent(old -> code.with(StackMapTableAttribute.of(old.entries())));
+  }
+
+  private static void reportFaults(CodeModel body, String method, String exercise, CodeBuilder code) {
     body.forEach(code);
     Label handler = code.newBoundLabel();
     code.exceptionCatchAll(code.startLabel(), handler, handler)

@@ -1,0 +1,79 @@
+package dev.rediscover.tools.finale;
+
+import dev.rediscover.history.History;
+import dev.rediscover.tools.finale.Finding.Stop;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// One run of the finale.
+///
+/// Thread: one, except for [#onFault].
+@NullMarked
+public final class Finale {
+  private final FinaleOptions options;
+  private final Pace pace;
+  private final PrintStream out;
+  private final Story story;
+  private final History history = new History();
+  private final AtomicReference<String> thrown = new AtomicReference<>("");
+  private String suspect = Script.BASICS;
+  private List<String> executedMethods = List.of();
+
+  public Finale(FinaleOptions options, Pace pace, PrintStream out) {
+    this.options = options;
+    this.pace = pace;
+    this.out = out;
+    story = new Story(out);
+  }
+
+  /// Takes the next part of the reports about exceptions in the learner's methods.
+  public void onFault(String text) {
+    thrown.accumulateAndGet(text, String::concat);
+  }
+
+  /// @param java makes the command line of the learner's server from its arguments
+  public Verdict run(Function<List<String>, ProcessBuilder> java) throws IOException {
+    out.println("Starting three members on your code ...");
+    Finding finding;
+    try (var playground = new PlaygroundProcess(java, options)) {
+      finding = play(playground);
+      executedMethods = playground.executedMethods();
+    }
+    // A crash can be noticed before the report of its exception has been read.
+    if (finding instanceof Finding.Crash && !thrown.get().isEmpty()) {
+      finding = new Finding.Thrown(thrown.get());
+    }
+    int operations = (int) history.operations().stream().filter(o -> o.answer() != null).count();
+    var report = new Report(finding, suspect, operations, story.faults(), executedMethods);
+    story.end();
+    report.text().lines().forEach(out::println);
+    return report.verdict();
+  }
+
+  /// The learner's methods that ran, each as `1.1 Dict.find`.
+  public List<String> executedMethods() {
+    return executedMethods;
+  }
+
+  private @Nullable Finding play(PlaygroundProcess playground) {
+    var referee = new Referee(playground, history, thrown::get, pace);
+    try {
+      Group group = referee.awaitGroup();
+      story.begin(playground.page().orElseThrow());
+      try (var workload = new Workload(history, group.ports())) {
+        new Script(group, workload, referee, story, pace, code -> suspect = code).run();
+      }
+      return null;
+    } catch (Stop stop) {
+      return stop.finding;
+    } catch (UncheckedIOException e) {
+      return new Finding.Inconclusive("The finale lost control of the group: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.rediscover.tools.finale;
+
+import dev.rediscover.lessons.fixture.Wire;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/// The playground's Raft group. Faults go through the HTTP interface of the cluster page, so the
+/// page shows them. Members are named by their ports.
+///
+/// Thread: one.
+@NullMarked
+final class Group {
+  enum Fault {
+    STOPPED,
+    PARTITIONED
+  }
+
+  private static final int PAGE_TIMEOUT_MILLIS = 60_000;
+  private static final Pattern NODE =
+      Pattern.compile("\"id\":\"([^\"]+)\",\"name\":\"[^\"]*:(\\d+)\".*?\"flags\":\\[(.*?)]");
+
+  private final String page;
+  private final List<Integer> ports;
+  private final Map<Integer, String> ids = new HashMap<>();
+  private final Map<Integer, Fault> injected = new HashMap<>();
+
+  Group(String page, List<Integer> ports) {
+    this.page = page;
+    this.ports = ports;
+    NODE.matcher(request("cluster", ""))
+        .results()
+        .forEach(node -> ids.put(Integer.valueOf(node.group(2)), node.group(1)));
+  }
+
+  List<Integer> ports() {
+    return ports;
+  }
+
+  void kill(int port) {
+    press("stop", port);
+    injected.put(port, Fault.STOPPED);
+  }
+
+  void restart(int port) {
+    press("start", port);
+    injected.remove(port);
+  }
+
+  void isolate(int port) {
+    press("cut", port);
+    injected.put(port, Fault.PARTITIONED);
+  }
+
+  void heal(int port) {
+    press("heal", port);
+    injected.remove(port);
+  }
+
+  /// The faults that the script has injected and not repaired.
+  Map<Integer, Fault> injectedFaults() {
+    return Map.copyOf(injected);
+  }
+
+  /// The faults that the page shows.
+  Map<Integer, Fault> shownFaults() {
+    var shown = new HashMap<Integer, Fault>();
+    for (Matcher node = NODE.matcher(request("cluster", "")); node.find(); ) {
+      if (node.group(3).contains("\"stopped\"")) {
+        shown.put(Integer.valueOf(node.group(2)), Fault.STOPPED);
+      } else if (node.group(3).contains("\"cut\"")) {
+        shown.put(Integer.valueOf(node.group(2)), Fault.PARTITIONED);
+      }
+    }
+    return shown;
+  }
+
+  /// The members without an injected fault.
+  List<Integer> healthy() {
+    return ports.stream().filter(port -> !injected.containsKey(port)).toList();
+  }
+
+  /// The healthy member that says that it leads.
+  Optional<Integer> leader() {
+    return healthy().stream().filter(port -> info(port, "raft_leads") == 1).findFirst();
+  }
+
+  /// A number of `INFO raft`, or -1 if the member does not report it.
+  long info(int port, String field) {
+    Matcher line = Pattern.compile(field + ":(\\d+)").matcher(ask(port, "INFO", "raft"));
+    return line.find() ? Long.parseLong(line.group(1)) : -1;
+  }
+
+  /// Sends a command that is not part of the history. The result is empty if there is no reply.
+  String ask(int port, String... command) {
+    try (Wire wire = Wire.to(port)) {
+      return wire.patience(Workload.TIMEOUT).ask(command);
+    } catch (AssertionError | UncheckedIOException noReply) {
+      return "";
+    }
+  }
+
+  private void press(String button, int port) {
+    request("playground/" + button, "{\"node\": \"" + ids.get(port) + "\"}");
+  }
+
+  /// @param body empty for a GET
+  /// @throws UncheckedIOException if the playground refuses the request or does not answer
+  private String request(String path, String body) {
+    try {
+      var http =
+          (HttpURLConnection)
+              URI.create(page + "api/" + path).toURL().openConnection(Proxy.NO_PROXY);
+      http.setReadTimeout(PAGE_TIMEOUT_MILLIS);
+      if (!body.isEmpty()) {
+        http.setRequestProperty("Content-Type", "application/json");
+        http.setDoOutput(true);
+        http.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+      }
+      try (var reply = http.getInputStream()) {
+        return new String(reply.readAllBytes(), StandardCharsets.UTF_8);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.rediscover.tools.finale;
+
+import dev.rediscover.history.Anomaly;
+import dev.rediscover.history.History;
+import dev.rediscover.history.Register;
+import dev.rediscover.lessons.fixture.MachineLoad;
+import dev.rediscover.tools.finale.Finding.Stop;
+import dev.rediscover.tools.finale.Group.Fault;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Waits on behalf of the script, and meanwhile throws [Stop] at the first [Finding].
+///
+/// Thread: one platform thread, because only such a thread can measure the machine's load.
+@NullMarked
+final class Referee {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final long POLL_NANOS = 100_000_000;
+  private static final long CHECK_NANOS = 1_000_000_000;
+
+  private final PlaygroundProcess playground;
+  private final History history;
+  private final Supplier<String> thrown;
+  private final Pace pace;
+  private final Deadline.Machine machine;
+  private @Nullable Group group;
+  private long checkedAt = System.nanoTime();
+
+  /// @param thrown the reports of exceptions in the learner's methods so far
+  Referee(PlaygroundProcess playground, History history, Supplier<String> thrown, Pace pace) {
+    this.playground = playground;
+    this.history = history;
+    this.thrown = thrown;
+    this.pace = pace;
+    machine = new Deadline.Machine(System::nanoTime, MachineLoad::slowdown, playground::isDiskSlow);
+  }
+
+  /// Waits until the playground is ready, and watches its group from then on.
+  Group awaitGroup() {
+    String page = await("the members to start and elect a leader", START_LIMIT, playground::page);
+    group = new Group(page, playground.ports());
+    return group;
+  }
+
+  void awaitStart(String what, BooleanSupplier condition) {
+    await(what, START_LIMIT, () -> Optional.of(what).filter(_ -> condition.getAsBoolean()));
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    awaitValue(what, () -> Optional.of(what).filter(_ -> condition.getAsBoolean()));
+  }
+
+  <T> T awaitValue(String what, Supplier<Optional<T>> query) {
+    return await(what, LIMIT, query);
+  }
+
+  private <T> T await(String what, Duration limit, Supplier<Optional<T>> query) {
+    var deadline = new Deadline(what, limit, pace.attempts(), machine);
+    while (true) {
+      Optional<T> value = query.get();
+      if (value.isPresent()) {
+        return value.get();
+      }
+      Optional<Finding> timeout = deadline.check();
+      if (timeout.isPresent() || System.nanoTime() - checkedAt > CHECK_NANOS) {
+        check();
+      }
+      if (timeout.isPresent()) {
+        throw new Stop(timeout.get());
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  /// A command in flight counts as indeterminate, so no later reply can undo a violation.
+  void check() {
+    if (!thrown.get().isEmpty()) {
+      throw new Stop(new Finding.Thrown(thrown.get()));
+    }
+    Anomaly anomaly = history.check(new Register());
+    if (anomaly != null) {
+      throw new Stop(new Finding.Violation(anomaly));
+    }
+    if (!playground.isAlive()) {
+      throw new Stop(ProcessExit.explain("the group", playground.output()));
+    }
+    if (group != null) {
+      checkFaults(group);
+    }
+    checkedAt = System.nanoTime();
+  }
+
+  private void checkFaults(Group watched) {
+    Map<Integer, Fault> shown = watched.shownFaults();
+    Map<Integer, Fault> injected = watched.injectedFaults();
+    for (int port : watched.ports()) {
+      if (shown.get(port) != injected.get(port)) {
+        throw new Stop(
+            shown.get(port) == Fault.STOPPED
+                ? ProcessExit.explain("member " + port, playground.log(port))
+                : new Finding.Inconclusive("A button on the page has changed the faults."));
+      }
+    }
+  }
+}

@@ -1,0 +1,306 @@
+package dev.rediscover.tools.finale;
+
+import dev.rediscover.tools.finale.Client.Outcome;
+import dev.rediscover.tools.finale.Finding.Stop;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// The faults of the finale. Each step waits for evidence that it has taken effect and for further
+/// acknowledged writes, so a script that reaches its end has tested all that it claims.
+///
+/// Thread: one.
+@NullMarked
+final class Script {
+  /// What is under test before the first fault.
+  static final String BASICS =
+      "ReplyRounds and RedisStateMachine.applyTransaction, unless you have changed the code of"
+          + " an earlier week";
+
+  private static final String FAILOVER =
+      "a new leader needs every acknowledged write (RedisStateMachine.applyTransaction and"
+          + " ReplyRounds)";
+  private static final String WRITES = "ReplyRounds must hold a reply until its write has committed";
+  private static final String READS =
+      "ReplyRounds must hold a read's reply until a majority has confirmed the leader";
+  private static final String RELOAD =
+      "RedisStateMachine.load must reset the data to the newest snapshot, or to empty";
+  private static final String SNAPSHOTS = "RedisStateMachine.takeSnapshot and finishSnapshot";
+
+  private static final int WRITES_PER_STEP = 20;
+
+  /// Only the script uses these keys, so their histories are short.
+  private static final String WRITTEN_KEY = "plum";
+
+  private static final String READ_KEY = "grape";
+
+  private final Group group;
+  private final Workload workload;
+  private final Referee referee;
+  private final Story story;
+  private final Pace pace;
+  private final Consumer<String> suspect;
+  private final int slowMember;
+  private int lastValue;
+
+  /// @param suspect receives the code to look at if the run fails from now on
+  Script(
+      Group group,
+      Workload workload,
+      Referee referee,
+      Story story,
+      Pace pace,
+      Consumer<String> suspect) {
+    this.group = group;
+    this.workload = workload;
+    this.referee = referee;
+    this.story = story;
+    this.pace = pace;
+    this.suspect = suspect;
+    slowMember = group.ports().getFirst();
+  }
+
+  void run() {
+    execute("SET", WRITTEN_KEY, nextValue());
+    execute("SET", READ_KEY, nextValue());
+    serve();
+    serve();
+    probeDeposedLeader(true);
+    probeDeposedLeader(false);
+    killFollower();
+    isolateFollower();
+    killLeader();
+    isolateLeader();
+    isolateAll();
+    killLeaderForGood();
+    referee.check();
+  }
+
+  /// A leader that does not know of its successor gets one command, which it must not answer.
+  /// Replies are released in order, so any other command would hide a wrong reply to this one.
+  private void probeDeposedLeader(boolean isWrite) {
+    for (int attempt = 0; attempt < pace.attempts(); attempt++) {
+      lead(slowMember);
+      story.fault("Isolate leader " + slowMember + ", send it a " + (isWrite ? "write" : "read"));
+      workload.avoid(slowMember, () -> group.isolate(slowMember));
+      suspect.accept(FAILOVER);
+      int successor = leader();
+      serve();
+      suspect.accept(isWrite ? WRITES : READS);
+      Outcome outcome = isWrite ? probeWithWrite() : probeWithRead();
+      workload.avoidNone();
+      suspect.accept(RELOAD);
+      awaitCatchUp(slowMember);
+      if (outcome != Outcome.REFUSED) {
+        story.response(isWrite ? "no commit, so no reply" : "no stale reply; " + successor + " leads");
+        return;
+      }
+      story.missed();
+    }
+    throw new Stop(
+        new Finding.Inconclusive(
+            "The leader kept changing before it could be isolated, as it does on a busy machine."));
+  }
+
+  private Outcome probeWithWrite() {
+    Outcome outcome = sendThenHeal("SET", WRITTEN_KEY, nextValue());
+    audit();
+    return outcome;
+  }
+
+  private Outcome probeWithRead() {
+    execute("SET", READ_KEY, nextValue());
+    return sendThenHeal("GET", READ_KEY);
+  }
+
+  /// A member that still leads executes the command, and disconnects the client when it steps down.
+  /// Any other member refuses it.
+  private Outcome sendThenHeal(String... command) {
+    CompletableFuture<Outcome> outcome =
+        CompletableFuture.supplyAsync(
+            () -> workload.client(1).send(slowMember, Duration.ofDays(1), command),
+            Thread::startVirtualThread);
+    serve();
+    if (outcome.isDone()) {
+      audit();
+    }
+    group.heal(slowMember);
+    referee.await(slowMember + " to step down and disconnect its client", outcome::isDone);
+    referee.check();
+    return outcome.join();
+  }
+
+  /// The others purge the entries that the follower has missed, so it needs the leader's snapshot.
+  private void killFollower() {
+    int victim = slowMember;
+    lead(group.ports().get(1));
+    story.fault("Kill follower " + victim + ", compact the log");
+    group.kill(victim);
+    serve();
+    // Ratis purges only closed segments of the log, and a new term closes one.
+    lead(group.ports().get(2));
+    takeSnapshots();
+    restart(victim);
+    if (group.info(victim, "raft_snapshot_index") < 0) {
+      throw new Stop(new Finding.Inconclusive(victim + " reported no installed snapshot."));
+    }
+    story.response("restarts, installs a snapshot");
+  }
+
+  private void isolateFollower() {
+    suspect.accept(FAILOVER);
+    int leader = leader();
+    int victim = group.ports().stream().filter(port -> port != leader).findFirst().orElseThrow();
+    story.fault("Isolate follower " + victim);
+    group.isolate(victim);
+    serve();
+    referee.await(
+        victim + " to lose its leader",
+        () -> group.ask(victim, "RAFT", "LEADER").startsWith("$-1"));
+    group.heal(victim);
+    awaitCatchUp(victim);
+    story.response("falls behind, then catches up");
+  }
+
+  private void killLeader() {
+    takeSnapshots();
+    serve();
+    suspect.accept(FAILOVER);
+    int victim = leader();
+    story.fault("Kill leader " + victim);
+    group.kill(victim);
+    int successor = leader();
+    serve();
+    restart(victim);
+    story.response(successor + " takes over; " + victim + " recovers");
+  }
+
+  private void isolateLeader() {
+    suspect.accept(FAILOVER);
+    int victim = leader();
+    story.fault("Isolate leader " + victim + " under load");
+    group.isolate(victim);
+    int successor = leader();
+    serve();
+    group.heal(victim);
+    awaitCatchUp(victim);
+    story.response(successor + " takes over; " + victim + " rejoins");
+    serve();
+  }
+
+  private void isolateAll() {
+    story.fault("Isolate all three members");
+    List<Integer> ports = group.ports();
+    ports.forEach(group::isolate);
+    referee.await(
+        "the leader to step down",
+        () -> ports.stream().noneMatch(port -> group.info(port, "raft_leads") == 1));
+    dwell(System.nanoTime());
+    ports.forEach(group::heal);
+    serve();
+    ports.forEach(this::awaitCatchUp);
+    story.response("no leader until they reconnect");
+  }
+
+  private void killLeaderForGood() {
+    int victim = leader();
+    story.fault("Kill leader " + victim + " for good");
+    group.kill(victim);
+    int successor = leader();
+    serve();
+    audit();
+    story.response(successor + " leads the remaining two");
+  }
+
+  private void takeSnapshots() {
+    suspect.accept(SNAPSHOTS);
+    long index = commitIndex();
+    for (int port : group.healthy()) {
+      referee.await(
+          port + " to take a snapshot",
+          () -> {
+            group.ask(port, "RAFT", "SNAPSHOT");
+            return group.info(port, "raft_snapshot_index") >= index;
+          });
+    }
+  }
+
+  /// Only a leader serves the clients, so the member must lead to show what it has recovered.
+  private void restart(int port) {
+    suspect.accept(RELOAD + ", and takeSnapshot must save all of it");
+    group.restart(port);
+    referee.awaitStart(port + " to restart", () -> group.info(port, "raft_term") >= 0);
+    awaitCatchUp(port);
+    lead(port);
+  }
+
+  /// Transfers the leadership to a member, and checks its data.
+  private void lead(int port) {
+    referee.await(
+        port + " to become the leader",
+        () -> {
+          int leader = group.leader().orElse(port);
+          return group.ask(leader, "RAFT", "TRANSFER", "127.0.0.1:" + port).startsWith("+OK");
+        });
+    audit();
+    serve();
+  }
+
+  private int leader() {
+    return referee.awaitValue("a leader to be elected", group::leader);
+  }
+
+  private long commitIndex() {
+    return referee.awaitValue(
+        "a leader to be elected",
+        () ->
+            group
+                .leader()
+                .map(port -> group.info(port, "raft_commit_index"))
+                .filter(index -> index >= 0));
+  }
+
+  private void awaitCatchUp(int port) {
+    long index = commitIndex();
+    referee.await(
+        port + " to apply the committed entries",
+        () -> group.info(port, "raft_applied_index") >= index);
+  }
+
+  private void audit() {
+    execute("GET", WRITTEN_KEY);
+    execute("GET", READ_KEY);
+    referee.check();
+  }
+
+  /// Repeats a command until the leader answers. Each attempt is an operation of the history.
+  private void execute(String... command) {
+    referee.await(
+        "a reply to " + String.join(" ", command),
+        () ->
+            group
+                .leader()
+                .map(port -> workload.client(2).send(port, Workload.TIMEOUT, command))
+                .filter(Outcome.ANSWERED::equals)
+                .isPresent());
+  }
+
+  /// Lets the clients work in the present state of the group.
+  private void serve() {
+    long start = System.nanoTime();
+    int target = workload.writes() + WRITES_PER_STEP;
+    referee.await("the clients' writes to be acknowledged", () -> workload.writes() >= target);
+    dwell(start);
+    referee.check();
+  }
+
+  private void dwell(long start) {
+    referee.await("a pause to end", () -> System.nanoTime() - start >= pace.dwell().toNanos());
+  }
+
+  private String nextValue() {
+    return String.valueOf(++lastValue);
+  }
+}
