@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 /// in place of each of their methods that is a placeholder.
 @NullMarked
 public final class FormerlyGiven {
-  private static final List<String> EXERCISES = List.of("4.8", "4.9", "6.7", "8.7");
+  private static final List<String> EXERCISES = List.of("4.8", "4.9", "6.7", "8.6", "8.7");
 
   private FormerlyGiven() {}
 

@@ -52,7 +52,7 @@ class LearnerClassesTest {
     var copy = new LearnerCopy(root, LearnerCopy.WEEKS.size(), id -> id.matches(solved));
     LearnerClasses mine = copy.build();
 
-    assertThat(mine.classes().type("dev/rediscover/consensus/CopyMachine")).isPresent();
+    assertThat(mine.classes().type("dev/rediscover/consensus/RedisStateMachine")).isPresent();
     try (URLClassLoader loader = copy.loader(mine)) {
       for (ClassModel type : mine.classes().all()) {
         String name = type.thisClass().asInternalName().replace('/', '.');
