@@ -3,6 +3,7 @@ package dev.rediscover.load;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.net.ConnectionHandler;
 import dev.rediscover.net.VirtualThreadServer;
 import java.io.BufferedReader;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Exercise("1.8")
 @Timeout(20)
+@LargeTest
 class LoadTesterTest {
   private final Map<String, Integer> seen = new ConcurrentHashMap<>();
 

@@ -3,6 +3,7 @@ package dev.rediscover.net;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.Step;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Exercise("1.7")
 @Step(2)
 @SeeHint(4)
+@LargeTest
 class LineServerRealRedisTest {
   @RegisterExtension static final RealRedis REDIS = new RealRedis();
 

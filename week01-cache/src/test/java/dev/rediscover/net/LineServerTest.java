@@ -3,6 +3,7 @@ package dev.rediscover.net;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.fixture.Poll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Step(2)
 @Timeout(20)
 @SeeHint(3)
+@LargeTest
 class LineServerTest {
   private static final int CLIENTS_MAX = 3;
 

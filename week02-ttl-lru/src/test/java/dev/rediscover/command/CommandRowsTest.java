@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// What the rows say of the commands is what Redis says of its own.
 @Exercise("2.9")
 @Step(5)
+@LargeTest
 class CommandRowsTest {
   /// Younger than Redis 7.0, or only in this test.
   private static final List<String> OURS = List.of("client|setinfo", "lpush");

@@ -3,6 +3,7 @@ package dev.rediscover.command;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Exercise("2.9")
 @Step(5)
 @Timeout(60)
+@LargeTest
 class RedisDifferentialTest {
   private static final int COMMANDS = 20_000;
   private static final int BATCH = 500;

@@ -4,6 +4,7 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.command.Databases;
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Exercise("2.10")
 @Timeout(30)
+@LargeTest
 class RespServerTest {
   private static final int CLIENTS_MAX = 3;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Exercise("2.8")
 @Step(2)
 @SeeHint(4)
+@LargeTest
 class RespAgainstRedisTest {
   @RegisterExtension static final RealRedis REDIS = new RealRedis();
   @RegisterExtension static final RealRedis LOCKED = new RealRedis("--requirepass", "secret");
@@ -87,7 +88,6 @@ class RespAgainstRedisTest {
   private static final List<String> STRANGERS =
       List.of("*11\r\n", "*1\r\n$16385\r\n", "*1\r\n$600000000\r\n", "*3000000000\r\n");
 
-  @LargeTest
   @Test
   void replies_toOddAndBrokenInput_areThoseOfRedis() {
     for (String input : INPUTS) {
@@ -98,7 +98,6 @@ class RespAgainstRedisTest {
     }
   }
 
-  @LargeTest
   @Test
   void replies_toAStranger_areThoseOfRedis() {
     for (String input : STRANGERS) {

@@ -3,6 +3,7 @@ package dev.rediscover.net;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.fixture.Wire;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Exercise("3.3")
 @Step(2)
 @SeeHint(4)
+@LargeTest
 class DurableNodeTest {
   private final AtomicReference<Throwable> bug = new AtomicReference<>();
 

@@ -3,6 +3,7 @@ package dev.rediscover.persistence;
 import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
 import dev.rediscover.lessons.fixture.RealRedis;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 @Step(2)
 @SeeHint(4)
+@LargeTest
 class LogAgainstRedisTest {
   private static final String LOG = "appendonly.aof";
 

@@ -18,8 +18,8 @@ public enum Outcome {
   CRASHED("crashed"),
   /// It said itself that it can't run here.
   SKIPPED("skipped"),
-  /// It never began: its class failed before it, or an earlier check of its exercise did not end in
-  /// time.
+  /// It never began: its class failed before it, or an earlier check of its exercise failed or did
+  /// not end in time.
   NOT_RUN("not run"),
   /// The machine was too busy for it to judge, or its JDK too new.
   NOT_JUDGED("not judged");

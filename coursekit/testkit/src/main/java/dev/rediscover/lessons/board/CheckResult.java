@@ -66,7 +66,7 @@ public final class CheckResult {
   }
 
   /// The ID of its step, or else of its exercise; empty if it has neither.
-  String id() {
+  public String id() {
     return exercise.map(each -> ExerciseId.ofStep(each.value(), step)).orElse("");
   }
 

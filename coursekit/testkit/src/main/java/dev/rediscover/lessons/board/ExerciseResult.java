@@ -114,7 +114,7 @@ public record ExerciseResult(String id, List<CheckResult> checks) {
     if (!waitsFor().isEmpty()) {
       return State.WAITS;
     }
-    if (passed() == 0 && checks.stream().noneMatch(ExerciseResult::saysNotDone)) {
+    if (checks.stream().noneMatch(ExerciseResult::saysNotDone)) {
       return State.NOT_RUN;
     }
     return passed() == 0 ? State.NOT_STARTED : State.BEGUN;

@@ -219,6 +219,9 @@ public final class BoardListener implements TestExecutionListener {
           .distinct()
           .forEach(Patience::lost);
     }
+    if (Outcome.of(how).isFailure() && showsProgress()) {
+      affected.stream().map(CheckResult::id).filter(id -> !id.isEmpty()).forEach(Patience::failed);
+    }
     if (!screen.hasReport()
         && showsProgress()
         && checks.values().stream().anyMatch(check -> check.outcome().isFailure())) {

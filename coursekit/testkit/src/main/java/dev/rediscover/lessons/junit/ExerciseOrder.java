@@ -13,17 +13,23 @@ import org.junit.jupiter.api.ClassOrdererContext;
 /// Runs the classes exercise after exercise, and of an exercise first the class that says what it is
 /// worth: it has the simplest tests, so the first failure is one of them. The others follow by name.
 /// Classes with simulations run last, and those of an earlier step before those of a later one.
+/// The classes that start real servers follow all others, in the same order.
 public final class ExerciseOrder implements ClassOrderer {
   @Override
   public void orderClasses(ClassOrdererContext context) {
     context
         .getClassDescriptors()
         .sort(
-            Comparator.comparing(ExerciseOrder::exercise, ExerciseId.IN_ORDER)
+            Comparator.comparing(ExerciseOrder::startsServers)
+                .thenComparing(ExerciseOrder::exercise, ExerciseId.IN_ORDER)
                 .thenComparing(type -> TestKind.hasSimulation(type.getTestClass()))
                 .thenComparingInt(ExerciseOrder::firstStep)
                 .thenComparing(Comparator.comparingInt(ExerciseOrder::points).reversed())
                 .thenComparing(type -> type.getTestClass().getName()));
+  }
+
+  private static boolean startsServers(ClassDescriptor type) {
+    return TestKind.startsServers(type.getTestClass());
   }
 
   /// A class that names no exercise runs with the earliest exercise of its methods.

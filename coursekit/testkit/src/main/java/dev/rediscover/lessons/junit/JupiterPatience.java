@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /// Runs each Jupiter method under a [TestWatchdog], skips an exercise that keeps timing out, and makes
 /// a full heap the failure of one test: JUnit would end the whole run. JUnit finds it by itself.
@@ -22,7 +23,10 @@ public final class JupiterPatience implements ExecutionCondition, InvocationInte
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     Optional<String> refusal =
-        context.getTestMethod().flatMap(_ -> Patience.refusal(exerciseOf(context)));
+        context
+            .getTestMethod()
+            .map(method -> MethodSource.from(context.getRequiredTestClass(), method))
+            .flatMap(Patience::refusal);
     return refusal
         .map(ConditionEvaluationResult::disabled)
         .orElseGet(() -> ConditionEvaluationResult.enabled("its exercise did not run out of time"));

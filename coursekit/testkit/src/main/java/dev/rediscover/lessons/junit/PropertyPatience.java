@@ -18,6 +18,7 @@ import net.jqwik.api.lifecycle.SkipExecutionHook;
 import net.jqwik.engine.execution.lifecycle.CurrentDomainContext;
 import net.jqwik.engine.execution.lifecycle.CurrentTestDescriptor;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /// Runs each jqwik property on a thread of its own with a time limit, which jqwik lacks, and gives
 /// it no turn once its exercise ran out of time.
@@ -31,7 +32,7 @@ public final class PropertyPatience implements AroundPropertyHook, SkipExecution
   public SkipResult shouldBeSkipped(LifecycleContext context) {
     if (context instanceof MethodLifecycleContext method) {
       Optional<String> refusal =
-          Patience.refusal(CheckResult.exerciseId(method.containerClass(), method.targetMethod()));
+          Patience.refusal(MethodSource.from(method.containerClass(), method.targetMethod()));
       if (refusal.isPresent()) {
         return SkipResult.skip(refusal.get());
       }

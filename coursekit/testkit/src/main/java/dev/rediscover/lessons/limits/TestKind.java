@@ -25,11 +25,16 @@ public enum TestKind {
   LARGE_EXAMPLE,
   PROPERTY,
   /// A test that runs the simulator or Lincheck, directly or through a helper class in its package.
-  SIMULATION;
+  SIMULATION,
+  /// A test on real servers, whose class is a [LargeTest].
+  SERVER;
 
   private static final Map<Class<?>, Set<String>> SIMULATING = new ConcurrentHashMap<>();
 
   public static TestKind of(Method test) {
+    if (startsServers(test.getDeclaringClass())) {
+      return SERVER;
+    }
     if (simulatingMethods(test.getDeclaringClass()).contains(test.getName())) {
       return SIMULATION;
     }
@@ -37,6 +42,10 @@ public enum TestKind {
       return PROPERTY;
     }
     return test.isAnnotationPresent(LargeTest.class) ? LARGE_EXAMPLE : EXAMPLE;
+  }
+
+  public static boolean startsServers(Class<?> type) {
+    return type.isAnnotationPresent(LargeTest.class);
   }
 
   public static boolean hasSimulation(Class<?> type) {
