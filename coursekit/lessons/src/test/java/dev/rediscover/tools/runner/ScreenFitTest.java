@@ -105,7 +105,8 @@ class ScreenFitTest {
     String output = test("1.3", 2, 1, Map.of("rediscover.screen", size, "debug", debug));
     assertThat(inView(output, columns, rows))
         .containsSubsequence("the chain returns one", "expected  1", "got       2", "next: 1.3")
-        .contains("  blame     ./course blame 1.3\n");
+        .contains("  blame     ./course blame 1.3\n")
+        .containsOnlyOnce("scroll up");
     assertThat(output.lines().filter(line -> line.endsWith("a step of a long history")))
         .hasSize(30);
   }
@@ -113,13 +114,14 @@ class ScreenFitTest {
   @Test
   void tallTerminal_showsTheWholeReportAndTheBoard() {
     assertThat(test("1.3", 2, 1, Map.of("rediscover.screen", "120x70")))
-        .containsSubsequence("the chain returns one", "  did  ", "  check  ", "Week 1");
+        .containsSubsequence("the chain returns one", "  did  ", "  check  ", "Week 1")
+        .doesNotContain("scroll up");
   }
 
   @Test
   void watchMode_showsTheReportAndOneRowOfStatus_andNamesThePageOnce() {
     String output = test("1.3", 2, 1, Map.of(ProjectTrack.WATCHED, "true"));
-    assertThat(inView(output, 80, 24)).contains("the chain returns one");
+    assertThat(inView(output, 80, 24)).contains("the chain returns one", "scroll up");
     assertThat(output)
         .containsOnlyOnce("1.3-link.md")
         .containsPattern("\n\n✗ 1.3 Link +wrong +1/2\n  edit +Chain.m3\\S+$");
@@ -136,5 +138,14 @@ class ScreenFitTest {
 
     test("1.1", 2, 1, Map.of());
     assertThat(test("1.3", 2, 1, Map.of())).contains("1.1, which does not pass its own tests");
+  }
+
+  @Test
+  void prerequisiteThatWasRepairedSinceItFailed_hasChanged() {
+    test("1.1,1.2", 2, 1, Map.of());
+    assertThat(inView(test("1.3", 3, 1, Map.of()), 80, 24))
+        .as("1.2 failed on the old code of 1.1")
+        .contains("1.1, which has changed since its last test", "but look at 1.1 first")
+        .doesNotContain("not pass");
   }
 }

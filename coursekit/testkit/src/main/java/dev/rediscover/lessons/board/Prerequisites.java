@@ -5,7 +5,11 @@ import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.lessons.progress.CurrentCode;
+import dev.rediscover.lessons.progress.LearnerCode;
+import dev.rediscover.lessons.project.ProjectServer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,8 +18,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// The earlier work that a failed exercise or step depends on, and that may be the real cause.
 ///
-/// @param changed the IDs that passed with code that has changed since
-/// @param failing the IDs whose latest result is not a pass
+/// @param changed the IDs whose code has changed since their last test
+/// @param failing the IDs whose current code has not passed
 @NullMarked
 record Prerequisites(List<String> changed, List<String> failing) {
   /// Searches the `Needs:` lines transitively, the exercise's earlier steps and the own layers.
@@ -30,25 +34,36 @@ record Prerequisites(List<String> changed, List<String> failing) {
           .sorted(ExerciseId.IN_ORDER)
           .forEach(changed::add);
     }
+    Progress progress = Progress.read(run.folder());
+    LearnerCode code = CurrentCode.of(run.folder(), ProjectServer.optionsOfThisJvm());
+    for (String each : needs(run, lesson, id)) {
+      // The recorded progress is older than this run.
+      List<ExerciseResult> now =
+          run.withSteps().stream().filter(result -> result.id().equals(each)).toList();
+      Progress.Result last = progress.results().get(each);
+      if (now.stream().anyMatch(result -> result.state().isFailure())) {
+        failing.add(each);
+      } else if (now.isEmpty() && progress.isStale(each)) {
+        changed.add(each);
+      } else if (now.isEmpty() && last != null && !progress.isDone(each)) {
+        if (!code.isCurrent(each, last.code())) {
+          changed.add(each);
+        } else if (Collections.disjoint(needs(run, lesson, each), changed)) {
+          // Otherwise the change may have repaired this one too.
+          failing.add(each);
+        }
+      }
+    }
+    return new Prerequisites(changed, failing);
+  }
+
+  private static Set<String> needs(RunResult run, Lesson lesson, String id) {
     var needed = new TreeSet<String>(ExerciseId.IN_ORDER);
     addNeeds(run, lesson, ExerciseId.exercise(id), needed);
     lesson.stepsOf(ExerciseId.exercise(id)).stream()
         .filter(step -> ExerciseId.step(step) < ExerciseId.step(id))
         .forEach(needed::add);
-    Progress progress = Progress.read(run.folder());
-    for (String each : needed) {
-      // The recorded progress is older than this run.
-      List<ExerciseResult> now =
-          run.withSteps().stream().filter(result -> result.id().equals(each)).toList();
-      if (now.stream().anyMatch(result -> result.state().isFailure())) {
-        failing.add(each);
-      } else if (now.isEmpty() && progress.isStale(each)) {
-        changed.add(each);
-      } else if (now.isEmpty() && progress.results().containsKey(each) && !progress.isDone(each)) {
-        failing.add(each);
-      }
-    }
-    return new Prerequisites(changed, failing);
+    return needed;
   }
 
   private static void addNeeds(RunResult run, Lesson lesson, String exercise, Set<String> needed) {
@@ -74,7 +89,7 @@ record Prerequisites(List<String> changed, List<String> failing) {
       return List.of();
     }
     boolean isOne = suspects().size() == 1;
-    String stale = isOne ? "has changed since it passed" : "have changed since they passed";
+    String stale = isOne ? "has changed since its last test" : "have changed since their last test";
     String open = isOne ? "does not pass its own tests" : "do not pass their own tests";
     String command =
         CourseCommand.of(

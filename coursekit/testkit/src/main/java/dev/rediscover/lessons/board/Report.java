@@ -30,6 +30,8 @@ record Report(List<String> evidence, List<String> verdict) {
   private static final Map<Kind, Integer> POSITIONS = Map.of(Kind.CHECK, -1, Kind.OUTPUT, 1);
 
   private static final String HEADING = "Evidence for the failure below:";
+  private static final String MORE_ABOVE =
+      Layout.row("evidence", "more rows of this report are above: scroll up");
   private static final String QUOTE_END = " … (in full above)";
   private static final int TEXT_COLUMNS =
       ScreenSize.DEFAULT.columns() - Layout.row("", "").length();
@@ -51,6 +53,7 @@ record Report(List<String> evidence, List<String> verdict) {
     if (screen.height(whole.verdict()) <= rowsMax) {
       return whole;
     }
+    List<String> end = Stream.concat(actions.stream(), Stream.of(MORE_ABOVE)).toList();
     List<Row> kept = details.stream().filter(Report::isVerdict).toList();
     var shown = new ArrayList<>(kept);
     List<Row> tallestFirst =
@@ -61,7 +64,7 @@ record Report(List<String> evidence, List<String> verdict) {
     for (int rows = 2; rows >= 1; rows--) {
       for (Row row : tallestFirst) {
         if (screen.height(Layout.row(row)) > rows
-            && screen.height(whole(headline, shown, actions).verdict()) > rowsMax) {
+            && screen.height(whole(headline, shown, end).verdict()) > rowsMax) {
           shown.set(kept.indexOf(row), quote(row, rows));
         }
       }
@@ -73,7 +76,7 @@ record Report(List<String> evidence, List<String> verdict) {
             .map(Layout::row);
     return new Report(
         Stream.concat(Stream.of(HEADING), evidence).toList(),
-        whole(headline, shown, actions).verdict());
+        whole(headline, shown, end).verdict());
   }
 
   private static boolean isVerdict(Row row) {

@@ -93,6 +93,7 @@ class TallReportTest {
     assertThat(inView(output))
         .containsSubsequence("✗ 7.1  one vote per term", "expected  expected 0", "got       a long")
         .containsSubsequence(Layout.row("note", ADVICE), "read  ", "replay  ", "next: 7.1");
+    assertThat(inView(output).contains("scroll up")).isEqualTo(output.contains("Evidence for"));
   }
 
   @Test
@@ -120,6 +121,7 @@ class TallReportTest {
   void reportThatFits_beginsWithItsRule_andNamesEveryMethodToEdit() throws IOException {
     assertThat(output("week07-raft", "7.1", row(Kind.DID, 9), row(Kind.GOT, 1), row(Kind.RULE, 1)))
         .startsWith("\n✗ 7.1  rule 0")
+        .doesNotContain("scroll up")
         .containsSubsequence("did 0", "got 0", "  check  ", "replay", Layout.row("edit", METHODS));
   }
 
