@@ -103,9 +103,17 @@ final class Suspects {
           + nameExercises(named.stream());
     }
     var lines = new ArrayList<String>();
+    if (cures.getFirst().size() > 1) {
+      lines.add(
+          "The following methods work only together: replacing fewer does not help. They may"
+              + " share a format of your own, so one of them may be right.");
+    }
     for (List<MemberId> cure : cures) {
-      String verb = lines.isEmpty() ? "The check passes" : "It also passes";
+      String verb = cure.equals(cures.getFirst()) ? "The check passes" : "It also passes";
       lines.add(verb + " with the reference's " + list(cure.stream().map(this::place)) + ".");
+    }
+    if (cures.size() > 1) {
+      lines.add("Each replacement is enough, so some of these methods may be right.");
     }
     lines.add(
         "Look there, and in the private methods that "

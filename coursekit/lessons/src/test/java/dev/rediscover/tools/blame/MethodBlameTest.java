@@ -131,6 +131,17 @@ class MethodBlameTest {
   }
 
   @Test
+  void methodsThatShareAnOwnFormat_workOnlyTogether() {
+    solve(
+        "counts.put(\"#\" + word, 1);",
+        "return counts.keySet().stream().map(key -> key.substring(2)).sorted().toList();",
+        "");
+    assertThat(blame())
+        .containsSubsequence(
+            "work only together", "one of them may be right", "Counter.add", "Counter.words");
+  }
+
+  @Test
   void placeholderBehindAMistake_isNamedAsUnwritten() {
     solve(
         "throw new IllegalStateException();",
@@ -146,7 +157,8 @@ class MethodBlameTest {
     assertThat(blame())
         .contains(
             "reference's Counter.words (Counter.java:6)."
-                + " It also passes with the reference's Counter.add");
+                + " It also passes with the reference's Counter.add")
+        .contains("some of these methods may be right");
   }
 
   @Test
