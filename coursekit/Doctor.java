@@ -556,10 +556,10 @@ public final class Doctor {
       problem(
           "line ends",
           "the scripts have CRLF line endings, which Unix shells cannot run",
-          "Commit your work, then:",
+          "These commands commit your changes and then rewrite the files:",
           "git config core.autocrlf input",
-          "git rm -r -q --cached .",
-          "git reset -q --hard");
+          // One line, so that nothing is reset unless the commit succeeds.
+          "git commit -qam Save --allow-empty && git rm -rq --cached . && git reset --hard");
     } else {
       fine("line ends", "LF, as required");
     }

@@ -66,6 +66,30 @@ class DoctorTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs sh")
+  void repairOfLineEnds_keepsUncommittedWork() throws Exception {
+    Files.writeString(Files.createDirectories(folder.resolve(".mvn")).resolve("jvm.config"), "");
+    Path script = Files.writeString(folder.resolve("serve"), "#!/bin/sh\r\n");
+    Path work = Files.writeString(folder.resolve("Dict.java"), "the starter");
+    shell("git init -q && git config user.name a && git config user.email a@example");
+    shell("git -c core.autocrlf=input add . && git commit -qm starter");
+    Files.writeString(work, "a solution");
+    for (String line : examine(folder).lines().map(String::strip).toList()) {
+      if (line.startsWith("git ")) {
+        shell(line);
+      }
+    }
+    assertThat(Files.readString(script)).isEqualTo("#!/bin/sh\n");
+    assertThat(work).hasContent("a solution");
+  }
+
+  private void shell(String command) throws IOException, InterruptedException {
+    var builder = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
+    builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
+    assertThat(builder.start().waitFor()).as(command).isZero();
+  }
+
+  @Test
   void doctor_outsideOfTheCourse_saysSo() throws IOException, InterruptedException {
     assertThat(examine(folder)).startsWith("1\nThis is not the course's root folder");
   }

@@ -79,6 +79,7 @@ public final class Course {
     commands.put("serve", () -> new ServeCommand(context));
     commands.put("lab", () -> new LabCommand(context));
     commands.put("reset", () -> new DeskCommands.ResetCommand(context));
+    commands.put("restore", () -> new DeskCommands.RestoreCommand(context));
     commands.put("compare", () -> new DeskCommands.CompareCommand(context));
     commands.put("blame", () -> new BlameCommand(context));
     commands.put("mock", () -> new DeskCommands.MockCommand(context));

@@ -5,6 +5,7 @@ import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.tools.desk.Compare;
 import dev.rediscover.tools.desk.Reset;
+import dev.rediscover.tools.desk.Restore;
 import dev.rediscover.tools.mock.Mock;
 import dev.rediscover.tools.update.Update;
 import java.nio.file.Path;
@@ -64,6 +65,26 @@ final class DeskCommands {
       Path reference = catalog.reference(catalog.project());
       List<String> main = List.of(START_AT_WEEK, id.substring(1));
       return LabCommand.run(catalog, context.options(), reference, main, reference);
+    }
+  }
+
+  @Command(name = "restore", description = "Revert files to your last commit, with a backup.")
+  static final class RestoreCommand implements Runnable {
+    private final Path root;
+
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "FILE",
+        description = "A path from the course's folder. The file is saved in kept/ first.")
+    private List<String> files = new ArrayList<>();
+
+    RestoreCommand(Context context) {
+      root = context.catalog().root();
+    }
+
+    @Override
+    public void run() {
+      Restore.print(root, files);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.board;
 
 import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Outcome;
+import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.ProjectTrack;
@@ -175,7 +176,7 @@ public final class Board {
     for (String path : around.editedTests()) {
       String file = path.substring(path.lastIndexOf('/') + 1);
       lines.add("! " + file + " was modified, so its results are unreliable");
-      lines.add("  restore it   git checkout -- " + run.module() + "/" + path);
+      lines.add(Layout.row("undo", CourseCommand.of("restore", run.module() + "/" + path)));
     }
     return lines;
   }

@@ -37,6 +37,11 @@ public record CompileError(Path file, int line, int column, String message, List
     return file.getFileName() + ":" + line;
   }
 
+  /// The message, with the symbol if one is missing.
+  String summary() {
+    return message + symbol().map(symbol -> ": " + symbol).orElse("");
+  }
+
   /// What the compiler looked for and did not find: `class Slice`, `method bucketCount()`.
   Optional<String> symbol() {
     return message.equals("cannot find symbol") ? detail("symbol:") : Optional.empty();

@@ -1,6 +1,7 @@
 package dev.rediscover.lessons.build;
 
 import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ModuleSources;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// One screen for a module that does not compile: the first error, its line, and what helps. The
 /// errors behind it often come from it.
@@ -33,13 +35,13 @@ public final class CompileScreen {
 
   /// For code that the learner writes.
   public List<String> ofSources(String classPath) {
-    List<String> copies = StrayCopies.in(root, ModuleSources.of(module));
-    if (!copies.isEmpty()) {
-      return copies;
+    List<String> cause = hiddenCause(ModuleSources.of(module));
+    if (!cause.isEmpty()) {
+      return cause;
     }
     CompileError first = errors.getFirst();
     var lines = new ArrayList<String>();
-    lines.add(module.getFileName() + " does not compile: " + first.place() + ", " + what(first));
+    lines.add(module.getFileName() + " does not compile: " + first.place() + ", " + first.summary());
     lines.addAll(where(first));
     lines.addAll(help(first, classPath));
     others().ifPresent(lines::add);
@@ -48,9 +50,11 @@ public final class CompileScreen {
 
   /// For the course's tests: they compile, unless somebody changed them or what they call.
   public List<String> ofTests() {
-    List<String> copies = StrayCopies.in(root, ModuleSources.testsOf(module));
-    if (!copies.isEmpty()) {
-      return copies;
+    for (ModuleSources sources : List.of(ModuleSources.testsOf(module), ModuleSources.of(module))) {
+      List<String> cause = hiddenCause(sources);
+      if (!cause.isEmpty()) {
+        return cause;
+      }
     }
     CompileError first = errors.getFirst();
     String file = inRepository(first.file());
@@ -60,18 +64,22 @@ public final class CompileScreen {
       lines.addAll(where(first));
       lines.addAll(wayBack(first));
     } else {
-      lines.add(first.place() + " does not compile: " + what(first));
+      lines.add(first.place() + " does not compile: " + first.summary());
       lines.addAll(where(first));
       lines.add(Layout.row("hint", "this course test has been modified"));
       lines.add(Layout.row("see", "git diff " + file));
-      lines.add(Layout.row("undo", "git restore " + file));
+      lines.add(undo(List.of(file)));
     }
     others().ifPresent(lines::add);
     return lines;
   }
 
-  private static String what(CompileError error) {
-    return error.message() + error.symbol().map(symbol -> ": " + symbol).orElse("");
+  /// The screen for a cause that the compiler reports in other files, or an empty list.
+  private List<String> hiddenCause(ModuleSources sources) {
+    List<String> copies = StrayCopies.in(root, sources);
+    return copies.isEmpty()
+        ? PackageLines.explain(errors.getFirst(), root, module, sources)
+        : copies;
   }
 
   private List<String> where(CompileError error) {
@@ -114,7 +122,7 @@ public final class CompileScreen {
     Arrays.stream(classPath.split(File.pathSeparator)).map(Path::of).forEach(places::add);
     List<String> elsewhere = changedElsewhere(error);
     return Hint.of(error, new ClassIndex(places))
-        .or(() -> Hint.onUsage(what(error)).filter(_ -> elsewhere.isEmpty()))
+        .or(() -> Hint.onUsage(error.summary()).filter(_ -> elsewhere.isEmpty()))
         .map(hint -> List.of(Layout.row("hint", hint)))
         .orElse(elsewhere);
   }
@@ -149,7 +157,7 @@ public final class CompileScreen {
             "The tests of "
                 + module.getFileName()
                 + " do not compile against your code: "
-                + what(error));
+                + error.summary());
   }
 
   /// The class of the learner's in which the compiler looked; none where it looked in the test itself.
@@ -174,11 +182,12 @@ public final class CompileScreen {
           ? List.of()
           : List.of(Layout.row("see", "git log -p " + String.join(" ", about)));
     }
-    String files = String.join(" ", suspects);
-    return List.of(
-        Layout.row("see", "git diff " + files),
-        Layout.row("undo", "git restore " + files),
-        Layout.row("", "(discards your uncommitted changes to these files)"));
+    return List.of(Layout.row("see", "git diff " + String.join(" ", suspects)), undo(suspects));
+  }
+
+  private static String undo(List<String> files) {
+    String[] words = Stream.concat(Stream.of("restore"), files.stream()).toArray(String[]::new);
+    return Layout.row("undo", CourseCommand.of(words));
   }
 
   /// The files that a Git query finds in the learner's and the given sources.

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
 /// content identifies a copy, because each file manager and sync client has its own naming scheme.
 @NullMarked
 public final class StrayCopies {
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^package +([\\w.]+)");
   private static final Pattern TOP_LEVEL_TYPE =
       Pattern.compile("(?m)^(?:[a-z-]+ +)*(?:class|@?interface|enum|record) +(\\w+)");
 
@@ -71,8 +69,8 @@ public final class StrayCopies {
       // An editor is replacing the file.
       return Optional.empty();
     }
-    Matcher declared = PACKAGE.matcher(text);
-    String folder = declared.find() ? declared.group(1).replace('.', '/') + "/" : "";
+    String declared = PackageLines.declaredIn(text);
+    String folder = declared.isEmpty() ? "" : declared.replace('.', '/') + "/";
     List<Path> homes =
         TOP_LEVEL_TYPE
             .matcher(text)

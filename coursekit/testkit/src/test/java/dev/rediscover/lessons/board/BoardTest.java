@@ -92,7 +92,7 @@ class BoardTest {
             "  replay    ./course test 1.2 \"Toys*Mixed#put_wrong_tells\" --layers mine\n",
             "  built on your own week01-cache, not on the reference\n",
             "! DictTest.java was modified, so its results are unreliable\n",
-            "git checkout -- week01-cache/src/test/java/DictTest.java\n",
+            "./course restore week01-cache/src/test/java/DictTest.java\n",
             "  test      ./course test 1.2 --layers mine\n");
     assertThat(text.lines().map(line -> line.replaceAll(" +", " ")))
         .contains("✓ 1.1 done 1/1 4 pt");

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.course.CourseCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ class CompileScreenTest {
   private static final String MAIN = "week01-cache/src/main/java/dev/rediscover/";
   private static final String GIVEN = "week01-cache/src/given/java/dev/rediscover/";
   private static final String TESTS = "week01-cache/src/test/java/dev/rediscover/";
+  private static final String UNDO = "  undo      " + CourseCommand.PROGRAM + " restore ";
 
   @TempDir private Path root;
 
@@ -23,7 +25,9 @@ class CompileScreenTest {
     write(MAIN + "bytes/Slice.java", "package dev.rediscover.bytes;\npublic class Slice {}\n");
     write(
         MAIN + "store/Dict.java", "package dev.rediscover.store;\nclass Dict {\n  Slice key;\n}\n");
-    write(TESTS + "store/DictTest.java", "class DictTest {\n    dict.bucketCount();\n}\n");
+    write(
+        TESTS + "store/DictTest.java",
+        "package dev.rediscover.store; class DictTest {\n    dict.bucketCount();\n}\n");
   }
 
   private void write(String file, String text) throws IOException {
@@ -80,7 +84,7 @@ class CompileScreenTest {
     String[] error = {"cannot find symbol", "symbol: class Ticker"};
 
     assertThat(screen(TESTS + "store/DictTest.java", 2, 5, error).ofTests())
-        .contains("  undo      git restore " + file);
+        .contains(UNDO + file);
     assertThat(screen(MAIN + "store/Dict.java", 3, 3, "incompatible types").ofSources(""))
         .contains("  see       git diff " + file);
   }
@@ -145,7 +149,7 @@ class CompileScreenTest {
         .startsWith("The tests of week01-cache need Dict.bucketCount(), which no longer exists.")
         .contains(
             "  see       git diff " + MAIN + "store/Dict.java",
-            "  undo      git restore " + MAIN + "store/Dict.java");
+            UNDO + MAIN + "store/Dict.java");
   }
 
   @Test
@@ -158,7 +162,7 @@ class CompileScreenTest {
 
     assertThat(screen.ofTests())
         .startsWith("The tests of week01-cache need the class Dict, which no longer exists.")
-        .contains("  undo      git restore " + MAIN + "store/Dict.java");
+        .contains(UNDO + MAIN + "store/Dict.java");
   }
 
   @Test
@@ -171,7 +175,7 @@ class CompileScreenTest {
 
     assertThat(screen.ofTests())
         .startsWith("DictTest.java:2 does not compile: cannot find symbol: method foo()")
-        .contains("  undo      git restore " + TESTS + "store/DictTest.java");
+        .contains(UNDO + TESTS + "store/DictTest.java");
   }
 
   private void commitAll() throws Exception {
