@@ -130,6 +130,13 @@ class LessonTest {
   }
 
   @Test
+  void ids_inOrder_haveTheStepsAfterTheirExercise() {
+    assertThat(
+            Stream.of("8.21", "8.2.10", "8.8", "8.2.2", "8.2", "7.8").sorted(ExerciseId.IN_ORDER))
+        .containsExactly("7.8", "8.2", "8.2.2", "8.2.10", "8.8", "8.21");
+  }
+
+  @Test
   void anchor_heading_asRenderersDo() {
     assertThat(Lesson.anchor("2.10 RESP: *any* split of the bytes"))
         .isEqualTo("210-resp-any-split-of-the-bytes");
