@@ -206,4 +206,31 @@ class NoviceMistakesTest {
     assertThat(String.valueOf(new ModuleCompiler(week("", code)).compile()).replaceAll("\\s+", " "))
         .contains("Box.java:8", advice);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "src/main/java/dev/rediscover/novice/Box.java, '', Box.java has no package line",
+    "src/main/java/dev/rediscover/novice/Box.java, package novice;, Box.java has the wrong package",
+    "src/given/java/dev/rediscover/novice/Lid.java, '', Lid.java has no package line",
+    "src/test/java/dev/rediscover/novice/BoxTest.java, '', BoxTest.java has no package line"
+  })
+  void wrongPackageLine_namesItsFile(String file, String line, String headline) throws IOException {
+    Workspace week = week("", "return 0;");
+    Path given = week.module().resolve("src/given/java/dev/rediscover/novice");
+    String correct = "package dev.rediscover.novice;";
+    ToyRepository.write(given.resolve("Lid.java"), correct + "\nclass Lid {}\n");
+    ToyRepository.write(given.resolve("Crate.java"), correct + "\nclass Crate { Lid lid; }\n");
+    Path edited = week.module().resolve(file);
+    ToyRepository.write(edited, Files.readString(edited).replace(correct, line));
+    assertThat(String.join("\n", new ModuleCompiler(week).compile()))
+        .contains(headline, "week01-toy/" + file, correct)
+        .doesNotContain("import");
+  }
+
+  @Test
+  void scratchFileWithoutAPackageLine_hidesNoOtherError() {
+    Workspace week = week("", "return size();");
+    ToyRepository.write(week.module().resolve(FILE).resolveSibling("Try.java"), "class Try {}");
+    assertThat(new ModuleCompiler(week).compile().getFirst()).contains("Box.java:8");
+  }
 }
