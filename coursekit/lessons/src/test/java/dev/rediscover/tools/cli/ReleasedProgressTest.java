@@ -118,9 +118,9 @@ class ReleasedProgressTest {
     run("board");
     Path old = root.resolve("week02-ttl-lru/target/progress.txt");
     Files.createDirectories(old.getParent());
-    Files.writeString(old, "2.1 open 0 5f0c\r\n");
+    Files.writeString(old, "2.0 open 0 5f0c\r\n");
     Files.setLastModifiedTime(old, FileTime.fromMillis(old.toFile().lastModified() + 60_000));
-    assertThat(run("board")).contains("[ ] 2.1 ", "[x] 2.7 ");
+    assertThat(run("board")).contains("[ ] 2.0 ", "[x] 2.7 ").doesNotContain("Building");
     assertThat(old).doesNotExist();
   }
 

@@ -72,9 +72,11 @@ class ServerChecksTest {
   void quickFailure_isReportedAtOnce_andStopsTheServersFromItsStepOn() {
     String output = run(Map.of("millis", "500000", "rediscover.screen", "80x99"));
     assertThat(output)
-        .containsSubsequence("the timeout is 500 ms", "servers of step 1")
-        .containsPattern("1.2 +done +2/2 ")
-        .contains("2 checks were not run: fix the failure in 1.1.2 first.")
+        .containsSubsequence("the timeout is 500 ms", "servers of 1.2")
+        .contains("2 checks were not run: fix the failure in 1.1.2 first.");
+    assertThat(root.resolve("week01-toy/target/output.txt"))
+        .content()
+        .contains("servers of step 1")
         .doesNotContain("servers of step 2", "servers of step 3");
     assertThat(Progress.read(root.resolve("week01-toy")).results())
         .as("step 3 has neither passed nor failed")
