@@ -21,8 +21,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 
-/// Three servers of Apache Ratis in one process, each with a [FirstSum], and a client. It's all that Ratis needs, on one
-/// page:
+/// A complete Ratis application: three servers in one process, each with a [FirstSum], and a
+/// client. To run it:
 ///
 /// ```
 /// ./course lab first-group
@@ -30,11 +30,11 @@ import org.apache.ratis.server.storage.RaftStorage;
 public final class FirstGroup {
   private static final List<Long> NUMBERS = List.of(5L, 7L, 30L);
 
-  private static final long REST_MILLIS = 500;
+  private static final long HEARTBEAT_WAIT_MILLIS = 500;
 
   private FirstGroup() {}
 
-  /// Sends three numbers, ends the leader, and sends one more.
+  /// Sends three numbers, stops the leader, and sends one more.
   public static void main(String... arguments) throws IOException, InterruptedException {
     Quiet.please();
     Path folder = Files.createTempDirectory("first-group");
@@ -51,14 +51,14 @@ public final class FirstGroup {
         RaftClient.newBuilder().setRaftGroup(group).setProperties(new RaftProperties()).build()) {
       RaftPeerId leader = null;
       for (long number : NUMBERS) {
-        leader = tell(number, client.io().send(Message.valueOf("" + number)));
+        leader = print(number, client.io().send(Message.valueOf("" + number)));
       }
       System.out.println("  " + leader + " is stopped");
       servers.get(peers.indexOf(group.getPeer(leader))).close();
-      tell(100, client.io().send(Message.valueOf("100")));
+      print(100, client.io().send(Message.valueOf("100")));
     }
-    // The last follower hears of it with the next heartbeat.
-    Thread.sleep(REST_MILLIS);
+    // A follower learns the new commit index from the next heartbeat.
+    Thread.sleep(HEARTBEAT_WAIT_MILLIS);
     for (int i = 0; i < sums.size(); i++) {
       System.out.println(peers.get(i).getId() + " has " + sums.get(i).sum());
       servers.get(i).close();
@@ -66,7 +66,7 @@ public final class FirstGroup {
     System.exit(0);
   }
 
-  private static RaftPeerId tell(long number, RaftClientReply reply) {
+  private static RaftPeerId print(long number, RaftClientReply reply) {
     String answer = reply.getMessage().getContent().toStringUtf8();
     RaftPeerId leader = reply.getServerId();
     System.out.println("add " + number + "   " + leader + " is the leader and replies " + answer);

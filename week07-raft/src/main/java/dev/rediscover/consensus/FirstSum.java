@@ -6,14 +6,14 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
-/// The smallest thing that a group can agree on: a sum. Each server has one, and Ratis gives all of them the same
-/// numbers in the same order.
+/// A minimal replicated state machine: a running sum. Each server has one instance, and Ratis
+/// applies the same entries to all of them, in the same order.
 ///
-/// Thread: Ratis', one call at a time.
+/// Thread: Ratis applies entries on one thread; any thread may read the sum.
 final class FirstSum extends BaseStateMachine {
   private long sum;
 
-  /// A majority has this entry on its disks: the moment to do what it says.
+  /// Ratis calls this once an entry is committed, that is, stored on a majority.
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     var entry = transaction.getLogEntry();

@@ -17,20 +17,20 @@ import org.jspecify.annotations.NullMarked;
 final class StoreServer {
   private StoreServer() {}
 
-  /// Exercise 8.1, step 4: describes a group to its servers and clients.
+  /// Exercise 8.1, step 2: describes a group to its servers and clients.
   ///
   /// @param addresses each member's `host:port`, by its name
   static RaftGroup group(UUID groupId, Map<String, String> addresses) {
     throw new UnsupportedOperationException("exercise 8.1: describe the group and its members");
   }
 
-  /// Exercise 8.1, step 4: returns the settings of the member `self`.
+  /// Exercise 8.1, step 2: returns the settings of the member `self`.
   static RaftProperties properties(RaftPeer self, Path directory) {
     throw new UnsupportedOperationException(
-        "exercise 8.1: configure the storage, address, elections, reads and compaction");
+        "exercise 8.1: set the directory and the address, and add the given tuning");
   }
 
-  /// Exercise 8.1, step 4: builds the server of the member `id`, without starting it.
+  /// Exercise 8.1, step 2: builds the server of the member `id`, without starting it.
   static RaftServer build(RaftGroup group, RaftPeerId id, Path directory, StateMachine machine)
       throws IOException {
     throw new UnsupportedOperationException(

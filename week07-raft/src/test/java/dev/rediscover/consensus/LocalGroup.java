@@ -7,26 +7,30 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.ReservedPorts;
 import dev.rediscover.lessons.io.Unchecked;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.LifeCycle;
@@ -36,41 +40,84 @@ import org.apache.ratis.util.LifeCycle;
 /// Ratis only logs an exception from a state machine, and a client would then retry for a long
 /// time. Every wait here ends at the first such exception instead.
 final class LocalGroup implements AutoCloseable {
+  /// What the servers do beyond exercise 8.1.
+  enum Feature {
+    SNAPSHOTS,
+    /// Queries wait for the real `readBarrier`, which needs the `initialize` of [#SNAPSHOTS].
+    READ_BARRIER,
+    /// Members can be isolated, so [Partition] builds their servers.
+    PARTITIONS
+  }
+
+  /// Enough for a client to outlast every wait of this class.
+  private static final int ATTEMPTS = 1_000_000;
+
   final RaftGroup group;
+  final List<String> names;
 
   private final Path folder;
-  private final Map<String, String> addresses = new TreeMap<>();
-  private final Map<String, RaftServer.Division> running = new TreeMap<>();
-  private final Set<String> reinitialized = ConcurrentHashMap.newKeySet();
+  private final Set<Feature> features;
+  private final Partition partition;
+  private final Map<String, Division> running = new TreeMap<>();
+  private final Map<String, WatchedMachine> machines = new HashMap<>();
+  private final Map<String, LongSupplier> clocks = new ConcurrentHashMap<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-  LocalGroup(Path folder, String... names) {
+  LocalGroup(Path folder, Set<Feature> features, String... names) {
     Quiet.please();
     this.folder = folder;
+    this.features = features;
+    this.names = List.of(names);
+    partition = new Partition(this.names);
+    var addresses = new TreeMap<String, String>();
     for (String name : names) {
-      addresses.put(name, "127.0.0.1:" + ReservedPorts.next());
+      addresses.put(id(name).toString(), "127.0.0.1:" + ReservedPorts.next());
     }
     group = StoreServer.group(StoreFixture.GROUP.getUuid(), addresses);
   }
 
-  /// Enough attempts for a client to outlast every wait of this class.
-  static int attempts() {
-    return 1_000_000;
+  private RaftPeerId id(String name) {
+    return RaftPeerId.valueOf(features.contains(Feature.PARTITIONS) ? Partition.id(name) : name);
+  }
+
+  /// A client that does not give up. The caller closes it.
+  RaftClient client() {
+    return StoreClient.build(group, ATTEMPTS);
+  }
+
+  /// A client for writes that knows only this member, until that one names another leader.
+  RaftClient client(String name) {
+    var alone = RaftGroup.valueOf(group.getGroupId(), group.getPeer(id(name)));
+    return StoreClient.build(alone, ATTEMPTS);
+  }
+
+  /// Starts all members, and returns the name of their first leader.
+  String startAll() throws IOException {
+    for (String name : names) {
+      start(name);
+    }
+    return leader();
   }
 
   /// Starts a member with a new state machine, on the directory that it had before.
   void start(String name) throws IOException {
-    StateMachine machine = watched(name, new StoreStateMachine());
+    var watched = new WatchedMachine(features, thrown -> failure.compareAndSet(null, thrown));
+    StoreFixture.setClock(
+        watched.store, () -> clocks.getOrDefault(name, System::currentTimeMillis).getAsLong());
+    machines.put(name, watched);
+    StateMachine machine = watched.proxy;
     var check =
         rule("build returns an unstarted server with the ID, group, settings and state machine")
             .did("build the member " + name);
     RaftServer server =
-        StoreServer.build(group, RaftPeerId.valueOf(name), folder.resolve(name), machine);
+        features.contains(Feature.PARTITIONS)
+            ? partition.build(group, name, folder.resolve(name), machine)
+            : StoreServer.build(group, id(name), folder.resolve(name), machine);
     try {
       check.expect(LifeCycle.State.NEW).got(server.getLifeCycleState());
-      check.expect(name, "the server's ID").got(server.getId().toString());
+      check.expect(id(name), "the server's ID").got(server.getId());
       check
-          .expect(addresses.get(name), "the address in its settings")
+          .expect(group.getPeer(id(name)).getAddress(), "the address in its settings")
           .got(
               GrpcConfigKeys.Server.host(server.getProperties())
                   + ":"
@@ -81,7 +128,7 @@ final class LocalGroup implements AutoCloseable {
       rule("a server starts in a new directory, and recovers its data from an existing one")
           .did("start the member " + name)
           .holds(server::start);
-      RaftServer.Division division = server.getDivision(group.getGroupId());
+      Division division = server.getDivision(group.getGroupId());
       @SuppressWarnings("ReferenceEquality") // The proxy passes equals on to the real machine.
       boolean runsIt = division.getStateMachine() == machine;
       check.expect(true, "it runs the given machine").got(runsIt);
@@ -93,34 +140,49 @@ final class LocalGroup implements AutoCloseable {
     }
   }
 
-  private StateMachine watched(String name, StateMachine machine) {
-    InvocationHandler handler =
-        (_, method, arguments) -> {
-          try {
-            Object result = method.invoke(machine, arguments);
-            if (method.getName().equals("reinitialize")) {
-              reinitialized.add(name);
-            }
-            return result;
-          } catch (InvocationTargetException thrown) {
-            failure.compareAndSet(null, thrown.getCause());
-            throw thrown.getCause();
-          }
-        };
-    return (StateMachine)
-        Proxy.newProxyInstance(
-            StateMachine.class.getClassLoader(), new Class<?>[] {StateMachine.class}, handler);
-  }
-
+  /// Shuts a member down, which makes Ratis take a snapshot.
   void stop(String name) throws IOException {
-    RaftServer.Division division = running.remove(name);
+    Division division = running.remove(name);
     // Ratis 3.3.0 can deadlock with this thread while it closes the log.
     StarterField.of(division.getRaftLog(), "cacheEviction")
         .ifPresent(thread -> ((AwaitToRun) thread.get()).close());
     division.getRaftServer().close();
   }
 
-  /// Waits for a leader and returns its name.
+  /// Stops a member without a last snapshot, so it loses whatever was only in memory.
+  void kill(String name) throws IOException {
+    machines.get(name).kill();
+    stop(name);
+  }
+
+  /// Cuts a member off from the others, but not from clients. A leader does not notice it.
+  void isolate(String name) {
+    partition.isolate(name, running.get(name));
+  }
+
+  void heal() {
+    partition.heal();
+  }
+
+  /// Replaces a member's clock, also for its later starts.
+  void setClock(String name, LongSupplier clock) {
+    clocks.put(name, clock);
+  }
+
+  boolean isRunning(String name) {
+    return running.containsKey(name);
+  }
+
+  boolean isIsolated(String name) {
+    return partition.isIsolated(name);
+  }
+
+  /// Ratis' view of a running member.
+  Division member(String name) {
+    return running.get(name);
+  }
+
+  /// Waits for a leader that is not isolated, and returns its name.
   String leader() {
     var leaders = new ArrayList<String>();
     await(
@@ -128,14 +190,14 @@ final class LocalGroup implements AutoCloseable {
         () ->
             leaders.addAll(
                 running.keySet().stream()
-                    .filter(name -> running.get(name).getInfo().isLeaderReady())
+                    .filter(name -> !isIsolated(name) && member(name).getInfo().isLeaderReady())
                     .toList()));
     return leaders.getFirst();
   }
 
   /// The index of the last entry in a member's log.
   long lastIndex(String name) {
-    return running.get(name).getRaftLog().getNextIndex() - 1;
+    return member(name).getRaftLog().getNextIndex() - 1;
   }
 
   /// Whether every running member has purged an entry.
@@ -143,63 +205,111 @@ final class LocalGroup implements AutoCloseable {
     return running.values().stream().allMatch(it -> it.getRaftLog().getStartIndex() > index);
   }
 
+  /// Waits until every running member has applied the entries that are committed now.
+  void awaitReplication() {
+    long index = member(leader()).getRaftLog().getLastCommittedIndex();
+    await(
+        "every member has applied entry " + index,
+        () -> running.keySet().stream().allMatch(name -> hasApplied(name, index)));
+  }
+
   /// Waits until a member has loaded a snapshot from the leader, and applied an entry.
   void awaitInstallation(String name, long index) {
     await(
         name + " installs the leader's snapshot and catches up",
-        () ->
-            reinitialized.contains(name)
-                && running.get(name).getInfo().getLastAppliedIndex() >= index);
+        () -> machines.get(name).hasInstalledSnapshot() && hasApplied(name, index));
+  }
+
+  private boolean hasApplied(String name, long index) {
+    return member(name).getInfo().getLastAppliedIndex() >= index;
   }
 
   /// Asks a member's state machine directly.
   String query(String name, String query) {
-    StateMachine machine = running.get(name).getStateMachine();
-    return machine.query(Message.valueOf(query)).join().getContent().toStringUtf8();
+    return machines.get(name).inspect(query);
+  }
+
+  /// Sends one request to one member, without a retry. The result is the state machine's reply.
+  CompletableFuture<String> ask(String name, RaftClientRequest.Type type, String text)
+      throws IOException {
+    return member(name)
+        .getRaftServer()
+        .submitClientRequestAsync(StoreFixture.request(id(name), type, text))
+        .thenCompose(LocalGroup::textOf);
+  }
+
+  private static CompletableFuture<String> textOf(RaftClientReply reply) {
+    return reply.isSuccess()
+        ? CompletableFuture.completedFuture(reply.getMessage().getContent().toStringUtf8())
+        : CompletableFuture.failedFuture(reply.getException());
+  }
+
+  String write(RaftClient client, String command) {
+    return call(command, () -> StoreClient.write(client, command));
+  }
+
+  String read(RaftClient client, String query) {
+    return call(query, () -> StoreClient.read(client, query));
   }
 
   /// Runs a client's blocking call, and returns its result.
   String call(String command, Callable<String> call) {
+    return finish(command, begin(call));
+  }
+
+  /// Starts a client's blocking call on another thread.
+  static Future<String> begin(Callable<String> call) {
     var task = new FutureTask<>(call);
     Thread.ofPlatform().daemon().name("store-client").start(task);
+    return task;
+  }
+
+  /// Waits for a call's result.
+  String finish(String command, Future<String> call) {
     try {
-      await("the client gets a reply to " + command, task::isDone);
-      return task.get();
+      await("the client gets a reply to " + command, call::isDone);
+      return call.get();
     } catch (ExecutionException | InterruptedException failed) {
       throw Unchecked.rethrown(failed.getCause() == null ? failed : failed.getCause());
     } finally {
-      task.cancel(true);
+      call.cancel(true);
     }
   }
 
-  private void await(String event, BooleanSupplier hasHappened) {
+  /// Throws the first exception of any member's state machine.
+  void rethrowFailure() {
+    if (failure.get() != null) {
+      throw Unchecked.rethrown(failure.get());
+    }
+  }
+
+  void await(String event, BooleanSupplier hasHappened) {
     var check = rule("the group keeps running; check the earlier steps first");
     check.did("wait until " + event);
     boolean isInTime =
         Poll.within(
             Poll.limit(1),
             () -> {
+              rethrowFailure();
               if (hasHappened.getAsBoolean()) {
                 return true;
-              } else if (failure.get() != null) {
-                throw Unchecked.rethrown(failure.get());
               }
-              check.expect(List.of(), "servers that Ratis stopped").got(stopped());
+              List<String> stopped = stopped();
+              rethrowFailure();
+              check.expect(List.of(), "servers that Ratis stopped").got(stopped);
               return false;
             });
     check.expect("in time").got(isInTime ? "in time" : "still waiting");
   }
 
   private List<String> stopped() {
-    return running.keySet().stream()
-        .filter(name -> !running.get(name).getInfo().isAlive())
-        .toList();
+    return running.keySet().stream().filter(name -> !member(name).getInfo().isAlive()).toList();
   }
 
   @Override
   public void close() throws IOException {
     for (String name : List.copyOf(running.keySet())) {
-      stop(name);
+      kill(name);
     }
   }
 }

@@ -8,66 +8,35 @@ import dev.rediscover.lessons.StarterField;
 import dev.rediscover.lessons.Step;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.client.RaftClientRpc;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.retry.RetryPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// The client's requests and its handling of replies, over a scripted connection.
-@Exercise(value = "8.1", points = 12)
-@Step(5)
-@SeeHint(8)
+@Exercise(value = "8.1", points = 4)
+@Step(3)
+@SeeHint(5)
 class StoreClientTest {
-  private static final RaftGroup GROUP =
-      RaftGroup.valueOf(
-          StoreFixture.GROUP, RaftPeer.newBuilder().setId("a").setAddress("127.0.0.1:0").build());
+  private static final RaftGroup GROUP = ScriptedConnection.GROUP;
 
   private final List<String> requests = new ArrayList<>();
-  private final RaftClient client =
-      RaftClient.newBuilder()
-          .setRaftGroup(GROUP)
-          .setProperties(new RaftProperties())
-          .setRetryPolicy(RetryPolicies.noRetry())
-          .setClientRpc(new ScriptedConnection())
-          .build();
+  private final RaftClient client = ScriptedConnection.client(this::answer);
 
   /// The reply to the next request, or null to lose it.
   private String reply = "+OK";
 
-  private final class ScriptedConnection implements RaftClientRpc {
-    @Override
-    public RaftClientReply sendRequest(RaftClientRequest request) throws IOException {
-      RaftClientRequest.Type type = request.getType();
-      boolean isWeak = type.is(TypeCase.READ) && type.getRead().getPreferNonLinearizable();
-      String kind = isWeak ? "non-linearizable " : "";
-      requests.add(
-          kind + type.getTypeCase() + " " + request.getMessage().getContent().toStringUtf8());
-      if (reply == null) {
-        reply = "+2";
-        throw new IOException("the connection broke");
-      }
-      var builder = RaftClientReply.newBuilder().setRequest(request).setSuccess();
-      return builder.setMessage(Message.valueOf(reply)).build();
+  private String answer(String kind, String text) throws IOException {
+    requests.add(kind + " " + text);
+    if (reply == null) {
+      reply = "+2";
+      throw new IOException("the connection broke");
     }
-
-    @Override
-    public void addRaftPeers(Collection<RaftPeer> peers) {}
-
-    @Override
-    public void close() {}
+    return reply;
   }
 
   @AfterEach
@@ -112,7 +81,7 @@ class StoreClientTest {
   }
 
   @Test
-  @SeeHint(9)
+  @SeeHint(6)
   void replies_areDecoded() throws IOException {
     for (String result : new String[] {"OK", "", "_", "-7", "+ a ", "caf\u00e9", null}) {
       reply = result == null ? "_" : "+" + result;
@@ -132,7 +101,7 @@ class StoreClientTest {
   }
 
   @Test
-  @SeeHint(9)
+  @SeeHint(6)
   void errorReply_isAnIllegalArgument() {
     reply = "-invalid command";
     for (Callable<String> call : writeAndRead()) {
@@ -144,7 +113,7 @@ class StoreClientTest {
   }
 
   @Test
-  @SeeHint(9)
+  @SeeHint(6)
   void lostReply_isNotSentAgain() {
     for (Callable<String> call : writeAndRead()) {
       reply = null;

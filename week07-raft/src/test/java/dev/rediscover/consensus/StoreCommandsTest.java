@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The state machine executes committed commands and answers queries.
-@Exercise(value = "8.1", points = 12)
+@Exercise(value = "8.1", points = 4)
 @Step(1)
 @SeeHint(1)
 class StoreCommandsTest {

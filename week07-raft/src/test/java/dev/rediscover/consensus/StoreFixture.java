@@ -2,14 +2,26 @@ package dev.rediscover.consensus;
 
 import static dev.rediscover.lessons.Check.rule;
 
+import dev.rediscover.lessons.NotDone;
+import dev.rediscover.lessons.StarterField;
+import dev.rediscover.lessons.io.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// Calls one [StoreStateMachine] as Ratis would.
@@ -23,6 +35,31 @@ final class StoreFixture {
   /// Creates a state machine whose files belong in `root`, without initializing it.
   StoreFixture(Path root) {
     this.root = root;
+    setReadBarrier(machine, () -> CompletableFuture.completedFuture(null));
+  }
+
+  /// Does nothing if the state machine has no such field, which only 8.4 needs.
+  static void setReadBarrier(StoreStateMachine machine, Supplier<?> barrier) {
+    StarterField.of(machine, "readBarrier").ifPresent(field -> field.set(barrier));
+  }
+
+  /// Does nothing if the state machine has no such field, which only 8.5 needs.
+  static void setClock(StoreStateMachine machine, LongSupplier clock) {
+    StarterField.of(machine, "clock").ifPresent(field -> field.set(clock));
+  }
+
+  /// As [#start(Path)], but opens the storage itself while `initialize` is not written yet.
+  static StoreFixture withStorage(Path root) throws IOException {
+    try {
+      return start(root);
+    } catch (UnsupportedOperationException thrown) {
+      if (NotDone.in(thrown).isEmpty()) {
+        throw thrown;
+      }
+      var store = new StoreFixture(root);
+      store.machine.getStateMachineStorage().init(RatisArguments.storage(root));
+      return store;
+    }
   }
 
   /// Creates and initializes a state machine, as a server does at every start.
@@ -32,10 +69,41 @@ final class StoreFixture {
     return store;
   }
 
+  /// Applies an entry that has no timestamp.
   String apply(long index, String command) {
-    var entry = RatisArguments.transaction(machine, TERM, index, ByteString.copyFromUtf8(command));
+    ByteString bytes = ByteString.copyFromUtf8(command);
+    return apply(RatisArguments.transaction(machine, TERM, index, bytes).getLogEntry());
+  }
+
+  /// Applies an entry without the client's request, as a follower does.
+  String apply(LogEntryProto entry) {
+    var transaction =
+        TransactionContext.newBuilder()
+            .setServerRole(RaftPeerRole.FOLLOWER)
+            .setStateMachine(machine)
+            .setLogEntry(entry)
+            .build();
+    String command = entry.getStateMachineLogEntry().getLogData().toStringUtf8();
     rule("applyTransaction replies to every entry, and never throws").did(command);
-    return text(command, machine.applyTransaction(entry));
+    return text(command, machine.applyTransaction(transaction));
+  }
+
+  /// The entry that this state machine makes of a command if it leads, and its clock shows `now`.
+  LogEntryProto entry(long index, long now, String command) {
+    setClock(machine, () -> now);
+    var request = request(RaftPeerId.valueOf("a"), RaftClientRequest.writeRequestType(), command);
+    return Unchecked.get(() -> machine.startTransaction(request)).initLogEntry(TERM, index);
+  }
+
+  /// The first request of a new client.
+  static RaftClientRequest request(RaftPeerId server, RaftClientRequest.Type type, String text) {
+    return RaftClientRequest.newBuilder()
+        .setClientId(ClientId.randomId())
+        .setServerId(server)
+        .setGroupId(GROUP)
+        .setMessage(Message.valueOf(text))
+        .setType(type)
+        .build();
   }
 
   String query(String query) {
@@ -60,6 +128,12 @@ final class StoreFixture {
   /// The applied term and index, as in `(t:3, i:40)`.
   String applied() {
     return String.valueOf(machine.getLastAppliedTermIndex());
+  }
+
+  /// The term and index of the snapshot that Ratis would find.
+  String latestSnapshot() {
+    SnapshotInfo latest = machine.getLatestSnapshot();
+    return latest == null ? "no snapshot" : latest.getTermIndex().toString();
   }
 
   Path snapshotFile(long index) {

@@ -1,5 +1,6 @@
 package dev.rediscover.consensus;
 
+import static dev.rediscover.consensus.LocalGroup.Feature.SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.util.MD5FileUtil;
@@ -27,8 +29,8 @@ class StoreLimitsTest {
   void longCommand_isRefused_andSnapshotsContinue() throws IOException {
     // writeUTF needs two bytes for NUL, so the longest command doubles in a snapshot.
     String longest = "\0".repeat(16_384 - "SET k ".length());
-    try (var servers = new LocalGroup(folder, "a");
-        RaftClient client = StoreClient.build(servers.group, LocalGroup.attempts())) {
+    try (var servers = new LocalGroup(folder, Set.of(SNAPSHOTS), "a");
+        RaftClient client = servers.client()) {
       servers.start("a");
       servers.leader();
       servers.call("SET k", () -> StoreClient.write(client, "SET k " + longest));

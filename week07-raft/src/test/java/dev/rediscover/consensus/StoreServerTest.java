@@ -22,9 +22,9 @@ import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.junit.jupiter.api.Test;
 
 /// The description of a group and the settings of its members. No server is started.
-@Exercise(value = "8.1", points = 12)
-@Step(4)
-@SeeHint(6)
+@Exercise(value = "8.1", points = 4)
+@Step(2)
+@SeeHint(3)
 class StoreServerTest {
   private static final Path DIRECTORY = Path.of("data", "b");
 
@@ -34,7 +34,7 @@ class StoreServerTest {
   }
 
   @Test
-  @SeeHint(7)
+  @SeeHint(4)
   void group_hasTheGivenIdAndMembers() {
     var id = new UUID(4, 14);
     RaftGroup group = StoreServer.group(id, Map.of("a", "127.0.0.1:7001", "b", "127.0.0.2:7002"));
@@ -67,14 +67,16 @@ class StoreServerTest {
   @Test
   void electionsAndReads_areSafe() {
     RaftProperties properties = properties();
-    rule("the election timeout is between 500 and 1,000 ms")
+    rule("properties applies StoreTuning: the election timeout is between 500 and 1,000 ms")
         .expect(List.of(500L, 1000L))
         .got(
             List.of(
                 Rpc.timeoutMin(properties).toLong(TimeUnit.MILLISECONDS),
                 Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS)));
-    rule("reads use ReadIndex").expect(Read.Option.LINEARIZABLE).got(Read.option(properties));
-    rule("a follower does not combine AppendEntries requests")
+    rule("properties applies StoreTuning: reads use ReadIndex")
+        .expect(Read.Option.LINEARIZABLE)
+        .got(Read.option(properties));
+    rule("properties applies StoreTuning: a follower does not combine AppendEntries requests")
         .expect(false, "appendEntriesComposeEnabled")
         .got(Log.appendEntriesComposeEnabled(properties));
   }
@@ -82,14 +84,14 @@ class StoreServerTest {
   @Test
   void log_isCompacted() {
     RaftProperties properties = properties();
-    var snapshots = rule("Ratis takes a snapshot every 100 entries, and keeps the last two");
+    var snapshots = rule("properties applies StoreTuning: a snapshot every 100 entries");
     snapshots.expect(true, "autoTriggerEnabled").got(Snapshot.autoTriggerEnabled(properties));
     snapshots.expect(100L, "autoTriggerThreshold").got(Snapshot.autoTriggerThreshold(properties));
     snapshots.expect(2, "retentionFileNum").got(Snapshot.retentionFileNum(properties));
-    var purging = rule("every snapshot purges the log, even while a follower is down");
+    var purging = rule("properties applies StoreTuning: every snapshot purges the log");
     purging.expect(true, "purgeUptoSnapshotIndex").got(Log.purgeUptoSnapshotIndex(properties));
     purging.expectThat("a purgeGap of 1", Integer.class, n -> n <= 1).got(Log.purgeGap(properties));
-    rule("a log segment has at most 64 KB")
+    rule("properties applies StoreTuning: a log segment has at most 64 KB")
         .expectThat("64 KB", Long.class, bytes -> bytes == 64_000 || bytes == 65_536)
         .got(Log.segmentSizeMax(properties).getSize());
   }

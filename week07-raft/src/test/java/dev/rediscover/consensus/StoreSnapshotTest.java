@@ -9,17 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The state machine takes snapshots, restarts from them, and accepts the leader's.
-@Exercise(value = "8.1", points = 12)
+/// The state machine restarts from its snapshots, and accepts the leader's.
+@Exercise(value = "8.2", points = 5)
 @Step(2)
-@SeeHint(3)
+@SeeHint(2)
 class StoreSnapshotTest {
   @TempDir Path folder;
 
@@ -32,11 +30,6 @@ class StoreSnapshotTest {
 
   private StoreFixture restart() throws IOException {
     return StoreFixture.start(folder.resolve("a"));
-  }
-
-  private static String latest(StoreFixture of) {
-    SnapshotInfo latest = of.machine.getLatestSnapshot();
-    return latest == null ? "no snapshot" : latest.getTermIndex().toString();
   }
 
   @Test
@@ -53,45 +46,6 @@ class StoreSnapshotTest {
         .did("initialize in an empty directory")
         .expect(-1L)
         .got(store.machine.getLastAppliedTermIndex().getIndex());
-  }
-
-  @Test
-  @SeeHint(4)
-  void snapshot_needsAnAppliedEntry() throws IOException {
-    var check =
-        rule("before the first entry, takeSnapshot writes nothing and returns -1")
-            .did("initialize", "takeSnapshot");
-    check.expect(-1L).got(store.machine.takeSnapshot());
-    try (Stream<Path> files = Files.list(store.snapshots())) {
-      check.expect(List.of()).got(files.map(file -> file.getFileName().toString()).toList());
-    }
-    store.apply(0, "SET k 7");
-    rule("log indexes start at 0, so entry 0 is enough for a snapshot")
-        .did("entry 0: SET k 7", "takeSnapshot")
-        .expect(0L)
-        .got(store.machine.takeSnapshot());
-  }
-
-  @Test
-  @SeeHint(4)
-  void snapshot_endsAtTheAppliedIndex() throws IOException {
-    long index = (1L << 31) + 5;
-    store.apply(index - 1, "SET k 7");
-    store.machine.notifyTermIndexUpdated(4, index);
-    String[] did = {"entry " + (index - 1) + ": SET k 7", "an internal entry of term 4 follows"};
-    rule("takeSnapshot returns the applied index, which includes Ratis' internal entries")
-        .did(did)
-        .expect(index)
-        .got(store.machine.takeSnapshot());
-    rule("Ratis finds the snapshot, with its last term and index, through getStateMachineStorage")
-        .did(did)
-        .did("takeSnapshot", "getLatestSnapshot")
-        .expect("(t:4, i:" + index + ")")
-        .got(latest(store));
-    rule("taking a snapshot does not change the data")
-        .did("SET k 7", "takeSnapshot", "GET k")
-        .expect("+7")
-        .got(store.query("GET k"));
   }
 
   @Test
@@ -115,7 +69,7 @@ class StoreSnapshotTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(3)
   void snapshot_keepsEveryKeyAndValue() throws IOException {
     List<String> values =
         List.of("", " a b ", "a\nb\r\n", "a=b,c:d\t\\", "caf\u00e9 \u6f22", "x".repeat(16_000));
@@ -134,7 +88,7 @@ class StoreSnapshotTest {
   }
 
   @Test
-  @SeeHint(4)
+  @SeeHint(3)
   void snapshot_ofManyKeys_isRestoredToItsEnd() throws IOException {
     int keys = 1_000;
     for (int i = 0; i < keys; i++) {
@@ -152,26 +106,15 @@ class StoreSnapshotTest {
   }
 
   @Test
-  @SeeHint(4)
-  void emptyStore_hasASnapshotToo() throws IOException {
+  @SeeHint(3)
+  void snapshotWithoutKeys_isRestored() throws IOException {
     store.apply(1, "SET k 7");
     store.apply(2, "DEL k");
-    var check =
-        rule("a store without keys still takes a snapshot, so that its log can be purged")
-            .did("1: SET k 7", "2: DEL k", "takeSnapshot");
-    check.expect(2L).got(store.machine.takeSnapshot());
-    check.did("restart").expect("(t:3, i:2)", "the applied index").got(restart().applied());
-  }
-
-  @Test
-  @SeeHint(4)
-  void failedWrite_reachesRatis() throws IOException {
-    store.apply(7, "SET k 7");
-    Files.createDirectories(store.snapshots().resolve("next"));
-    rule("takeSnapshot throws if the file cannot be written, so that Ratis keeps the log")
-        .did("entry 7: SET k 7", "SnapshotFiles.write fails during takeSnapshot")
-        .expectThrown(IOException.class)
-        .by(store.machine::takeSnapshot);
+    store.machine.takeSnapshot();
+    rule("a snapshot without keys restores its applied index too")
+        .did("1: SET k 7", "2: DEL k", "takeSnapshot", "restart")
+        .expect("(t:3, i:2)", "the applied index")
+        .got(restart().applied());
   }
 
   @Test
@@ -191,7 +134,7 @@ class StoreSnapshotTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void pause_isVisibleToRatis() {
     var check = rule("the lifecycle state is PAUSED after pause").did("initialize", "pause");
     store.machine.pause();
@@ -200,7 +143,7 @@ class StoreSnapshotTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void installedSnapshot_replacesEverything() throws IOException {
     store.apply(1, "SET old 7");
     store.machine.takeSnapshot();
@@ -215,7 +158,7 @@ class StoreSnapshotTest {
       store.install(leader);
       String last = "(t:3, i:" + index + ")";
       check.expect(last, "the applied index").got(store.applied());
-      check.expect(last, "getLatestSnapshot").got(latest(store));
+      check.expect(last, "getLatestSnapshot").got(store.latestSnapshot());
       check.expect(LifeCycle.State.RUNNING).got(store.machine.getLifeCycleState());
       check.did("GET old").expect("_").got(store.query("GET old"));
       check.did("INCR hits").expect("+" + (index + 1)).got(store.apply(index + 1, "INCR hits"));
@@ -224,7 +167,7 @@ class StoreSnapshotTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void installedSnapshotWithoutKeys_emptiesTheStore() throws IOException {
     store.apply(1, "SET k 7");
     StoreFixture leader = StoreFixture.start(folder.resolve("leader"));
@@ -239,7 +182,7 @@ class StoreSnapshotTest {
 
   @Test
   @Step(3)
-  @SeeHint(5)
+  @SeeHint(4)
   void damagedSnapshot_failsTheInstallation() throws IOException {
     StoreFixture leader = StoreFixture.start(folder.resolve("leader"));
     leader.apply(40, "SET k 7");

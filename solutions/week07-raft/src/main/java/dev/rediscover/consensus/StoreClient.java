@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreClient {
   private StoreClient() {}
 
-  /// Exercise 8.1, step 5: builds a client that tries each request at most `maxAttempts` times. The
+  /// Exercise 8.1, step 3: builds a client that tries each request at most `maxAttempts` times. The
   /// caller closes it.
   static RaftClient build(RaftGroup group, int maxAttempts) {
     // exercise 8.1 begin: build a client with a limited number of attempts
@@ -30,7 +30,7 @@ final class StoreClient {
     // exercise 8.1 end
   }
 
-  /// Exercise 8.1, step 5: sends a command such as `INCR hits` through the log, and returns its
+  /// Exercise 8.1, step 3: sends a command such as `INCR hits` through the log, and returns its
   /// result.
   ///
   /// @throws IllegalArgumentException if the reply is an error, so the command had no effect
@@ -41,7 +41,7 @@ final class StoreClient {
     // exercise 8.1 end
   }
 
-  /// Exercise 8.1, step 5: sends a query such as `GET hits`, and returns its result or null. It
+  /// Exercise 8.1, step 3: sends a query such as `GET hits`, and returns its result or null. It
   /// throws the same exceptions as [#write(RaftClient, String)].
   static @Nullable String read(RaftClient client, String query) throws IOException {
     // exercise 8.1 begin: send a read and decode its reply

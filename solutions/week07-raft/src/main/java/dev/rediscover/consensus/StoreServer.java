@@ -1,7 +1,5 @@
 package dev.rediscover.consensus;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -20,8 +18,6 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.NetUtils;
-import org.apache.ratis.util.SizeInBytes;
-import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.NullMarked;
 
 /// Sets up the Ratis servers that run a [StoreStateMachine].
@@ -29,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 final class StoreServer {
   private StoreServer() {}
 
-  /// Exercise 8.1, step 4: describes a group to its servers and clients.
+  /// Exercise 8.1, step 2: describes a group to its servers and clients.
   ///
   /// @param addresses each member's `host:port`, by its name
   static RaftGroup group(UUID groupId, Map<String, String> addresses) {
@@ -41,29 +37,20 @@ final class StoreServer {
     // exercise 8.1 end
   }
 
-  /// Exercise 8.1, step 4: returns the settings of the member `self`.
+  /// Exercise 8.1, step 2: returns the settings of the member `self`.
   static RaftProperties properties(RaftPeer self, Path directory) {
-    // exercise 8.1 begin: configure the storage, address, elections, reads and compaction
+    // exercise 8.1 begin: set the directory and the address, and add the given tuning
     var properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     InetSocketAddress address = NetUtils.createSocketAddr(self.getAddress());
     GrpcConfigKeys.Server.setHost(properties, address.getHostString());
     GrpcConfigKeys.Server.setPort(properties, address.getPort());
-    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(500, MILLISECONDS));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_SECOND);
-    RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-    RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, 100);
-    RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
-    RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-    RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-    RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("64KB"));
+    StoreTuning.apply(properties);
     return properties;
     // exercise 8.1 end
   }
 
-  /// Exercise 8.1, step 4: builds the server of the member `id`, without starting it.
+  /// Exercise 8.1, step 2: builds the server of the member `id`, without starting it.
   static RaftServer build(RaftGroup group, RaftPeerId id, Path directory, StateMachine machine)
       throws IOException {
     // exercise 8.1 begin: build a server for a new or an existing directory

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -34,11 +36,25 @@ final class StoreStateMachine extends BaseStateMachine {
   private final Map<String, String> data = new HashMap<>();
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
-  /// Refuses a command that is too long. Ratis calls this on the leader, before it appends the
-  /// command to the log, and passes the exception on to the client.
+  /// For 8.3: each client's latest command.
+  private final SessionTable sessions = new SessionTable();
+
+  /// For 8.4: `get()` starts the wait until this member may answer a read. The tests replace it.
+  private Supplier<CompletableFuture<Void>> readBarrier =
+      () -> LinearizableReads.readIndex(new RatisMember(this));
+
+  /// For 8.5: the keys' deadlines.
+  private final TtlTable ttls = new TtlTable();
+
+  /// This member's own clock, in milliseconds. The tests replace it.
+  private LongSupplier clock = System::currentTimeMillis;
+
+  /// Adds a timestamp to a command, and refuses one that is too long. Ratis calls this on the
+  /// leader, before it appends the command to the log, and passes the exception on to the client.
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    TransactionContext transaction = super.startTransaction(request);
+    TransactionContext transaction =
+        EntryTime.stamp(this, super.startTransaction(request), clock.getAsLong());
     int bytes = request.getMessage().size();
     if (bytes > COMMAND_BYTES_MAX) {
       String error = "the command has " + bytes + " bytes, but the limit is " + COMMAND_BYTES_MAX;
@@ -52,23 +68,46 @@ final class StoreStateMachine extends BaseStateMachine {
   public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     // exercise 8.1 begin: execute a committed command
     LogEntryProto entry = transaction.getLogEntry();
-    String reply = execute(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
+    String text = entry.getStateMachineLogEntry().getLogData().toStringUtf8();
+    // Exercise 8.5 adds the time and the TTLs, and 8.3 the sessions.
+    long now = EntryTime.of(entry);
+    if (!ttls.isEmpty()) {
+      ttls.expire(now, data);
+    }
+    SessionRequest request = SessionRequest.parse(text);
+    String reply =
+        request == null ? execute(text, now) : sessions.apply(request, it -> execute(it, now));
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     return CompletableFuture.completedFuture(Message.valueOf(reply));
     // exercise 8.1 end
   }
 
   // solution 8.1 begin
-  private String execute(String command) {
+  private String execute(String command, long now) {
     String[] words = command.split(" ", 3);
     if (words.length == 3 && words[0].equals("SET")) {
       data.put(words[1], words[2]);
+      ttls.remove(words[1]);
       return "+OK";
     }
     if (words.length == 2 && words[0].equals("DEL")) {
+      ttls.remove(words[1]);
       return data.remove(words[1]) == null ? "+0" : "+1";
     }
-    return words.length == 2 && words[0].equals("INCR") ? increment(words[1]) : "-invalid command";
+    if (words[0].equals("PSETEX")) {
+      return ttls.setWithTtl(command, now, data);
+    }
+    // Exercise 8.4 adds GET as an entry.
+    return words.length == 2 && words[0].equals("INCR") ? increment(words[1]) : read(command);
+  }
+
+  private synchronized String read(String query) {
+    String[] words = query.split(" ", 3);
+    if (words.length != 2 || !words[0].equals("GET")) {
+      return "-invalid command";
+    }
+    String value = data.get(words[1]);
+    return value == null ? "_" : "+" + value;
   }
 
   private String increment(String key) {
@@ -87,30 +126,27 @@ final class StoreStateMachine extends BaseStateMachine {
   @Override
   public synchronized CompletableFuture<Message> query(Message request) {
     // exercise 8.1 begin: answer a read without changing anything
-    String[] words = request.getContent().toStringUtf8().split(" ", 3);
-    if (words.length != 2 || !words[0].equals("GET")) {
-      return CompletableFuture.completedFuture(Message.valueOf("-invalid query"));
-    }
-    String value = data.get(words[1]);
-    return CompletableFuture.completedFuture(Message.valueOf(value == null ? "_" : "+" + value));
+    String query = request.getContent().toStringUtf8();
+    // Exercise 8.4 adds the barrier.
+    return readBarrier.get().thenApply(_ -> Message.valueOf(read(query)));
     // exercise 8.1 end
   }
 
-  /// Exercise 8.1, step 2: starts the state machine from its newest snapshot, if it has one.
+  /// Exercise 8.2, step 2: starts the state machine from its newest snapshot, if it has one.
   @Override
   public synchronized void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
       throws IOException {
-    // exercise 8.1 begin: open the storage, restore the newest snapshot and start running
+    // exercise 8.2 begin: open the storage, restore the newest snapshot and start running
     getLifeCycle()
         .startAndTransition(() -> {
           super.initialize(server, group, raftStorage);
           storage.init(raftStorage);
           loadLatestSnapshot();
         });
-    // exercise 8.1 end
+    // exercise 8.2 end
   }
 
-  // solution 8.1 begin
+  // solution 8.2 begin
   private void loadLatestSnapshot() throws IOException {
     SingleFileSnapshotInfo snapshot = SnapshotFiles.findLatest(storage);
     if (snapshot == null) {
@@ -118,26 +154,32 @@ final class StoreStateMachine extends BaseStateMachine {
     }
     var in = new DataInputStream(new ByteArrayInputStream(SnapshotFiles.read(snapshot)));
     data.clear();
+    sessions.clear();
+    ttls.clear();
     while (in.available() > 0) {
-      data.put(SnapshotStrings.read(in), SnapshotStrings.read(in));
+      switch (SnapshotStrings.read(in)) {
+        case " sessions" -> sessions.readFrom(in);
+        case " ttls" -> ttls.readFrom(in);
+        case String key -> data.put(key, SnapshotStrings.read(in));
+      }
     }
     setLastAppliedTermIndex(snapshot.getTermIndex());
   }
 
-  // solution 8.1 end
+  // solution 8.2 end
 
-  /// Exercise 8.1, step 2: tells Ratis where the snapshots are.
+  /// Exercise 8.2, step 1: tells Ratis where the snapshots are.
   @Override
   public StateMachineStorage getStateMachineStorage() {
-    // exercise 8.1 begin: return the storage that holds the snapshots
+    // exercise 8.2 begin: return the storage that holds the snapshots
     return storage;
-    // exercise 8.1 end
+    // exercise 8.2 end
   }
 
-  /// Exercise 8.1, step 2: writes a snapshot and returns the index of its last entry.
+  /// Exercise 8.2, step 1: writes a snapshot and returns the index of its last entry.
   @Override
   public synchronized long takeSnapshot() throws IOException {
-    // exercise 8.1 begin: write a snapshot and return its last index
+    // exercise 8.2 begin: write a snapshot and return its last index
     TermIndex last = getLastAppliedTermIndex();
     if (last.getIndex() == RaftLog.INVALID_LOG_INDEX) {
       return RaftLog.INVALID_LOG_INDEX;
@@ -148,27 +190,34 @@ final class StoreStateMachine extends BaseStateMachine {
       SnapshotStrings.write(out, entry.getKey());
       SnapshotStrings.write(out, entry.getValue());
     }
+    // Exercises 8.3 and 8.5 add their tables, under names that no key can have.
+    if (!sessions.isEmpty()) {
+      SnapshotStrings.write(out, " sessions");
+      sessions.writeTo(out);
+    }
+    SnapshotStrings.write(out, " ttls");
+    ttls.writeTo(out);
     SnapshotFiles.write(storage, last, bytes.toByteArray());
     return last.getIndex();
-    // exercise 8.1 end
+    // exercise 8.2 end
   }
 
-  /// Exercise 8.1, step 3: prepares for the leader's snapshot to replace this server's.
+  /// Exercise 8.2, step 3: prepares for the leader's snapshot to replace this server's.
   @Override
   public synchronized void pause() {
     SnapshotFiles.syncReceived(storage);
-    // exercise 8.1 begin: report that the state machine is paused
+    // exercise 8.2 begin: report that the state machine is paused
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
-    // exercise 8.1 end
+    // exercise 8.2 end
   }
 
-  /// Exercise 8.1, step 3: continues from the snapshot that Ratis has installed.
+  /// Exercise 8.2, step 3: continues from the snapshot that Ratis has installed.
   @Override
   public synchronized void reinitialize() throws IOException {
     SnapshotFiles.syncInstalled(storage);
-    // exercise 8.1 begin: restore the installed snapshot and run again
+    // exercise 8.2 begin: restore the installed snapshot and run again
     getLifeCycle().startAndTransition(this::loadLatestSnapshot);
-    // exercise 8.1 end
+    // exercise 8.2 end
   }
 }

@@ -1,81 +1,57 @@
 package dev.rediscover.consensus;
 
 import java.io.IOException;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.ratis.client.impl.ClientProtoUtils;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServer.Division;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.NullMarked;
 
-/// Confirms before a read that no newer leader exists, by asking a majority for their terms.
+/// Decides from the members' current terms whether a leader has been replaced. Each read has its
+/// own check, and [RatisMember] sends the requests.
 ///
-/// ReadIndex does this with heartbeats, but Ratis 3.3.0 skips them while the commit index is
-/// unchanged, as it is on a partitioned leader. The question is a PreVote for an empty log: it
-/// changes nothing, and the refusal carries the member's term.
-///
-/// Thread: any.
+/// Thread: any, because each member's reply arrives on its own thread.
 @NullMarked
 final class TermCheck {
-  private final Division division;
   private final long term;
-  private final RaftConfiguration members;
-  private final Set<RaftPeerId> confirmed = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger unanswered;
+  private final Set<String> members;
+  private final Set<String> confirmed = new HashSet<>();
+  private final Set<String> unreachable = new HashSet<>();
   private final CompletableFuture<Void> result = new CompletableFuture<>();
 
-  private TermCheck(Division division) {
-    this.division = division;
-    term = division.getInfo().getCurrentTerm();
-    members = division.getRaftConf();
-    unanswered = new AtomicInteger(members.getAllPeers().size());
+  /// @param term the leader's term
+  /// @param members the IDs of the voting members, including the leader
+  TermCheck(long term, Set<String> members) {
+    this.term = term;
+    this.members = Set.copyOf(members);
   }
 
-  /// Completes once a majority has reported no higher term than this member's, or else fails.
-  static CompletableFuture<Void> confirm(Division division) {
-    var check = new TermCheck(division);
-    if (check.members.getAllPeers().isEmpty()) {
-      return CompletableFuture.failedFuture(new IOException("the members are not known yet"));
+  /// Completes if a majority confirms the term, and otherwise fails with an [IOException].
+  CompletableFuture<Void> result() {
+    return result;
+  }
+
+  /// Exercise 8.4, step 2: a server has reported its current term.
+  synchronized void onReply(String server, long serverTerm) {
+    // exercise 8.4 begin: count the reply, and decide if that is possible
+    if (!members.contains(server)) {
+      return;
     }
-    for (RaftPeer peer : check.members.getAllPeers()) {
-      Thread.ofVirtual().start(() -> check.ask(peer.getId()));
+    if (serverTerm > term) {
+      result.completeExceptionally(new IOException(server + " is in term " + serverTerm));
+    } else if (confirmed.add(server) && confirmed.size() > members.size() / 2) {
+      result.complete(null);
     }
-    return check.result;
+    // exercise 8.4 end
   }
 
-  private void ask(RaftPeerId peer) {
-    try {
-      if (peer.equals(division.getId()) || termOf(peer) <= term) {
-        confirmed.add(peer);
-      }
-      // During a membership change, both configurations must confirm.
-      if (hasMajority(members.getCurrentPeers()) && hasMajority(members.getPreviousPeers())) {
-        result.complete(null);
-      }
-    } catch (IOException | StatusRuntimeException unreachable) {
-      // The other members may still form a majority.
-    } finally {
-      if (unanswered.decrementAndGet() == 0 && !result.isDone()) {
-        result.completeExceptionally(new IOException("no majority confirms term " + term));
-      }
+  /// Exercise 8.4, step 2: the request to a server has failed or timed out.
+  synchronized void onFailure(String server) {
+    // exercise 8.4 begin: fail the check once no majority can confirm the term
+    if (members.contains(server)
+        && unreachable.add(server)
+        && members.size() - unreachable.size() <= members.size() / 2) {
+      result.completeExceptionally(new IOException("no majority confirms term " + term));
     }
-  }
-
-  private long termOf(RaftPeerId peer) throws IOException {
-    var header = ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), peer);
-    var request = RequestVoteRequestProto.newBuilder().setServerRequest(header).setPreVote(true);
-    return division.getRaftServer().getServerRpc().requestVote(request.build()).getTerm();
-  }
-
-  private boolean hasMajority(Collection<RaftPeer> peers) {
-    long count = peers.stream().map(RaftPeer::getId).filter(confirmed::contains).count();
-    return peers.isEmpty() || count > peers.size() / 2;
+    // exercise 8.4 end
   }
 }

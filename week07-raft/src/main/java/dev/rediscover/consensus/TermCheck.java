@@ -1,0 +1,44 @@
+package dev.rediscover.consensus;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides from the members' current terms whether a leader has been replaced. Each read has its
+/// own check, and [RatisMember] sends the requests.
+///
+/// Thread: any, because each member's reply arrives on its own thread.
+@NullMarked
+final class TermCheck {
+  private final long term;
+  private final Set<String> members;
+  private final Set<String> confirmed = new HashSet<>();
+  private final Set<String> unreachable = new HashSet<>();
+  private final CompletableFuture<Void> result = new CompletableFuture<>();
+
+  /// @param term the leader's term
+  /// @param members the IDs of the voting members, including the leader
+  TermCheck(long term, Set<String> members) {
+    this.term = term;
+    this.members = Set.copyOf(members);
+  }
+
+  /// Completes if a majority confirms the term, and otherwise fails with an [IOException].
+  CompletableFuture<Void> result() {
+    return result;
+  }
+
+  /// Exercise 8.4, step 2: a server has reported its current term.
+  synchronized void onReply(String server, long serverTerm) {
+    throw new UnsupportedOperationException(
+        "exercise 8.4: count the reply, and decide if that is possible");
+  }
+
+  /// Exercise 8.4, step 2: the request to a server has failed or timed out.
+  synchronized void onFailure(String server) {
+    throw new UnsupportedOperationException(
+        "exercise 8.4: fail the check once no majority can confirm the term");
+  }
+}

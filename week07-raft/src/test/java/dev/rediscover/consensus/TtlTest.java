@@ -1,0 +1,177 @@
+package dev.rediscover.consensus;
+
+import static dev.rediscover.lessons.Check.rule;
+
+import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.fixture.ManualClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Keys expire by the leader's timestamps, on a follower whose own clock is a day ahead.
+@Exercise(value = "8.5", points = 1)
+@SeeHint(2)
+class TtlTest {
+  private static final long DAY = 86_400_000;
+
+  @TempDir Path folder;
+
+  private StoreFixture leader;
+  private StoreFixture store;
+  private long index;
+
+  @BeforeEach
+  void start() throws IOException {
+    // A placeholder shows here, even if applyTransaction does not call it yet.
+    new TtlTable().expire(0, new HashMap<>());
+    leader = StoreFixture.start(folder.resolve("leader"));
+    restart();
+  }
+
+  private void restart() throws IOException {
+    store = StoreFixture.start(folder.resolve("follower"));
+    StoreFixture.setClock(store.machine, () -> ManualClock.START + DAY);
+  }
+
+  private LogEntryProto entry(long millis, String command) {
+    return leader.entry(++index, ManualClock.START + millis, command);
+  }
+
+  /// Runs rows such as `100: INCR k -> +1`, an entry with the timestamp 100 ms, or `GET k -> _`, a
+  /// query. The reply `-` stands for any error.
+  private void expect(String rule, String... rows) {
+    var check = rule(rule);
+    for (String row : rows) {
+      String[] parts = row.split(" -> ", 2);
+      String[] request = parts[0].split(": ", 2);
+      boolean isQuery = request.length == 1;
+      String reply =
+          isQuery
+              ? store.query(parts[0])
+              : store.apply(entry(Long.parseLong(request[0]), request[1]));
+      check
+          .did(isQuery ? "query " + parts[0] : "at " + request[0] + " ms: " + request[1])
+          .expect(parts[1].equals("-") ? "an error" : parts[1])
+          .got(parts[1].equals("-") && reply.startsWith("-") ? "an error" : reply);
+    }
+  }
+
+  @Test
+  void key_expiresAfterItsDeadline() {
+    expect(
+        "your applyTransaction executes PSETEX, and expires keys by the entry's timestamp",
+        "0: PSETEX k 100 5 -> +OK",
+        "100: INCR k -> +6",
+        "101: INCR k -> +1",
+        "9000: INCR k -> +2");
+  }
+
+  @Test
+  void query_seesTheStoreAsOfTheLastEntry() {
+    expect(
+        "any entry deletes all expired keys first, and a query reads no clock",
+        "0: PSETEX a 100 two words  -> +OK",
+        "0: PSETEX b 100  -> +OK",
+        "0: PSETEX c 4000000000 x -> +OK",
+        "GET a -> +two words ",
+        "GET b -> +",
+        "101: HELLO -> -",
+        "GET a -> _",
+        "GET b -> _",
+        "GET c -> +x");
+  }
+
+  @Test
+  void setAndDel_removeTheTtl() {
+    expect(
+        "SET and DEL remove a key's TTL, and PSETEX replaces it",
+        "0: PSETEX a 100 1 -> +OK",
+        "0: PSETEX b 100 1 -> +OK",
+        "0: PSETEX c 100 1 -> +OK",
+        "50: SET a 7 -> +OK",
+        "50: DEL b -> +1",
+        "50: INCR b -> +1",
+        "50: PSETEX c 100 7 -> +OK",
+        "150: INCR a -> +8",
+        "150: INCR b -> +2",
+        "150: INCR c -> +8",
+        "151: DEL c -> +0");
+  }
+
+  @Test
+  @SeeHint(1)
+  void invalidTtl_changesNothing() {
+    for (String rest : new String[] {"", " k", " k 5", " k 0 x", " k -1 x", " k x x"}) {
+      expectRejected("PSETEX" + rest);
+    }
+    expectRejected("PSETEX k " + Long.MAX_VALUE + " x");
+  }
+
+  private void expectRejected(String command) {
+    expect(
+        "PSETEX needs a value and a positive TTL whose deadline is a long, or it changes nothing",
+        "0: PSETEX k 100 7 -> +OK",
+        "0: " + command + " -> -",
+        "100: INCR k -> +8",
+        "101: INCR k -> +1");
+  }
+
+  @Test
+  void time_mayGoBackward() {
+    expect(
+        "each entry runs at its own timestamp, even if that is earlier than the previous one",
+        "5000: SET other 1 -> +OK",
+        "0: PSETEX k 100 7 -> +OK",
+        "50: INCR k -> +8",
+        "101: INCR k -> +1");
+    store.apply(entry(0, "PSETEX k 100 7"));
+    rule("an entry without a timestamp runs at time 0, so no key expires")
+        .did("PSETEX k 100 7", "INCR k, without a timestamp")
+        .expect("+8")
+        .got(store.apply(++index, "INCR k"));
+  }
+
+  @Test
+  void session_usesTheSameTime() {
+    expect(
+        "a command in a session runs at its entry's timestamp, and a retry extends no TTL",
+        "0: ONCE ann 1 PSETEX k 100 7 -> +OK",
+        "90: ONCE ann 1 PSETEX k 100 7 -> +OK",
+        "GET k -> +7",
+        "101: ONCE ann 1 PSETEX k 100 7 -> +OK",
+        "GET k -> _");
+  }
+
+  @Test
+  @SeeHint(3)
+  void restart_keepsTheDeadlines() throws IOException {
+    store.apply(entry(0, "ONCE ann 1 PSETEX k 100 7"));
+    store.machine.takeSnapshot();
+    restart();
+    expect(
+        "your takeSnapshot and your loader include the TTLs: k = 7 has the deadline 100 ms",
+        "100: INCR k -> +8",
+        "100: ONCE ann 1 PSETEX k 100 7 -> +OK",
+        "GET k -> +8",
+        "101: INCR k -> +1");
+  }
+
+  @Test
+  @SeeHint(3)
+  void installedSnapshot_replacesTheDeadlines() throws IOException {
+    store.apply(entry(0, "PSETEX a 100 1"));
+    leader.apply(entry(10, "SET a 7"));
+    leader.apply(entry(10, "PSETEX b 100 7"));
+    leader.machine.takeSnapshot();
+    store.install(leader);
+    expect(
+        "after reinitialize, the TTLs are exactly the snapshot's: b has one, and a no longer does",
+        "111: INCR a -> +8",
+        "111: INCR b -> +1");
+  }
+}
