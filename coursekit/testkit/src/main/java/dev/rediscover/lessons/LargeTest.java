@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /// A method is exempt from the limit of [SmallTests], and runs after the small tests of its class.
 ///
 /// A class holds tests on real servers, which wait for a long time if the code is wrong. It runs
-/// after all other classes. Once a check has failed, a learner's run omits these tests for that
-/// step and for the exercise's later ones.
+/// after all other Jupiter classes. Once a check has failed, a learner's run omits these tests
+/// for that step and for the exercise's later ones.
 @NullMarked
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

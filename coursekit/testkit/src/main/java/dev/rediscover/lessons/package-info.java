@@ -48,5 +48,5 @@
 /// endless loop is *timed out* and the rest still runs. `@Timeout` changes it for Jupiter. Tests that
 /// use the simulator or Lincheck run after the exercise's other Jupiter tests.
 /// `@SmallTests` lowers a class's limit to two CPU seconds, and `@LargeTest` exempts a method.
-/// On a class, `@LargeTest` marks tests on real servers, which run last.
+/// On a class, `@LargeTest` marks tests on real servers, which follow the other Jupiter tests.
 package dev.rediscover.lessons;

@@ -58,7 +58,8 @@ record FailureScreens(
       List<String> again =
           Stream.of(warnings, tight.verdict(), List.of(""), last).flatMap(List::stream).toList();
       // A screen that is too small for the verdict gains nothing from a second copy.
-      if (!isPrinted || rows(again) < verdictRows + rowsBelow + rows(end)) {
+      boolean fits = rows(again) - rows(warnings) <= screen.room();
+      if (!isPrinted || fits || rows(again) < verdictRows + rowsBelow + rows(end)) {
         lines.addAll(again);
         return lines;
       }

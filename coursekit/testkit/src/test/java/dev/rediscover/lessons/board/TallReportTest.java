@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,11 @@ class TallReportTest {
   }
 
   private String output(String module, String id, Row... rows) throws IOException {
+    RunResult run = failedRun(module, id, rows);
+    return BoardTest.portable(new Board(run, Lesson.read(run.folder())).text());
+  }
+
+  private RunResult failedRun(String module, String id, Row... rows) throws IOException {
     Path folder = root.resolve(module);
     Path page = Files.createDirectories(folder.resolve("week7")).resolve("7.1-vote.md");
     String links = METHODS.replaceAll("[\\w.]+", "[$0](../BasicRaft.java)");
@@ -59,8 +65,7 @@ class TallReportTest {
     var check = new CheckResult(MethodSource.from(Checks.class.getName(), "check"), "check");
     check.ended(new Failure(List.of(rows)), "");
     var results = List.of(new ExerciseResult(id, List.of(check)));
-    var run = new RunResult(folder, true, true, results, 1, 1, 0, TestSelection.parse("", "7.1"));
-    return BoardTest.portable(new Board(run, Lesson.read(folder)).text());
+    return new RunResult(folder, true, true, results, 1, 1, 0, TestSelection.parse("", "7.1"));
   }
 
   private static String inView(String output) {
@@ -103,6 +108,25 @@ class TallReportTest {
     };
     assertThat(output("week07-raft", "7.1", rows))
         .containsSubsequence("  check  ", "did 0", "state 0", "output 8\n✗ 7.1  rule 0", "got 0");
+  }
+
+  @Test
+  void reportThatWarningsPushOffTheScreen_isRepeatedBelowThem() throws IOException {
+    RunResult run = failedRun("week07-raft", "7.1", row(Kind.GOT, 1), row(Kind.RULE, 1));
+    List<String> edited = IntStream.range(0, 12).mapToObj(i -> i + "Test.java").toList();
+    var around =
+        new Surroundings(
+            Layers.REFERENCE,
+            List.of(),
+            edited,
+            new WholeModule(Map.of()),
+            new Progress(Map.of()),
+            List.of(),
+            "");
+    CheckResult printed = run.checks().findFirst().orElseThrow();
+
+    assertThat(inView(new Board(run, Lesson.read(run.folder()), around).text(printed)))
+        .containsSubsequence("11Test.java", "✗ 7.1  rule 0", "got 0", "next: 7.1");
   }
 
   @Test
