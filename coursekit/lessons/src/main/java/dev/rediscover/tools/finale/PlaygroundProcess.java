@@ -31,6 +31,7 @@ final class PlaygroundProcess implements AutoCloseable {
   /// @param java makes the command line of the learner's server from its arguments
   PlaygroundProcess(Function<List<String>, ProcessBuilder> java, FinaleOptions options)
       throws IOException {
+    Files.createDirectory(data());
     var flags = new ArrayList<>(List.of("--raft", "3", "--dir", data().toString()));
     // Twice the default, so that a busy machine causes fewer elections.
     flags.addAll(List.of("--raft-election-timeout", "1000"));
@@ -113,7 +114,7 @@ final class PlaygroundProcess implements AutoCloseable {
   }
 
   private static String text(Path file) {
-    return new String(FileBytes.read(file), StandardCharsets.UTF_8);
+    return Files.exists(file) ? new String(FileBytes.read(file), StandardCharsets.UTF_8) : "";
   }
 
   /// Windows cannot delete a file that a process still has open, so this waits for each of them.

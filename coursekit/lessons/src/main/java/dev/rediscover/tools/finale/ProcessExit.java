@@ -8,15 +8,19 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ProcessExit {
   private static final Pattern ERROR =
-      Pattern.compile("^rediscover: |\\bERROR\\b|^Exception in thread \"main\"");
+      Pattern.compile("(?m)^rediscover: |\\. Exiting\\.\\.\\.|^Exception in thread \"main\"");
   private static final Pattern MACHINE =
       Pattern.compile(
           "(?i)in use|free ports|failed to bind|disk is full|no space|native thread|open files"
-              + "|timed out waiting");
+              + "|timed out waiting|did not start");
 
   private static final int ERROR_CHARACTERS = 230;
 
   private ProcessExit() {}
+
+  static boolean hasFatalError(String output) {
+    return ERROR.matcher(output).find();
+  }
 
   /// A process that logged no error was killed from outside, for example on the cluster page.
   static Finding explain(String process, String output) {

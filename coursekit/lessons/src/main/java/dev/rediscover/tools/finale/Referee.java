@@ -88,6 +88,11 @@ final class Referee {
     if (anomaly != null) {
       throw new Stop(new Finding.Violation(anomaly));
     }
+    for (int port : playground.ports()) {
+      if (ProcessExit.hasFatalError(playground.log(port))) {
+        throw new Stop(ProcessExit.explain("member " + port, playground.log(port)));
+      }
+    }
     if (!playground.isAlive()) {
       throw new Stop(ProcessExit.explain("the group", playground.output()));
     }
