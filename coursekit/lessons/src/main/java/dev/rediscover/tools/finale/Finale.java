@@ -22,7 +22,7 @@ public final class Finale {
   private final Story story;
   private final History history = new History();
   private final AtomicReference<String> thrown = new AtomicReference<>("");
-  private String suspect = Script.BASICS;
+  private @Nullable Script script;
   private List<String> executedMethods = List.of();
 
   public Finale(FinaleOptions options, Pace pace, PrintStream out) {
@@ -50,6 +50,7 @@ public final class Finale {
       finding = new Finding.Thrown(thrown.get());
     }
     int operations = (int) history.operations().stream().filter(o -> o.answer() != null).count();
+    String suspect = script == null ? Script.BASICS : script.suspect();
     var report = new Report(finding, suspect, operations, story.faults(), executedMethods);
     story.end();
     report.text().lines().forEach(out::println);
@@ -67,7 +68,8 @@ public final class Finale {
       Group group = referee.awaitGroup();
       story.begin(playground.page().orElseThrow());
       try (var workload = new Workload(history, group.ports())) {
-        new Script(group, workload, referee, story, pace, code -> suspect = code).run();
+        script = new Script(group, workload, referee, story, pace);
+        script.run();
       }
       return null;
     } catch (Stop stop) {

@@ -4,8 +4,8 @@ import dev.rediscover.tools.finale.Client.Outcome;
 import dev.rediscover.tools.finale.Finding.Stop;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /// The faults of the finale. Each step waits for evidence that it has taken effect and for further
@@ -27,6 +27,7 @@ final class Script {
       "ReplyRounds must hold a read's reply until a majority has confirmed the leader";
   private static final String RELOAD =
       "RedisStateMachine.load must reset the data to the newest snapshot, or to empty";
+  private static final String TRANSFER = "a leadership transfer waits for ReplyRounds.isIdle";
   private static final String SNAPSHOTS = "RedisStateMachine.takeSnapshot and finishSnapshot";
 
   private static final int WRITES_PER_STEP = 20;
@@ -41,25 +42,27 @@ final class Script {
   private final Referee referee;
   private final Story story;
   private final Pace pace;
-  private final Consumer<String> suspect;
   private final int slowMember;
   private int lastValue;
+  private String suspect = BASICS;
 
-  /// @param suspect receives the code to look at if the run fails from now on
   Script(
       Group group,
       Workload workload,
       Referee referee,
       Story story,
-      Pace pace,
-      Consumer<String> suspect) {
+      Pace pace) {
     this.group = group;
     this.workload = workload;
     this.referee = referee;
     this.story = story;
     this.pace = pace;
-    this.suspect = suspect;
     slowMember = group.ports().getFirst();
+  }
+
+  /// The code to look at if the run has failed in the present step.
+  String suspect() {
+    return suspect;
   }
 
   void run() {
@@ -85,13 +88,13 @@ final class Script {
       lead(slowMember);
       story.fault("Isolate leader " + slowMember + ", send it a " + (isWrite ? "write" : "read"));
       workload.avoid(slowMember, () -> group.isolate(slowMember));
-      suspect.accept(FAILOVER);
+      suspect = FAILOVER;
       int successor = leader();
       serve();
-      suspect.accept(isWrite ? WRITES : READS);
+      suspect = isWrite ? WRITES : READS;
       Outcome outcome = isWrite ? probeWithWrite() : probeWithRead();
       workload.avoidNone();
-      suspect.accept(RELOAD);
+      suspect = RELOAD;
       awaitCatchUp(slowMember);
       if (outcome != Outcome.REFUSED) {
         story.response(isWrite ? "no commit, so no reply" : "no stale reply; " + successor + " leads");
@@ -140,19 +143,24 @@ final class Script {
     group.kill(victim);
     serve();
     // Ratis purges only closed segments of the log, and a new term closes one.
-    lead(group.ports().get(2));
+    lead(follower());
     takeSnapshots();
     restart(victim);
-    if (group.info(victim, "raft_snapshot_index") < 0) {
-      throw new Stop(new Finding.Inconclusive(victim + " reported no installed snapshot."));
+    String info =
+        referee.awaitValue(
+            victim + " to report its snapshot",
+            () ->
+                Optional.of(group.ask(victim, "INFO", "raft"))
+                    .filter(text -> text.contains("raft_snapshot_index:")));
+    if (info.contains("raft_snapshot_index:-1")) {
+      throw new Stop(new Finding.Inconclusive(victim + " caught up without a snapshot."));
     }
     story.response("restarts, installs a snapshot");
   }
 
   private void isolateFollower() {
-    suspect.accept(FAILOVER);
-    int leader = leader();
-    int victim = group.ports().stream().filter(port -> port != leader).findFirst().orElseThrow();
+    suspect = FAILOVER;
+    int victim = follower();
     story.fault("Isolate follower " + victim);
     group.isolate(victim);
     serve();
@@ -167,7 +175,7 @@ final class Script {
   private void killLeader() {
     takeSnapshots();
     serve();
-    suspect.accept(FAILOVER);
+    suspect = FAILOVER;
     int victim = leader();
     story.fault("Kill leader " + victim);
     group.kill(victim);
@@ -178,7 +186,7 @@ final class Script {
   }
 
   private void isolateLeader() {
-    suspect.accept(FAILOVER);
+    suspect = FAILOVER;
     int victim = leader();
     story.fault("Isolate leader " + victim + " under load");
     group.isolate(victim);
@@ -196,7 +204,7 @@ final class Script {
     ports.forEach(group::isolate);
     referee.await(
         "the leader to step down",
-        () -> ports.stream().noneMatch(port -> group.info(port, "raft_leads") == 1));
+        () -> ports.stream().allMatch(port -> group.info(port, "raft_leads") == 0));
     dwell(System.nanoTime());
     ports.forEach(group::heal);
     serve();
@@ -215,7 +223,7 @@ final class Script {
   }
 
   private void takeSnapshots() {
-    suspect.accept(SNAPSHOTS);
+    suspect = SNAPSHOTS;
     long index = commitIndex();
     for (int port : group.healthy()) {
       referee.await(
@@ -229,7 +237,7 @@ final class Script {
 
   /// Only a leader serves the clients, so the member must lead to show what it has recovered.
   private void restart(int port) {
-    suspect.accept(RELOAD + ", and takeSnapshot must save all of it");
+    suspect = RELOAD + ", and takeSnapshot must save all of it";
     group.restart(port);
     referee.awaitStart(port + " to restart", () -> group.info(port, "raft_term") >= 0);
     awaitCatchUp(port);
@@ -238,18 +246,26 @@ final class Script {
 
   /// Transfers the leadership to a member, and checks its data.
   private void lead(int port) {
+    String data = suspect;
+    suspect = TRANSFER;
     referee.await(
         port + " to become the leader",
         () -> {
           int leader = group.leader().orElse(port);
           return group.ask(leader, "RAFT", "TRANSFER", "127.0.0.1:" + port).startsWith("+OK");
         });
+    suspect = data;
     audit();
     serve();
   }
 
   private int leader() {
     return referee.awaitValue("a leader to be elected", group::leader);
+  }
+
+  private int follower() {
+    int leader = leader();
+    return group.healthy().stream().filter(port -> port != leader).findFirst().orElseThrow();
   }
 
   private long commitIndex() {
@@ -301,6 +317,6 @@ final class Script {
   }
 
   private String nextValue() {
-    return String.valueOf(++lastValue);
+    return "v" + ++lastValue;
   }
 }
