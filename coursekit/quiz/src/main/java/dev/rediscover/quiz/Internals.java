@@ -24,9 +24,12 @@ final class Internals {
     }
   }
 
-  /// Calls the only method of that name, and returns its result, or the target if it has none.
+  /// Calls the only method with that name and number of parameters. It returns the result, or the
+  /// target if there is none.
   static Object call(Object target, String name, Object... arguments) {
-    Stream<Method> methods = Stream.of(target.getClass().getDeclaredMethods());
+    Stream<Method> methods =
+        Stream.of(target.getClass().getDeclaredMethods())
+            .filter(each -> each.getParameterCount() == arguments.length);
     Method method = methods.filter(each -> each.getName().equals(name)).findAny().orElseThrow();
     try {
       method.setAccessible(true);

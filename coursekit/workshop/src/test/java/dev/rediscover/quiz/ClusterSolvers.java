@@ -169,9 +169,9 @@ final class ClusterSolvers {
     boolean neverExpires = a.all("no key expires on a follower");
     var values = new HashMap<String, Integer>();
     var deadlines = new HashMap<String, Integer>();
-    for (Row row : a.rows("(\\d+) ms +\\d+ ms +SET (\\w) (\\d+) PX (\\d+)")) {
-      values.put(row.word(2), row.number(3));
-      deadlines.put(row.word(2), row.number(1) + row.number(4) - early);
+    for (Row row : a.rows("(\\d+) ms +\\d+ ms +PSETEX (\\w) (\\d+) (\\d+)")) {
+      values.put(row.word(2), row.number(4));
+      deadlines.put(row.word(2), row.number(1) + row.number(3) - early);
     }
     var results = new ArrayList<Integer>();
     for (Row row : a.rows("(\\d+) ms +\\d+ ms +INCR (\\w)")) {
@@ -185,24 +185,20 @@ final class ClusterSolvers {
     return results;
   }
 
-  static List<?> staleness(Attempt a) {
-    int beyond = a.stated("pending until its index is applied") ? 1 : 0;
-    boolean keepsNewest = a.stated("ignores any reply that arrives meanwhile");
-    int freshAt = a.stated("which exceeds every bound") ? 9999 : -9999;
-    int strict = a.none("a staleness that equals the bound is too high") ? 1 : 0;
-    var pending = new ArrayList<Row>();
-    var served = new ArrayList<String>();
-    for (Row row : a.rows("at (\\d+) .*: index (\\d+) .* (\\d+) +(\\w) at (\\d+), bound (\\d+)")) {
-      pending.add(row);
-      Row awaited = keepsNewest ? row : pending.getFirst();
-      if (row.number(3) >= awaited.number(2) + beyond) {
-        freshAt = awaited.number(1);
-        pending.clear();
+  static List<?> sessions(Attempt a) {
+    boolean repeats = a.all("a duplicate is executed again");
+    boolean answersCurrent = a.all("a duplicate gets the current value");
+    boolean ignoresClient = a.all("the clients share their sequence numbers");
+    int value = a.row("the value (\\d+)").number(1);
+    var saved = new HashMap<String, Integer>();
+    var replies = new ArrayList<Integer>();
+    for (Row row : a.rows("(?m)^ +([AB]) +(\\d+)$")) {
+      String request = (ignoresClient ? "" : row.word(1)) + row.word(2);
+      if (repeats || !saved.containsKey(request)) {
+        saved.put(request, ++value);
       }
-      if (row.number(5) - freshAt + strict <= row.number(6)) {
-        served.add(row.word(4));
-      }
+      replies.add(answersCurrent ? value : saved.getOrDefault(request, 0));
     }
-    return served;
+    return replies.subList(replies.size() - 4, replies.size());
   }
 }

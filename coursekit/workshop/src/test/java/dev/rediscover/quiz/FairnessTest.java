@@ -43,8 +43,8 @@ class FairnessTest {
           entry("6.6", ClusterSolvers::votes),
           entry("7.1", ClusterSolvers::election),
           entry("7.3", ClusterSolvers::commit),
-          entry("8.1", ClusterSolvers::timestamps),
-          entry("8.3", ClusterSolvers::staleness));
+          entry("8.3", ClusterSolvers::sessions),
+          entry("8.5", ClusterSolvers::timestamps));
 
   @ParameterizedTest
   @MethodSource("dev.rediscover.quiz.GeneratorTest#generators")

@@ -38,7 +38,7 @@ class FormTest {
           5.5 | version 25, response 7          | 7, 25
           5.5 | the 7th, v25                    | 7, 25
           7.3 | case 1: 0, case 2: 6, 3) 1 4) 7 | 0, 6, 1, 7
-          8.1 | a: 1 b: 34 a: 2 b: 1            | 1, 34, 2, 1
+          8.5 | a: 1 b: 34 a: 2 b: 1            | 1, 34, 2, 1
           4.8 | replicas D, E, F                | D, E, F
           4.8 | dab                             | A, B, D
           4.8 | {B, D} and a                    | A, B, D
