@@ -6,6 +6,7 @@ import static dev.rediscover.lessons.Check.rule;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
 import dev.rediscover.lessons.Step;
+import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -167,6 +168,23 @@ class LinearizableReadsTest {
         .did("7: SET k grape", "a majority confirms term 3")
         .expect("+grape")
         .got(reply.thenApply(it -> it.getContent().toStringUtf8()).getNow("pending"));
+  }
+
+  @Test
+  @SeeHint(5)
+  void query_readsUnderTheLock() {
+    CompletableFuture<Message> reply = query();
+    member.applyThrough(7);
+    synchronized (store.machine) {
+      Thread replier = Thread.ofPlatform().daemon().start(() -> member.replyWith(3));
+      Poll.soon(
+          "the lookup ends or waits for the lock",
+          () -> !replier.isAlive() || replier.getState() == Thread.State.BLOCKED);
+      rule("the lookup holds the state machine's lock, also if it runs after query has returned")
+          .did("GET k arrives", "applyTransaction takes the lock", "a majority confirms term 3")
+          .expect("waits for the lock")
+          .got(reply.isDone() ? "reads without it" : "waits for the lock");
+    }
   }
 
   @Test

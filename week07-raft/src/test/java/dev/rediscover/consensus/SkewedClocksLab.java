@@ -4,6 +4,7 @@ import dev.rediscover.lessons.fixture.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.ratis.client.RaftClient;
@@ -78,7 +79,8 @@ public final class SkewedClocksLab {
             .map(name -> servers.query(name, "GET hits"))
             .map(reply -> reply.equals("_") ? "(nil)" : reply.substring(1))
             .toList();
-    trace.accept(String.format("  %s  %-20s hits on a, b, c: %s", time, command, values));
+    trace.accept(
+        String.format(Locale.ROOT, "  %s  %-20s hits on a, b, c: %s", time, command, values));
     return values;
   }
 }

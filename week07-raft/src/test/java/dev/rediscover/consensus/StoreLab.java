@@ -185,8 +185,9 @@ public final class StoreLab {
 
   private String write(String command) {
     SessionClient current = session;
+    boolean addsSession = hasSessions && !command.startsWith("ONCE ");
     try {
-      return call(() -> hasSessions ? current.write(command) : StoreClient.write(client, command));
+      return call(() -> addsSession ? current.write(command) : StoreClient.write(client, command));
     } catch (IllegalArgumentException error) {
       throw new IllegalArgumentException(error.getMessage() + " (help lists the commands)", error);
     }

@@ -38,6 +38,8 @@ class StoreLabTest {
         heal
         GET hits
         GET missing
+        ONCE ann 1 INCR hits
+        ONCE ann 1 INCR hits
         """;
     var output = new ByteArrayOutputStream();
     var in = new BufferedReader(new StringReader(input));
@@ -56,6 +58,8 @@ class StoreLabTest {
             "(error) name a member and a query, as in: ask a GET key",
             "all members reach each other",
             "2",
-            "(nil)");
+            "(nil)",
+            "3",
+            "3");
   }
 }
