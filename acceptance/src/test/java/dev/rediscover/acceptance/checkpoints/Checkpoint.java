@@ -51,12 +51,12 @@ record Checkpoint(LearnerClone learner, int week) {
               "GET grape",
               "-TIMEOUT …\n"),
           new Bug(
-              "CopyMachine",
-              "var applied =",
+              "RedisStateMachine",
+              "CompletableFuture<Void> applied =",
               """
               var latin1 = java.nio.charset.StandardCharsets.ISO_8859_1;
               data = new String(data, latin1).replace("414", "415").getBytes(latin1);
-              var applied =
+              CompletableFuture<Void> applied =
               """,
               "GET grape",
               "$3\n415\n"));
