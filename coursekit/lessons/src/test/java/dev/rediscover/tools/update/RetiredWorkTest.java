@@ -193,26 +193,18 @@ class RetiredWorkTest {
             "class Nested { record Place() {} }",
             WEEK_7 + "mine/Elsewhere.java",
             "class Elsewhere<Place> {}");
-    var toy =
-        new ToyUpdate(
-            root,
-            Map.of(node, "a", place, "b", log, logText, store, "c", MovedSource.copy(quiet), "d"));
+    // Git's diff takes this copy for the source of the move, but its merge takes the edited one.
+    String reference = "solutions/" + MovedSource.copy(log);
+    var removed = Map.of(node, "a", place, "b", log, logText, reference, logText + "//\n");
+    var starters = new HashMap<>(removed);
+    starters.putAll(Map.of(store, "c", quiet, "d"));
+    var toy = new ToyUpdate(root, starters);
     toy.commit("Solve", orphans);
     toy.commit("Solve more", others);
-    toy.merge(
-        Map.of(
-            node,
-            "",
-            place,
-            "",
-            log,
-            "",
-            movedLog,
-            logText,
-            MovedSource.copy(quiet),
-            "",
-            quiet,
-            "d"));
+    var changes = new HashMap<>(Map.of(quiet, "", MovedSource.copy(quiet), "d"));
+    changes.put(movedLog, logText + "//\n//\n");
+    removed.keySet().forEach(path -> changes.put(path, ""));
+    toy.merge(changes);
     assertThat(root.resolve(movedLog)).content().contains("int mine");
 
     assertThat(Update.finish(root)).anyMatch(line -> line.contains("retired/"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.progress.ExerciseSources;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,7 @@ class ReleasedCloneTest {
   private static final String WEEK_1 = "week01-cache";
   private static final String WEEK_3 = "week03-replication";
   private static final String WEEK_7 = "week07-raft";
+  private static final String MACHINE = source(WEEK_7, "consensus/StoreStateMachine");
   private static final Pattern PLACEHOLDER = Pattern.compile("\"exercise ([\\w.-]+):");
 
   @TempDir private Path folder;
@@ -43,9 +46,11 @@ class ReleasedCloneTest {
     List<String> modules =
         Course.at(learner.folder()).taught().stream().map(CourseModule::name).toList();
     modules.forEach(module -> learner.git("checkout", solved, "--", module + "/src/main/java"));
+    // The grader leaves out the files that do not compile.
+    FormerWeek8.replaced().forEach(path -> learner.git("rm", "--quiet", "--force", path));
 
     for (String module : modules) {
-      assertPass(clone, module, ReleasedWork.exercises(ReleasedWork.LAST, module));
+      assertPass(clone, module, ReleasedWork.solved(module));
     }
     checkMissingResultsAreRebuilt(clone);
   }
@@ -79,19 +84,28 @@ class ReleasedCloneTest {
     retired.forEach(clone::write);
     String given = clone.copyGivenFile(WEEK_3, "persistence/CommitQueue", "int mine;");
     learner.git("checkout", ReleasedWork.LAST, "--", source(WEEK_7, "raftnode/*"));
-    learner.succeed("./course test 7.0");
-    int points = clone.progress(WEEK_7).points();
+    retired.putAll(FormerWeek8.addWork(clone));
+    learner.succeed("./course test 7.0 " + FormerWeek8.TESTED);
+    int points =
+        clone
+            .read(WEEK_7 + "/.progress/progress.txt")
+            .lines()
+            .mapToInt(line -> Integer.parseInt(line.split(" ", -1)[2]))
+            .sum();
 
     String output = clone.update();
 
     assertThat(output).contains("committed in retired/").doesNotContain("does not compile");
-    assertThat(retired).hasSize(12);
+    assertThat(retired).hasSize(23);
     assertSetAside(clone, retired);
     assertThat(clone.file(given)).content().contains("int mine;");
+    FormerWeek8.assertPassesKept(clone.progress(WEEK_7), points);
+    assertThat(learner.git("diff", "--name-only", "origin/course", "--", "final", "solutions"))
+        .isEmpty();
     work.finish();
     String before = learner.git("rev-list", "-1", "--merges", "HEAD") + "^1";
     for (CourseModule module : Course.at(learner.folder()).taught()) {
-      List<String> merged =
+      Stream<String> merged =
           learner
               .git(
                   "diff",
@@ -105,16 +119,46 @@ class ReleasedCloneTest {
               .filter(path -> !path.contains("/raftnode/"))
               .map(path -> learner.git("show", ReleasedWork.LAST + ":" + path))
               .flatMap(starter -> PLACEHOLDER.matcher(starter).results())
-              .map(placeholder -> placeholder.group(1))
-              .distinct()
-              .toList();
-      if (!merged.isEmpty()) {
-        assertPass(clone, module.name(), merged);
+              .map(placeholder -> placeholder.group(1));
+      List<String> ids = ReleasedWork.today(merged);
+      if (!ids.isEmpty()) {
+        assertPass(clone, module.name(), ids);
       }
     }
-    assertPass(clone, WEEK_7, List.of("8.0"));
-    assertThat(clone.progress(WEEK_7).isDone("7.0")).isTrue();
-    assertThat(clone.progress(WEEK_7).points()).isGreaterThan(points);
+    Progress progress = clone.progress(WEEK_7);
+    assertThat(List.of("8.0", "8.1", "8.2", "8.8", "8.9")).allMatch(progress::isDone);
+    assertThat(progress.retired()).containsOnlyKeys("7.0", "8.3", "8.5", "8.8");
+    assertThat(progress.points()).isGreaterThan(points);
+  }
+
+  @Test
+  void storeInAnotherStyle_carriesOver() throws Exception {
+    var clone = new SolvedClone(folder, ReleasedWork.LAST);
+    clone.write(
+        MACHINE,
+        Texts.read(Path.of("src/test/resources/released/1.8.0/StoreStateMachine.txt")));
+
+    assertThat(clone.update()).doesNotContain("! Store");
+
+    assertPass(clone, WEEK_7, List.of("8.1", "8.2"));
+  }
+
+  @Test
+  void halfFinishedStore_carriesOver_andWaitsForTheRightExercise() throws Exception {
+    var clone = new SolvedClone(folder, ReleasedWork.LAST);
+    clone.unsolve(MACHINE, "takeSnapshot", "pause", "reinitialize");
+    String begun = "long index = getLastAppliedTermIndex().getIndex();";
+    clone.edit(
+        MACHINE,
+        text -> text.replaceFirst("(takeSnapshot\\(\\) .*)\n +", "$1\n    " + begun + "\n      "));
+
+    assertThat(clone.update()).doesNotContain("! Store");
+
+    assertThat(clone.read(MACHINE)).contains(begun).doesNotContain("exercise 8.8");
+    assertPass(clone, WEEK_7, List.of("8.1"));
+    assertThat(clone.learner().run("./course test 8.2").output())
+        .contains("takeSnapshot")
+        .doesNotContain("waits for");
   }
 
   /// That release's Maven goes on to build the root of the updated clone, and names no goal.
@@ -132,12 +176,13 @@ class ReleasedCloneTest {
     assertThat(List.of("1.0", "1.1")).allMatch(clone.progress(WEEK_1)::isDone);
   }
 
-  /// The fingerprint that a pass of each exercise and drill would get.
+  /// The fingerprint that a pass would get, for each exercise and drill that has kept its ID.
   private static Map<String, String> fingerprints(SolvedClone clone) {
     var fingerprints = new TreeMap<String, String>();
     for (CourseModule module : Course.at(clone.learner().folder()).taught()) {
       ExerciseSources code = ExerciseSources.of(module.home());
-      ReleasedWork.exercises(ReleasedWork.LAST, module.name())
+      ReleasedWork.solved(module.name()).stream()
+          .filter(id -> !id.matches("8\\.[1-9]"))
           .forEach(id -> fingerprints.put(id, code.fingerprint(id, "")));
     }
     return fingerprints;
@@ -184,8 +229,9 @@ class ReleasedCloneTest {
     var retired = new TreeMap<>(written);
     String replaced =
         ".*/(raft/.*|Raft(Hunts|Predictions)|AppendLog|CommitQueue|DiskWork|Log(File|Reader|Scan))";
-    retired.keySet().removeIf(path -> !path.matches(replaced + "\\.java"));
-    assertThat(retired).hasSize(18);
+    List<String> week8 = FormerWeek8.replaced().toList();
+    retired.keySet().removeIf(path -> !path.matches(replaced + "\\.java") && !week8.contains(path));
+    assertThat(retired).hasSize(25);
     assertSetAside(clone, retired);
     written.keySet().removeAll(retired.keySet());
     assertThat(written.keySet())
@@ -201,7 +247,9 @@ class ReleasedCloneTest {
               .map(line -> line.split(" ", -1))
               .filter(words -> !ExerciseId.isStep(words[0]))
               .toList();
-      assertThat(results).isNotEmpty().allMatch(words -> progress.isDone(words[0]));
+      assertThat(results)
+          .isNotEmpty()
+          .allMatch(words -> progress.isDone(words[0]) || progress.retired().containsKey(words[0]));
       assertThat(progress.points())
           .isGreaterThanOrEqualTo(
               results.stream().mapToInt(words -> Integer.parseInt(words[2])).sum());

@@ -82,11 +82,19 @@ final class SolvedClone {
 
   /// Gives every second method of an exercise file its placeholder back.
   void unsolveHalf(String path) {
+    unsolve(
+        path,
+        all -> IntStream.iterate(0, i -> i < all.size(), i -> i + 2).mapToObj(all::get).toList());
+  }
+
+  /// Gives the methods with these names their placeholders back.
+  void unsolve(String path, String... names) {
+    unsolve(path, all -> all.stream().filter(one -> List.of(names).contains(one.name())).toList());
+  }
+
+  private void unsolve(String path, UnaryOperator<List<Member>> select) {
     String starter = learner.git("show", release + ":" + path) + "\n";
-    List<Member> all = unsolved(starter);
-    List<Member> half =
-        IntStream.iterate(0, i -> i < all.size(), i -> i + 2).mapToObj(all::get).toList();
-    edit(path, text -> Graft.of(text, starter, half));
+    edit(path, text -> Graft.of(text, starter, select.apply(unsolved(starter))));
   }
 
   static List<Member> unsolved(String source) {

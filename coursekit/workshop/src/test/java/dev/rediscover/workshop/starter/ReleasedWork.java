@@ -5,16 +5,21 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.lessons.progress.RetiredPasses;
 import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The work of a student who solved a release with its reference solutions, from the history.
 public final class ReleasedWork {
   /// The commit of the last release, 1.8.0.
   public static final String LAST = "46a29646fb7a5211ff38eb0a0c95fae2f521fb39";
+
+  /// The IDs of that release which name other exercises now.
+  private static final String RENUMBERED = "8\\.[1-8]";
 
   private static final Pattern EXERCISE =
       Pattern.compile("@Exercise\\((?:value = )?\"([\\w.-]+)\"");
@@ -23,10 +28,18 @@ public final class ReleasedWork {
 
   private ReleasedWork() {}
 
-  /// The IDs of a module's exercises or drills in a release, optional ones included.
-  public static List<String> exercises(String release, String module) {
-    String marks = HISTORY.git("grep", "-h", "@Exercise(", release, "--", module + "/src/test");
-    return EXERCISE.matcher(marks).results().map(mark -> mark.group(1)).distinct().toList();
+  /// Today's exercises or drills that the last release's solutions of a module solve.
+  public static List<String> solved(String module) {
+    String marks = HISTORY.git("grep", "-h", "@Exercise(", LAST, "--", module + "/src/test");
+    return today(EXERCISE.matcher(marks).results().map(mark -> mark.group(1)));
+  }
+
+  /// Today's IDs of some exercises of the last release, without the replaced ones.
+  public static List<String> today(Stream<String> ids) {
+    return ids.flatMap(
+            id -> id.matches(RENUMBERED) ? RetiredPasses.successors(id).stream() : Stream.of(id))
+        .distinct()
+        .toList();
   }
 
   /// Writes the module's solved `src` folder into the folder of a student who never updated.
