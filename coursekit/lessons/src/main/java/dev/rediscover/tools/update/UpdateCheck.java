@@ -34,13 +34,16 @@ public final class UpdateCheck {
 
   /// The new paths of the edited files that the course has renamed. The edits follow them.
   static Set<String> renamed(WorkingCopy clone, Set<String> edited, String base, String course) {
-    List<String> fields =
-        clone.list(
-            "diff-tree", "-r", "-z", "-M", "-l0", "--name-status", "--diff-filter=R", base, course);
     var targets = new HashSet<String>();
-    for (int i = 0; i < fields.size(); i += 3) {
-      if (edited.contains(fields.get(i + 1))) {
-        targets.add(fields.get(i + 2));
+    // A diff may take the copy in solutions for the source, but a merge takes the edited file.
+    for (String scope : List.of(".", ":!solutions")) {
+      String diff = "diff-tree -r -z -M -l0 --name-status --diff-filter=R";
+      List<String> fields =
+          clone.list(String.join(" ", diff, base, course, "--", scope).split(" "));
+      for (int i = 0; i < fields.size(); i += 3) {
+        if (edited.contains(fields.get(i + 1))) {
+          targets.add(fields.get(i + 2));
+        }
       }
     }
     return targets;
