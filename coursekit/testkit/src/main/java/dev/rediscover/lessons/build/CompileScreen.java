@@ -41,7 +41,8 @@ public final class CompileScreen {
     }
     CompileError first = errors.getFirst();
     var lines = new ArrayList<String>();
-    lines.add(module.getFileName() + " does not compile: " + first.place() + ", " + first.summary());
+    lines.add(
+        module.getFileName() + " does not compile: " + first.place() + ", " + first.summary());
     lines.addAll(where(first));
     lines.addAll(help(first, classPath));
     others().ifPresent(lines::add);

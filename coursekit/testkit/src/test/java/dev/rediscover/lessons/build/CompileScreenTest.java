@@ -83,8 +83,7 @@ class CompileScreenTest {
     Files.delete(root.resolve(file));
     String[] error = {"cannot find symbol", "symbol: class Ticker"};
 
-    assertThat(screen(TESTS + "store/DictTest.java", 2, 5, error).ofTests())
-        .contains(UNDO + file);
+    assertThat(screen(TESTS + "store/DictTest.java", 2, 5, error).ofTests()).contains(UNDO + file);
     assertThat(screen(MAIN + "store/Dict.java", 3, 3, "incompatible types").ofSources(""))
         .contains("  see       git diff " + file);
   }
@@ -148,8 +147,7 @@ class CompileScreenTest {
     assertThat(screen.ofTests())
         .startsWith("The tests of week01-cache need Dict.bucketCount(), which no longer exists.")
         .contains(
-            "  see       git diff " + MAIN + "store/Dict.java",
-            UNDO + MAIN + "store/Dict.java");
+            "  see       git diff " + MAIN + "store/Dict.java", UNDO + MAIN + "store/Dict.java");
   }
 
   @Test
