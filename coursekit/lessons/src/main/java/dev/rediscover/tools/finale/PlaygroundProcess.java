@@ -99,10 +99,7 @@ final class PlaygroundProcess implements AutoCloseable {
     long start = System.nanoTime();
     try {
       Files.write(
-          folder.resolve("probe"),
-          new byte[1],
-          StandardOpenOption.CREATE,
-          StandardOpenOption.SYNC);
+          folder.resolve("probe"), new byte[1], StandardOpenOption.CREATE, StandardOpenOption.SYNC);
     } catch (IOException full) {
       return true;
     }

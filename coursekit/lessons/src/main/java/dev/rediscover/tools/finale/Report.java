@@ -57,8 +57,7 @@ record Report(
       case Finding.Violation(Anomaly anomaly) ->
           "✗ " + counts + ": not linearizable\n" + history(anomaly) + lookAt();
       case Finding.Thrown(String report) ->
-          ("✗ " + counts + ": your code threw an exception\n")
-              + indented(report.strip().split("\n\n", -1)[0]);
+          ("✗ " + counts + ": your code threw an exception\n") + indented(firstException(report));
       case Finding.Crash(String process, String error) ->
           "✗ " + counts + ": " + process + " crashed\n" + indented(error) + lookAt();
       case Finding.Stall(String awaited, long seconds) ->
@@ -101,6 +100,11 @@ record Report(
       rows.add(Layout.row("look at", "your exercises that ran: " + String.join(" ", others)));
     }
     return rows.stream().map(row -> row.stripTrailing() + "\n").collect(Collectors.joining());
+  }
+
+  /// The frames lose their package, so that each fits a line.
+  private static String firstException(String report) {
+    return report.strip().split("\n\n", -1)[0].replaceAll("(?m)^  at ([a-z]\\w*\\.)+", "  at ");
   }
 
   /// The first line of the table repeats the verdict.

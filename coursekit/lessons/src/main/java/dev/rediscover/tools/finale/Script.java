@@ -22,7 +22,8 @@ final class Script {
   private static final String FAILOVER =
       "a new leader needs every acknowledged write (RedisStateMachine.applyTransaction and"
           + " ReplyRounds)";
-  private static final String WRITES = "ReplyRounds must hold a reply until its write has committed";
+  private static final String WRITES =
+      "ReplyRounds must hold a reply until its write has committed";
   private static final String READS =
       "ReplyRounds must hold a read's reply until a majority has confirmed the leader";
   private static final String RELOAD =
@@ -46,12 +47,7 @@ final class Script {
   private int lastValue;
   private String suspect = BASICS;
 
-  Script(
-      Group group,
-      Workload workload,
-      Referee referee,
-      Story story,
-      Pace pace) {
+  Script(Group group, Workload workload, Referee referee, Story story, Pace pace) {
     this.group = group;
     this.workload = workload;
     this.referee = referee;
@@ -97,7 +93,8 @@ final class Script {
       suspect = RELOAD;
       awaitCatchUp(slowMember);
       if (outcome != Outcome.REFUSED) {
-        story.response(isWrite ? "no commit, so no reply" : "no stale reply; " + successor + " leads");
+        story.response(
+            isWrite ? "no commit, so no reply" : "no stale reply; " + successor + " leads");
         return;
       }
       story.missed();
@@ -178,7 +175,7 @@ final class Script {
     suspect = FAILOVER;
     int victim = leader();
     story.fault("Kill leader " + victim);
-    group.kill(victim);
+    duringBurst(() -> group.kill(victim));
     int successor = leader();
     serve();
     restart(victim);
@@ -189,7 +186,7 @@ final class Script {
     suspect = FAILOVER;
     int victim = leader();
     story.fault("Isolate leader " + victim + " under load");
-    group.isolate(victim);
+    duringBurst(() -> group.isolate(victim));
     int successor = leader();
     serve();
     group.heal(victim);
@@ -201,7 +198,7 @@ final class Script {
   private void isolateAll() {
     story.fault("Isolate all three members");
     List<Integer> ports = group.ports();
-    ports.forEach(group::isolate);
+    duringBurst(() -> ports.forEach(group::isolate));
     referee.await(
         "the leader to step down",
         () -> ports.stream().allMatch(port -> group.info(port, "raft_leads") == 0));
@@ -215,7 +212,7 @@ final class Script {
   private void killLeaderForGood() {
     int victim = leader();
     story.fault("Kill leader " + victim + " for good");
-    group.kill(victim);
+    duringBurst(() -> group.kill(victim));
     int successor = leader();
     serve();
     audit();
@@ -306,10 +303,21 @@ final class Script {
   /// Lets the clients work in the present state of the group.
   private void serve() {
     long start = System.nanoTime();
-    int target = workload.writes() + WRITES_PER_STEP;
-    referee.await("the clients' writes to be acknowledged", () -> workload.writes() >= target);
+    awaitWrites();
     dwell(start);
     referee.check();
+  }
+
+  private void duringBurst(Runnable fault) {
+    workload.setBursting(true);
+    awaitWrites();
+    fault.run();
+    workload.setBursting(false);
+  }
+
+  private void awaitWrites() {
+    int target = workload.writes() + WRITES_PER_STEP;
+    referee.await("the clients' writes to be acknowledged", () -> workload.writes() >= target);
   }
 
   private void dwell(long start) {

@@ -25,6 +25,7 @@ final class Workload implements AutoCloseable {
   private static final int NO_PORT = 0;
   private static final long PAUSE_NANOS = 50_000_000;
   private static final List<String> REGISTERS = List.of("apple", "fig", "lime", "pear");
+  private static final String[] INCREMENT = {"INCR", "visits"};
 
   private final List<Client> clients;
   private final AtomicInteger lastValue = new AtomicInteger();
@@ -35,6 +36,7 @@ final class Workload implements AutoCloseable {
   private final ReadWriteLock traffic = new ReentrantReadWriteLock(true);
 
   private volatile int avoided = NO_PORT;
+  private volatile boolean isBursting;
   private volatile boolean isClosed;
 
   Workload(History history, List<Integer> ports) {
@@ -71,25 +73,37 @@ final class Workload implements AutoCloseable {
     avoided = NO_PORT;
   }
 
+  /// In a burst the clients only increment the counter, without pauses, so that a fault finds
+  /// writes in every stage of their commit.
+  void setBursting(boolean yes) {
+    isBursting = yes;
+  }
+
   /// The client stays with a member for as long as that member answers.
   private void run(Client client, List<Integer> ports, Random random) {
     int member = 0;
     while (!isClosed) {
-      String[] command = nextCommand(random);
-      int port = ports.get(member);
-      traffic.readLock().lock();
-      try {
-        if (port == avoided || client.send(port, TIMEOUT, command) != Outcome.ANSWERED) {
-          member = (member + 1) % ports.size();
-        } else if (!command[0].equals("GET")) {
-          writes.incrementAndGet();
-        }
-      } finally {
-        traffic.readLock().unlock();
+      String[] command = isBursting ? INCREMENT : nextCommand(random);
+      boolean isAnswered = send(client, ports.get(member), command);
+      if (!isAnswered) {
+        member = (member + 1) % ports.size();
+      } else if (!command[0].equals("GET")) {
+        writes.incrementAndGet();
       }
-      LockSupport.parkNanos(random.nextLong(2 * PAUSE_NANOS));
+      if (!isAnswered || !isBursting) {
+        LockSupport.parkNanos(random.nextLong(2 * PAUSE_NANOS));
+      }
     }
     client.disconnect();
+  }
+
+  private boolean send(Client client, int port, String[] command) {
+    traffic.readLock().lock();
+    try {
+      return port != avoided && client.send(port, TIMEOUT, command) == Outcome.ANSWERED;
+    } finally {
+      traffic.readLock().unlock();
+    }
   }
 
   /// No key expires during the run, because the history has no model of time.
@@ -100,7 +114,7 @@ final class Workload implements AutoCloseable {
       case 0 -> new String[] {"SET", register, value};
       case 1 -> new String[] {"SET", register, value, "EX", "86400"};
       case 2 -> new String[] {"DEL", register};
-      case 3 -> new String[] {"INCR", "visits"};
+      case 3 -> INCREMENT;
       case 4 -> new String[] {"SET", "order:" + lastOrder.incrementAndGet(), value};
       case 5, 6 -> new String[] {"GET", "order:" + random.nextInt(lastOrder.get() + 1)};
       default -> new String[] {"GET", register};

@@ -66,7 +66,8 @@ final class ExerciseHooks {
                         method.methodName(),
                         method.methodType(),
                         method.flags().flagsMask(),
-                        code -> hook.write(method.code().orElseThrow(), id.title(), exercise, code));
+                        code ->
+                            hook.write(method.code().orElseThrow(), id.title(), exercise, code));
                     return;
                   }
                 }
@@ -87,7 +88,8 @@ final class ExerciseHooks {
         .ifPresent(old -> code.with(StackMapTableAttribute.of(old.entries())));
   }
 
-  private static void reportFaults(CodeModel body, String method, String exercise, CodeBuilder code) {
+  private static void reportFaults(
+      CodeModel body, String method, String exercise, CodeBuilder code) {
     body.forEach(code);
     Label handler = code.newBoundLabel();
     code.exceptionCatchAll(code.startLabel(), handler, handler)

@@ -14,7 +14,9 @@ class DeadlineTest {
   private Finding expire(IntToDoubleFunction slowdownAt, boolean isDiskSlow, int step) {
     var machine =
         new Deadline.Machine(
-            () -> second * 1_000_000_000L, () -> slowdownAt.applyAsDouble(second), () -> isDiskSlow);
+            () -> second * 1_000_000_000L,
+            () -> slowdownAt.applyAsDouble(second),
+            () -> isDiskSlow);
     var deadline = new Deadline("a leader", Duration.ofSeconds(30), 3, machine);
     Optional<Finding> finding = Optional.empty();
     while (finding.isEmpty()) {

@@ -21,7 +21,8 @@ class FinaleOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--dir data/mine", "--raft 5", "--admin-port 0", "--port 99999", "--port"})
+  @ValueSource(
+      strings = {"--dir data/mine", "--raft 5", "--admin-port 0", "--port 99999", "--port"})
   void otherFlags_areRefused(String flag) {
     assertThatThrownBy(() -> parse("--finale " + flag))
         .hasMessageContaining("does not take " + flag);

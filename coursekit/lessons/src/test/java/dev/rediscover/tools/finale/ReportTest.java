@@ -28,7 +28,8 @@ class ReportTest {
 
   @Test
   void longList_isWrappedWithoutLoss() {
-    List<String> ids = IntStream.range(0, 48).mapToObj(i -> (1 + i / 6) + "." + (1 + i % 6)).toList();
+    List<String> ids =
+        IntStream.range(0, 48).mapToObj(i -> (1 + i / 6) + "." + (1 + i % 6)).toList();
     String text = report(null, ids.stream().map(id -> id + " A.b").toList()).text();
     assertThat(text.lines()).allMatch(line -> line.length() <= 80);
     assertThat(text.replaceAll("\\s+", " ")).contains(String.join(" ", ids));
@@ -75,6 +76,15 @@ class ReportTest {
     history.ask(3, "GET", "grape").answered(Register.NIL);
     String text = report(new Finding.Violation(history.check(new Register())), METHODS).text();
     assertThat(text.lines().filter(line -> line.contains("├"))).hasSize(3);
+  }
+
+  @Test
+  void exceptions_areReportedByTheFirst_withItsExercise() {
+    String first = "\nYour A.b (exercise 2.1) threw E\n  at dev.rediscover.store.A.b(A.java:7)\n\n";
+    Report report = report(new Finding.Thrown(first + "\nYour C.d (exercise 8.6)"), METHODS);
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.text().lines().skip(1))
+        .containsExactly("  Your A.b (exercise 2.1) threw E", "    at A.b(A.java:7)");
   }
 
   @Test
