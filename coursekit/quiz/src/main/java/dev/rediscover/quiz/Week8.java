@@ -1,5 +1,6 @@
 package dev.rediscover.quiz;
 
+import dev.rediscover.consensus.Quiet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,10 @@ final class Week8 {
 
   /// The reference store of a follower, without a server.
   private static final class Store {
+    static {
+      Quiet.please();
+    }
+
     private final StateMachine machine =
         (StateMachine) Internals.create("consensus.StoreStateMachine");
     private long index;
