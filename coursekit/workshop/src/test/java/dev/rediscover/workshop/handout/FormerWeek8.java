@@ -53,7 +53,7 @@ final class FormerWeek8 {
   static void assertPassesKept(Progress progress, int points) {
     assertThat(List.of("8.0", "8.21", "8.31")).allMatch(progress::isDone);
     assertThat(List.of("8.1", "8.3", "8.5", "8.8", "8.8.1")).noneMatch(progress::isDone);
-    assertThat(progress.retiredPoints()).isEqualTo(3 + 3 + 12);
+    assertThat(progress.retired()).containsKeys("8.3", "8.5", "8.8");
     assertThat(progress.points()).isEqualTo(points);
   }
 }

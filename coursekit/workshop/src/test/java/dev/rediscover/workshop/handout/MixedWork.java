@@ -57,7 +57,8 @@ final class MixedWork {
     OWN_FILES.forEach((path, text) -> assertThat(clone.file(path)).hasContent(text));
     assertThat(written).hasSizeGreaterThan(50);
     written.forEach((path, before) -> {
-      String after = clone.read(path);
+      boolean isRetired = FormerWeek8.replaced().anyMatch(path::equals);
+      String after = clone.read(isRetired ? "retired/" + path : path);
       if (!after.equals(before)) {
         List<String> starter = code(clone.learner().git("show", ReleasedWork.LAST + ":" + path));
         assertThat(code(before).stream().filter(line -> !starter.contains(line)))
