@@ -7,6 +7,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class Group {
     STOPPED,
     PARTITIONED
   }
+
+  /// Short, because a [Deadline] takes a long gap between its checks for a suspended machine.
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(1);
 
   private static final int PAGE_TIMEOUT_MILLIS = 60_000;
   private static final Pattern NODE =
@@ -104,7 +108,7 @@ final class Group {
   /// Sends a command that is not part of the history. The result is empty if there is no reply.
   String ask(int port, String... command) {
     try (Wire wire = Wire.to(port)) {
-      return wire.patience(Workload.TIMEOUT).ask(command);
+      return wire.patience(REPLY_TIMEOUT).ask(command);
     } catch (AssertionError | UncheckedIOException noReply) {
       return "";
     }

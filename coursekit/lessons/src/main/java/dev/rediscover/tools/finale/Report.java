@@ -30,7 +30,7 @@ record Report(
   /// The exercise that puts the server on Raft.
   private static final String EXERCISE = "8.6";
 
-  private static final int HISTORY_ROWS = 4;
+  private static final int HISTORY_ROWS = 7;
 
   Verdict verdict() {
     return switch (finding) {
