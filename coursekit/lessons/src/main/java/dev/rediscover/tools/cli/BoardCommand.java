@@ -72,7 +72,7 @@ final class BoardCommand implements Callable<Integer> {
       printParagraph(
           NextExercise.path(catalog, word, options)
               .lines(stop -> describe(NextExercise.firstOpenStep(catalog, stop), options)));
-    } else if (!Progress.read(next.module(), options).hasPassed(next.exercise())) {
+    } else if (!Progress.read(next.module(), options).isDone(next.exercise())) {
       printParagraph(describe(next, options));
     }
     return 0;

@@ -92,6 +92,6 @@ final class NextExercise {
 
   private static List<String> open(Catalog catalog, Path module, Map<String, String> options) {
     Progress progress = Progress.read(module, options);
-    return catalog.ids(module).stream().filter(Predicate.not(progress::hasPassed)).toList();
+    return catalog.ids(module).stream().filter(Predicate.not(progress::isDone)).toList();
   }
 }

@@ -29,7 +29,7 @@ enum ExerciseState {
       if (!ExerciseId.isQuestion(id) && code.isWritten(id)) {
         Progress.Result last = progress.results().get(id);
         boolean isTested = last != null && code.isCurrent(id, last.code());
-        states.put(id, progress.hasPassed(id) ? PASSED : isTested ? FAILED : UNTESTED);
+        states.put(id, progress.isDone(id) ? PASSED : isTested ? FAILED : UNTESTED);
       }
     }
     return states;

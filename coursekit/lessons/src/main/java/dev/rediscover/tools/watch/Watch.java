@@ -102,7 +102,7 @@ public class Watch implements WatchedWeek.Hands {
   }
 
   private boolean isDone(String id) {
-    return workspace.progress().hasPassed(id);
+    return workspace.progress().isDone(id);
   }
 
   private void watch() {

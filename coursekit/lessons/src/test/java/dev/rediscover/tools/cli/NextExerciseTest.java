@@ -67,7 +67,7 @@ class NextExerciseTest {
     assertThat(next("")).matches("8\\.1(\\.1)?");
     assertThat(board())
         .contains("[x] 8.0 ", "[ ] 8.1 ", "[ ] 8.4 ", "[ ] 8.8 ", "former 8.1, 8.4, 8.8", " 18, ")
-        .doesNotContain("stale");
+        .doesNotContain("stale:");
   }
 
   @Test

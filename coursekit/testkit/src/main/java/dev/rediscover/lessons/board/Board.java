@@ -219,7 +219,7 @@ public final class Board {
       List<String> steps = lesson.stepsOf(exercise.id());
       long done = steps.stream().filter(around.progress()::isDone).count();
       if (!state.isFailure() && done > 0) {
-        boolean isDone = around.progress().hasPassed(exercise.id());
+        boolean isDone = around.progress().isDone(exercise.id());
         state = isDone ? ExerciseResult.State.DONE : ExerciseResult.State.BEGUN;
       }
       word = done + " of " + steps.size() + " steps";

@@ -83,7 +83,7 @@ public final class CoursePath {
     var plan = new Syllabus(other);
     Progress progress = Progress.read(other);
     return ids.stream()
-        .filter(id -> !plan.isOptional(id) && !progress.hasPassed(id))
+        .filter(id -> !plan.isOptional(id) && !progress.isDone(id))
         .map(id -> new Stop(other, id));
   }
 

@@ -90,7 +90,7 @@ record NextStep(RunResult run, Lesson lesson, Syllabus syllabus, Surroundings ar
   private Set<String> open() {
     var open = new TreeSet<String>(ExerciseId.IN_ORDER);
     open.addAll(around.module().exercises().keySet());
-    open.removeIf(around.progress()::hasPassed);
+    open.removeIf(around.progress()::isDone);
     for (ExerciseResult exercise : run.numbered()) {
       if (!exercise.isGreen()) {
         open.add(exercise.id());

@@ -164,7 +164,7 @@ public record Progress(
     for (ExerciseResult exercise : run.numbered()) {
       List<String> steps = module.stepsOf(exercise.id());
       if (!steps.isEmpty()
-          && !hasPassed(exercise.id())
+          && !isDone(exercise.id())
           && exercise.state() == ExerciseResult.State.DONE
           && steps.stream().allMatch(this::isDone)) {
         all.put(
@@ -191,13 +191,8 @@ public record Progress(
     }
   }
 
-  /// The same as [#hasPassed].
-  public boolean isDone(String id) {
-    return hasPassed(id);
-  }
-
   /// Whether the current version passes. A step without a result of its own has its exercise's.
-  public boolean hasPassed(String id) {
+  public boolean isDone(String id) {
     Result result = results.getOrDefault(id, results.get(ExerciseId.exercise(id)));
     return result != null && result.done && !isStale(id);
   }
@@ -226,12 +221,12 @@ public record Progress(
   }
 
   private int points(Collection<String> ids) {
-    return ids.stream().filter(this::hasPassed).mapToInt(id -> results.get(id).points).sum();
+    return ids.stream().filter(this::isDone).mapToInt(id -> results.get(id).points).sum();
   }
 
   public int done() {
     return (int)
-        results.keySet().stream().filter(id -> hasPassed(id) && !ExerciseId.isStep(id)).count();
+        results.keySet().stream().filter(id -> isDone(id) && !ExerciseId.isStep(id)).count();
   }
 
   /// The exercises that count as done although the code has changed since they were tested.
@@ -243,7 +238,7 @@ public record Progress(
   public List<String> earlier(BiPredicate<String, String> isCurrent) {
     return results.entrySet().stream()
         .filter(entry ->
-            hasPassed(entry.getKey()) && !isCurrent.test(entry.getKey(), entry.getValue().code))
+            isDone(entry.getKey()) && !isCurrent.test(entry.getKey(), entry.getValue().code))
         .map(Map.Entry::getKey)
         .filter(id -> !ExerciseId.isStep(id))
         .toList();

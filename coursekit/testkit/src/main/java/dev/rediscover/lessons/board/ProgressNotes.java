@@ -39,7 +39,7 @@ public final class ProgressNotes {
     boolean retests = updated > Progress.file(module, options).toFile().lastModified();
     return lesson.sections().keySet().stream()
         .filter(id -> !lesson.of(id).test().isEmpty() && !OptionalStages.contains(id))
-        .filter(id -> !progress.hasPassed(id) && (retests || !progress.isStale(id)))
+        .filter(id -> !progress.isDone(id) && (retests || !progress.isStale(id)))
         .flatMap(id -> lesson.stepsOf(id).isEmpty() ? Stream.of(id) : lesson.stepsOf(id).stream())
         .filter(id -> !known.contains(id) || (retests && progress.isStale(id)))
         .filter(code::isWritten)

@@ -56,7 +56,6 @@ class ProgressTest {
     assertThat(read.retired().keySet()).containsExactly("7.0", "7.1");
     assertThat(read.results().keySet()).containsExactly("7.0", "8.0");
     assertThat(read.points()).isEqualTo(7);
-    assertThat(read.hasPassed("7.1")).isFalse();
     assertThat(read.isDone("7.1.1")).isFalse();
     assertThat(read.isDone("7.1")).isFalse();
   }
@@ -93,7 +92,7 @@ class ProgressTest {
     assertThat(Progress.read(module)).isEqualTo(read);
     // The book reads the file, and skips the lines with this prefix.
     assertThat(Progress.file(module, Map.of())).content().contains("8.3 done 3 retired:");
-    assertThat(pass("8.3", 4).hasPassed("8.3")).isTrue();
+    assertThat(pass("8.3", 4).isDone("8.3")).isTrue();
     assertThat(Progress.read(module).points()).isEqualTo(9);
   }
 
