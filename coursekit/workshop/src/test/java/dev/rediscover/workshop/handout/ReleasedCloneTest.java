@@ -135,8 +135,7 @@ class ReleasedCloneTest {
   void storeInAnotherStyle_carriesOver() throws Exception {
     var clone = new SolvedClone(folder, ReleasedWork.LAST);
     clone.write(
-        MACHINE,
-        Texts.read(Path.of("src/test/resources/released/1.8.0/StoreStateMachine.txt")));
+        MACHINE, Texts.read(Path.of("src/test/resources/released/1.8.0/StoreStateMachine.txt")));
 
     assertThat(clone.update()).doesNotContain("! Store");
 
