@@ -36,8 +36,7 @@ public final class Compare {
   /// What to show.
   List<String> run() {
     Progress progress = Progress.read(place.module());
-    if (!progress.isDone(place.id())
-        && StateFile.COMPARED.add(place.module(), place.id()) == 0) {
+    if (!progress.isDone(place.id()) && StateFile.COMPARED.add(place.module(), place.id()) == 0) {
       String why =
           progress.isStale(place.id())
               ? " is stale: its code has changed since it passed."
