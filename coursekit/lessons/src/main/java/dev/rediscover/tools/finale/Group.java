@@ -1,5 +1,6 @@
 package dev.rediscover.tools.finale;
 
+import com.google.gson.Gson;
 import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,12 +28,20 @@ final class Group {
     PARTITIONED
   }
 
+  /// The parts of the page's `api/cluster` that the finale reads.
+  private record View(List<Node> nodes) {}
+
+  /// @param name `host:port`
+  private record Node(String id, String name, List<String> flags) {
+    int port() {
+      return Integer.parseInt(name.substring(name.lastIndexOf(':') + 1));
+    }
+  }
+
   /// Short, because a [Deadline] takes a long gap between its checks for a suspended machine.
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(1);
 
   private static final int PAGE_TIMEOUT_MILLIS = 60_000;
-  private static final Pattern NODE =
-      Pattern.compile("\"id\":\"([^\"]+)\",\"name\":\"[^\"]*:(\\d+)\".*?\"flags\":\\[(.*?)]");
 
   private final String page;
   private final List<Integer> ports;
@@ -42,9 +51,7 @@ final class Group {
   Group(String page, List<Integer> ports) {
     this.page = page;
     this.ports = ports;
-    NODE.matcher(request("cluster", ""))
-        .results()
-        .forEach(node -> ids.put(Integer.valueOf(node.group(2)), node.group(1)));
+    nodes().forEach(node -> ids.put(node.port(), node.id()));
   }
 
   List<Integer> ports() {
@@ -79,14 +86,18 @@ final class Group {
   /// The faults that the page shows.
   Map<Integer, Fault> shownFaults() {
     var shown = new HashMap<Integer, Fault>();
-    for (Matcher node = NODE.matcher(request("cluster", "")); node.find(); ) {
-      if (node.group(3).contains("\"stopped\"")) {
-        shown.put(Integer.valueOf(node.group(2)), Fault.STOPPED);
-      } else if (node.group(3).contains("\"cut\"")) {
-        shown.put(Integer.valueOf(node.group(2)), Fault.PARTITIONED);
+    for (Node node : nodes()) {
+      if (node.flags().contains("stopped")) {
+        shown.put(node.port(), Fault.STOPPED);
+      } else if (node.flags().contains("cut")) {
+        shown.put(node.port(), Fault.PARTITIONED);
       }
     }
     return shown;
+  }
+
+  private List<Node> nodes() {
+    return new Gson().fromJson(request("cluster", ""), View.class).nodes();
   }
 
   /// The members without an injected fault.

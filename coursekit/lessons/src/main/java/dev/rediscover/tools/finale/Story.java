@@ -27,8 +27,7 @@ final class Story {
 
   void fault(String action) {
     Duration time = Duration.ofNanos(System.nanoTime() - start);
-    String format = "  %d:%02d  %-38s ";
-    out.print(String.format(Locale.ROOT, format, time.toMinutes(), time.toSecondsPart(), action));
+    out.printf(Locale.ROOT, "  %d:%02d  %-38s ", time.toMinutes(), time.toSecondsPart(), action);
     out.flush();
     faults++;
     isLineOpen = true;
