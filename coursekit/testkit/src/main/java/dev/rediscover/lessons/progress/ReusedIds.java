@@ -1,8 +1,6 @@
 package dev.rediscover.lessons.progress;
 
-import dev.rediscover.lessons.course.ExerciseId;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Keeps the stored lines about an exercise apart from those about an earlier one with its ID.
@@ -20,26 +18,20 @@ final class ReusedIds {
 
   /// The form in which a line is stored.
   static String encode(String line) {
-    return isReused(line) && !line.contains(RetiredPasses.PREFIX) ? line + MARK : line;
+    return needsMark(line) ? line + MARK : line;
   }
 
-  /// What a stored line means for the current exercises, if anything.
-  static Stream<String> decode(StateFile file, String line) {
-    if (!isReused(line) || line.contains(RetiredPasses.PREFIX)) {
-      return Stream.of(line);
-    }
-    if (line.endsWith(MARK)) {
-      return Stream.of(line.substring(0, line.length() - MARK.length()));
-    }
-    return switch (file) {
-      case RESULTS -> Stream.of(line.replaceFirst(" (?=\\S+$)", " " + RetiredPasses.PREFIX));
-      // From the warm-up, the path leads to the week's first open exercise.
-      case POSITION -> Stream.of(ExerciseId.week(line) + ".0");
-      case HINTS, COMPARED -> Stream.empty();
-    };
+  /// Whether a stored line is about an earlier exercise, and is not yet marked as retired.
+  static boolean isFormer(String line) {
+    return needsMark(line) && !line.endsWith(MARK);
   }
 
-  private static boolean isReused(String line) {
-    return REUSED.matcher(line).lookingAt();
+  /// The reverse of [#encode].
+  static String decode(String line) {
+    return needsMark(line) ? line.substring(0, line.length() - MARK.length()) : line;
+  }
+
+  private static boolean needsMark(String line) {
+    return REUSED.matcher(line).lookingAt() && !line.contains(RetiredPasses.PREFIX);
   }
 }

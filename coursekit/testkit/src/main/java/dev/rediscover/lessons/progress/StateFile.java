@@ -1,5 +1,6 @@
 package dev.rediscover.lessons.progress;
 
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.io.TextDecoder;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.project.ProjectServer;
@@ -51,9 +52,20 @@ public enum StateFile {
 
   /// The lines that are not blank; none if the file does not exist.
   public List<String> read(Path module, Map<String, String> options) {
-    return lines(path(module, options)).stream()
-        .flatMap(line -> ReusedIds.decode(this, line))
-        .toList();
+    return lines(path(module, options)).stream().flatMap(this::decode).toList();
+  }
+
+  /// What a stored line means for the current exercises, if anything.
+  private Stream<String> decode(String line) {
+    if (!ReusedIds.isFormer(line)) {
+      return Stream.of(ReusedIds.decode(line));
+    }
+    return switch (this) {
+      case RESULTS -> Stream.of(line.replaceFirst(" (?=\\S+$)", " " + RetiredPasses.PREFIX));
+      // From the warm-up, the path leads to the week's first open exercise.
+      case POSITION -> Stream.of(ExerciseId.week(line) + ".0");
+      case HINTS, COMPARED -> Stream.empty();
+    };
   }
 
   /// Whether [#write] would leave the file's content as it is.
