@@ -102,7 +102,7 @@ public final class Update {
   List<String> run() {
     clone.requireClone();
     if (clone.isMerging()) {
-      throw new UpdateError("A merge is in progress. Finish it, or run: git merge --abort");
+      throw new UpdateError("A merge is in progress. Resolve its conflicts and commit, then update.");
     }
     if (clone.isDetached()) {
       throw new UpdateError(
