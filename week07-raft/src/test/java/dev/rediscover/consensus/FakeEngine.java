@@ -59,8 +59,17 @@ final class FakeEngine implements RedisEngine {
 
   /// Completes the snapshot in progress at this index of term 2.
   void completeSave(long index) {
+    completeSave(index, TermIndex.valueOf(2, index));
+  }
+
+  void completeSave(long index, TermIndex last) {
     Unchecked.run(() -> Files.writeString(file, "data through " + index));
-    saves.getLast().complete(TermIndex.valueOf(2, index));
+    saves.getLast().complete(last);
+  }
+
+  /// Whether the file of the latest `save` is still where the engine wrote it.
+  boolean hasUnregisteredFile() {
+    return Files.exists(file);
   }
 
   /// Fails the snapshot in progress, and leaves a partial file.

@@ -5,13 +5,16 @@ import static dev.rediscover.lessons.Check.rule;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.SeeHint;
+import dev.rediscover.lessons.StarterField;
 import dev.rediscover.lessons.Step;
-import dev.rediscover.lessons.fixture.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.Message;
 import org.junit.jupiter.api.AfterEach;
@@ -175,15 +178,31 @@ class LinearizableReadsTest {
   void query_readsUnderTheLock() {
     CompletableFuture<Message> reply = query();
     member.applyThrough(7);
-    synchronized (store.machine) {
-      Thread replier = Thread.ofPlatform().daemon().start(() -> member.replyWith(3));
-      Poll.soon(
-          "the lookup ends or waits for the lock",
-          () -> !replier.isAlive() || replier.getState() == Thread.State.BLOCKED);
-      rule("the lookup holds the state machine's lock, also if it runs after query has returned")
-          .did("GET k arrives", "applyTransaction takes the lock", "a majority confirms term 3")
-          .expect("waits for the lock")
-          .got(reply.isDone() ? "reads without it" : "waits for the lock");
+    Thread replier = Thread.ofPlatform().daemon().unstarted(() -> member.replyWith(3));
+    var hasOverlapped = new AtomicBoolean();
+    interceptData(() -> {
+      if (replier.getState() == Thread.State.NEW) {
+        Interleaving.advance(replier);
+        hasOverlapped.set(reply.isDone());
+      }
+    });
+    store.apply(7, "SET k grape");
+    rule("the lookup in your query holds the lock of applyTransaction, also if it runs later")
+        .did("GET k arrives", "applyTransaction starts to change the data")
+        .did("a majority confirms term 3 on another thread")
+        .expect("waits for the lock")
+        .got(hasOverlapped.get() ? "reads without it" : "waits for the lock");
+  }
+
+  /// A solution that has replaced the starter's map may need no lock.
+  private void interceptData(Runnable before) {
+    if (StarterField.read(store.machine, "data") instanceof HashMap<?, ?> data) {
+      try {
+        StarterField.of(store.machine, "data")
+            .ifPresent(field -> field.set(Interleaving.intercept(Map.class, data, before)));
+      } catch (IllegalArgumentException _) {
+        // The field is no longer declared as a Map.
+      }
     }
   }
 

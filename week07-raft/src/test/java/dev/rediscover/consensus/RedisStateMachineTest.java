@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -211,6 +212,29 @@ class RedisStateMachineTest {
         .did("takeSnapshot", "the engine completes the future with entry 40 of term 2")
         .expect("(t:2, i:40)", "the newest snapshot when complete() returns")
         .got(latest == null ? "none" : latest.getTermIndex().toString());
+  }
+
+  @Test
+  void nextSnapshot_waitsUntilTheFileIsRegistered() throws IOException {
+    start();
+    startSnapshot();
+    Thread ratis = Thread.ofPlatform().daemon().unstarted(machine::takeSnapshot);
+    var saves = new AtomicInteger(1);
+    // Registering the file reads its position.
+    Runnable interrupt =
+        () -> {
+          if (engine.hasUnregisteredFile() && ratis.getState() == Thread.State.NEW) {
+            Interleaving.advance(ratis);
+            saves.set(engine.saves.size());
+          }
+        };
+    engine.completeSave(
+        40, Interleaving.intercept(TermIndex.class, TermIndex.valueOf(2, 40), interrupt));
+    rule("the next snapshot starts only after the file is registered, or it would overwrite it")
+        .did("takeSnapshot", "the engine completes it, and finishSnapshot starts to register it")
+        .did("takeSnapshot on another thread")
+        .expect(1, "call of engine.save")
+        .got(saves.get());
   }
 
   @Test

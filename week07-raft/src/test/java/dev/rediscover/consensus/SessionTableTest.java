@@ -185,7 +185,7 @@ class SessionTableTest {
     leader.machine.takeSnapshot();
     store.install(leader);
     expect(
-        "after reinitialize, the sessions are exactly the snapshot's: here ann 2, and no eve",
+        "your loader replaces the sessions: the snapshot has hits = 41 and ann 2, but no eve",
         "ONCE ann 2 INCR hits -> +41",
         "ONCE eve 1 INCR hits -> +42");
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 
 /// A console for the store on three servers, which can kill and isolate them.
@@ -206,7 +207,8 @@ public final class StoreLab {
       return Objects.requireNonNullElse(call.resultNow(), "(nil)");
     }
     if (call.exceptionNow() instanceof IOException failed) {
-      return "(failed) " + failed.getMessage();
+      boolean isRefused = failed instanceof StateMachineException && failed.getCause() != null;
+      return "(failed) " + (isRefused ? failed.getCause() : failed).getMessage();
     }
     throw Unchecked.rethrown(call.exceptionNow());
   }

@@ -87,6 +87,18 @@ class TtlTest {
   }
 
   @Test
+  void expiredKey_leavesTheTable() {
+    var table = new TtlTable();
+    var data = new HashMap<String, String>();
+    table.setWithTtl("PSETEX k 100 7", 0, data);
+    table.expire(101, data);
+    rule("expire deletes a key from the whole table too, or its deadline stays in memory")
+        .did("at 0 ms: PSETEX k 100 7", "expire at 101 ms")
+        .expect(true, "isEmpty()")
+        .got(table.isEmpty());
+  }
+
+  @Test
   void setAndDel_removeTheTtl() {
     expect(
         "SET and DEL remove a key's TTL, and PSETEX replaces it",
@@ -139,10 +151,13 @@ class TtlTest {
   @Test
   void session_usesTheSameTime() {
     expect(
-        "a command in a session runs at its entry's timestamp, and a retry extends no TTL",
+        "a command in a session runs at its entry's timestamp",
         "0: ONCE ann 1 PSETEX k 100 7 -> +OK",
         "90: ONCE ann 1 PSETEX k 100 7 -> +OK",
-        "GET k -> +7",
+        "GET k -> +7");
+    expect(
+        "your applyTransaction expires keys before a duplicate too, and a duplicate extends no TTL",
+        "0: ONCE ann 1 PSETEX k 100 7 -> +OK",
         "101: ONCE ann 1 PSETEX k 100 7 -> +OK",
         "GET k -> _");
   }
@@ -170,7 +185,7 @@ class TtlTest {
     leader.machine.takeSnapshot();
     store.install(leader);
     expect(
-        "after reinitialize, the TTLs are exactly the snapshot's: b has one, and a no longer does",
+        "your loader replaces the TTLs with the snapshot's: b has one, and a no longer does",
         "111: INCR a -> +8",
         "111: INCR b -> +1");
   }

@@ -53,12 +53,13 @@ final class StoreServer {
   /// Exercise 8.1, step 2: builds the server of the member `id`, without starting it.
   static RaftServer build(RaftGroup group, RaftPeerId id, Path directory, StateMachine machine)
       throws IOException {
+    RaftServer.Builder builder =
+        RaftServer.newBuilder().setParameters(new CommitGuard().parameters());
     // exercise 8.1 begin: build a server for a new or an existing directory
-    return RaftServer.newBuilder()
+    return builder
         .setServerId(id)
         .setGroup(group)
         .setProperties(properties(group.getPeer(id), directory))
-        .setParameters(new CommitGuard().parameters())
         .setStateMachine(machine)
         .setOption(RaftStorage.StartupOption.RECOVER)
         .build();
