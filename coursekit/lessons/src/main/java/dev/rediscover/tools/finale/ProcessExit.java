@@ -1,14 +1,19 @@
 package dev.rediscover.tools.finale;
 
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Tells from its output why a process has stopped although the script did not kill it.
 @NullMarked
 final class ProcessExit {
+  /// A fatal error, with the exception that follows it.
   private static final Pattern ERROR =
-      Pattern.compile("(?m)^rediscover: |\\. Exiting\\.\\.\\.|^Exception in thread \"main\"");
+      Pattern.compile(
+          "(?m)^(rediscover: |Exception in thread \"main\"|.*\\. Exiting\\.\\.\\.).*"
+              + "(\\R[\\w.$]+(Exception|Error)\\b.*)?");
+
   private static final Pattern MACHINE =
       Pattern.compile(
           "(?i)in use|free ports|failed to bind|disk is full|no space|native thread|open files"
@@ -24,7 +29,7 @@ final class ProcessExit {
 
   /// A process that logged no error was killed from outside, for example on the cluster page.
   static Finding explain(String process, String output) {
-    List<String> errors = output.lines().filter(ERROR.asPredicate()).toList();
+    List<String> errors = ERROR.matcher(output).results().map(MatchResult::group).toList();
     if (errors.isEmpty()) {
       return new Finding.Inconclusive("Something other than the finale stopped " + process + ".");
     }

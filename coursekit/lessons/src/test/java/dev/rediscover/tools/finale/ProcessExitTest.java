@@ -14,6 +14,13 @@ class ProcessExitTest {
         .isEqualTo(new Finding.Crash("member 7000", error));
   }
 
+  @Test
+  void crash_namesItsException() {
+    String error = "The event loop failed. Exiting...\njava.lang.IllegalStateException: no round";
+    assertThat(ProcessExit.explain("member 7000", error + "\n\tat A.b\n"))
+        .isEqualTo(new Finding.Crash("member 7000", error));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
