@@ -33,6 +33,8 @@ final class StoreServer {
   /// Exercise 8.1, step 2: builds the server of the member `id`, without starting it.
   static RaftServer build(RaftGroup group, RaftPeerId id, Path directory, StateMachine machine)
       throws IOException {
+    RaftServer.Builder builder =
+        RaftServer.newBuilder().setParameters(new CommitGuard().parameters());
     throw new UnsupportedOperationException(
         "exercise 8.1: build a server for a new or an existing directory");
   }

@@ -102,7 +102,8 @@ public final class Update {
   List<String> run() {
     clone.requireClone();
     if (clone.isMerging()) {
-      throw new UpdateError("A merge is in progress. Resolve its conflicts and commit, then update.");
+      throw new UpdateError(
+          "A merge is in progress. Resolve its conflicts and commit, then update.");
     }
     if (clone.isDetached()) {
       throw new UpdateError(
