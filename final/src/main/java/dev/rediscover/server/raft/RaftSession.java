@@ -287,7 +287,8 @@ final class RaftSession implements Durability {
         effects.wakeIn(delay);
       }
     }
-    if (state == State.DRAINING && batcher != null && batcher.isIdle()) {
+    // This iteration's replies get their round only after this call, so they need the batcher.
+    if (state == State.DRAINING && !hasReplies && batcher != null && batcher.isIdle()) {
       handOver(Objects.requireNonNull(transfer).target());
     }
   }
