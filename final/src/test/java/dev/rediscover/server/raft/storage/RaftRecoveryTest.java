@@ -286,7 +286,9 @@ class RaftRecoveryTest {
       Path recorded = folder.resolve("syncs.jfr");
       syncs.dump(recorded);
       List<String> synced =
-          RecordingFile.readAllEvents(recorded).stream().map(it -> it.getString("path")).toList();
+          RecordingFile.readAllEvents(recorded).stream()
+              .map(it -> Path.of(it.getString("path")).normalize().toString())
+              .toList();
       Path written = group.files(leader, "sm").getFirst();
       Path received = group.files(follower, "sm").getFirst().getParent();
       assertThat(synced)
