@@ -86,6 +86,7 @@ final class WeekWalk {
     String page = clone.page(week, id + "-*.md");
     long count = STEP_HEADING.matcher(page).results().count();
     List<Step> rest = Transcript.read(page);
+    int opening = 0;
     for (int number = 1; number <= Math.max(1, count); number++) {
       if (Pattern.compile("(?m)^### Step " + number + ":.* \\(given\\)$").matcher(page).find()) {
         continue;
@@ -97,6 +98,9 @@ final class WeekWalk {
       assertThat(test).as("the place of %s on the page", screen.test()).isNotNegative();
       perform("before " + step, rest.subList(0, test), terminals, false);
       rest = rest.subList(test + 1, rest.size());
+      if (number == 1) {
+        opening = terminals.output().length();
+      }
 
       editor.write(id, screen.edit());
       if (number >= count && id.equals(corePath.getLast())) {
@@ -106,9 +110,11 @@ final class WeekWalk {
     }
     findings.check("the screen after " + id, () -> requireEndOfExercise(id, page));
     perform("after " + id, rest, terminals, true);
+    // A lab that opens the page runs before the learner has written anything.
+    String labs = terminals.output().substring(opening);
     findings.check(
         "the labs of " + id,
-        () -> assertThat(terminals.output()).doesNotContainPattern("(?m)^Reference:.* " + id));
+        () -> assertThat(labs).doesNotContainPattern("(?m)^Reference:.* " + id));
     if (page.contains("./course serve --")) {
       findings.check("the banner of " + id, () -> requireOwnCode(id, terminals.output()));
     }
