@@ -40,7 +40,7 @@ public final class Compare {
     ours.requirePort();
     redis.requirePort();
     requireProgram("redis-benchmark", INSTALL_REDIS);
-    requireProgram(redis.command().getFirst(), options.isReport() ? INSTALL_VALKEY : INSTALL_REDIS);
+    requireProgram(redis.command().getFirst(), Options.needsValkey(options.sections()) ? INSTALL_VALKEY : INSTALL_REDIS);
     if (options.ours() != null) {
       requireProgram(ours.command().getFirst(), "check the command of --our.");
     }
@@ -64,7 +64,9 @@ public final class Compare {
   private static void run(Lab lab) throws IOException, InterruptedException {
     Machine machine;
     try (Server redis = lab.start(lab.redis())) {
-      machine = Machine.here(redis.info("redis_version"));
+      String valkey = redis.info("valkey_version");
+      machine =
+          Machine.here(valkey != null ? "Valkey " + valkey : "Redis " + redis.info("redis_version"));
     }
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("machine", machine.figures());
@@ -99,6 +101,7 @@ public final class Compare {
   private static Section section(String name) {
     return switch (name) {
       case "speed" -> new SpeedSection();
+      case CommandsSection.NAME -> new CommandsSection();
       case "network" -> NetworkSection.complete();
       case "scripts" -> new ScriptsSection();
       case "cold" -> new ColdSection();

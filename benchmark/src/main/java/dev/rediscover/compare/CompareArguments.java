@@ -26,6 +26,7 @@ import picocli.CommandLine.ParseResult;
       "Markdown tables. The sections are:",
       "",
       "  speed        throughput, latency and CPU per operation, after a warm-up",
+      "  commands     CPU of every data command; on its own, it compares with Valkey",
       "  network      large values, pipelines and io-threads",
       "  scripts      CPU per Lua script and per BullMQ job",
       "  cold         startup time, and the speed of the first commands",
@@ -72,14 +73,15 @@ final class CompareArguments {
   @Option(
       names = "--keys",
       paramLabel = "N",
-      description = "keys to load, except in speed and cold (default: 1000000)")
+      description = "keys to load, except in speed, commands and cold (default: 1000000)")
   private @Nullable String keys;
 
   @Option(
       names = "--only",
       paramLabel = "TEXT",
       description =
-          "in eviction, log, snapshot and replication, run only trials with TEXT in their name")
+          "in commands, eviction, log, snapshot and replication, run only rows or trials with TEXT"
+              + " in their name; commands also takes A|B")
   private String only = "";
 
   @Option(names = "--seconds", paramLabel = "N", description = "duration of pause (default: 60)")
@@ -97,7 +99,7 @@ final class CompareArguments {
   @Option(
       names = "--redis",
       paramLabel = "COMMAND",
-      description = "starts the peer on {port} (default: redis-server; report: valkey-server)")
+      description = "starts the peer on {port} (default: redis-server or valkey-server)")
   private @Nullable String redis;
 
   @Option(names = "--json", paramLabel = "FILE", description = "also write every figure to FILE")
@@ -159,6 +161,16 @@ final class CompareArguments {
     }
   }
 
+  private String peer() {
+    if (redis != null) {
+      return redis;
+    }
+    String valkey = System.getenv().getOrDefault("REDISCOVER_VALKEY", "valkey-server");
+    return Options.needsValkey(sections)
+        ? Options.REDIS.replace("redis-server", '"' + valkey + '"')
+        : Options.REDIS;
+  }
+
   private Options reportOptions() {
     int asked = pairs != null ? positive("--pairs", pairs) : 1;
     int count = quick ? asked : Math.max(asked, ReportPlan.MIN_PAIRS);
@@ -168,13 +180,11 @@ final class CompareArguments {
     }
     double limit =
         maxLoad != null ? Double.parseDouble(maxLoad) : quick ? Double.POSITIVE_INFINITY : MAX_LOAD;
-    String valkey = System.getenv().getOrDefault("REDISCOVER_VALKEY", "valkey-server");
-    String peer = redis != null ? redis : Options.REDIS.replace("redis-server", '"' + valkey + '"');
     // Each step of the plan sets the number of keys, and no step uses the seconds.
     return new Options(
         sections,
         ours,
-        peer,
+        peer(),
         testNames(),
         List.of(1, 16),
         count,
@@ -196,7 +206,7 @@ final class CompareArguments {
             ? List.of("speed")
             : sections.stream().flatMap(CompareArguments::expand).distinct().toList(),
         ours,
-        redis != null ? redis : Options.REDIS,
+        peer(),
         testNames(),
         Stream.of(depths.split(",")).map(depth -> positive("--depths", depth)).toList(),
         pairs != null ? positive("--pairs", pairs) : quick ? 2 : 5,

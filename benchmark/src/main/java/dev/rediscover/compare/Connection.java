@@ -11,13 +11,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
 /// A connection to a server on this machine, which speaks RESP2.
 final class Connection implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
+  private static final String END = "<end of batch>";
 
+  private final byte[] discarded = new byte[1 << 17];
   private final Socket socket = new Socket();
   private final InputStream in;
   private final OutputStream out;
@@ -44,12 +47,34 @@ final class Connection implements AutoCloseable {
 
   /// A command that is sent with the next [#flush()].
   void write(String... words) throws IOException {
+    out.write(encode(words));
+  }
+
+  static byte[] encode(String... words) {
     StringBuilder command = new StringBuilder("*").append(words.length).append("\r\n");
     for (String word : words) {
       command.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
     }
     // One char is one byte here; the lengths above count on it.
-    out.write(command.toString().getBytes(StandardCharsets.ISO_8859_1));
+    return command.toString().getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /// Sends encoded commands, and discards their replies without parsing them.
+  void drain(byte[] commands) throws IOException {
+    out.write(commands);
+    write("ECHO", END);
+    flush();
+    byte[] end = (END + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    int kept = end.length;
+    // The buffer begins with the last bytes that were read, because the end may come in pieces.
+    Arrays.fill(discarded, 0, kept, (byte) 0);
+    while (!Arrays.equals(discarded, 0, kept, end, 0, kept)) {
+      int count = in.read(discarded, kept, discarded.length - kept);
+      if (count < 0) {
+        throw new EOFException("The server has closed the connection.");
+      }
+      System.arraycopy(discarded, count, discarded, 0, kept);
+    }
   }
 
   void flush() throws IOException {

@@ -55,6 +55,20 @@ final class CpuClock {
     return new Sample(threads(), ticks());
   }
 
+  /// The CPU time of a JVM's JIT compiler threads, or 0 where the system does not tell.
+  long compilerNanos() {
+    long nanos = 0;
+    for (Map.Entry<Long, Long> thread : threads().entrySet()) {
+      try {
+        String name = Files.readString(proc.resolve("task/" + thread.getKey() + "/comm"));
+        nanos += name.contains("CompilerThre") ? thread.getValue() : 0;
+      } catch (IOException ended) {
+        continue;
+      }
+    }
+    return nanos;
+  }
+
   private Map<Long, Long> threads() {
     Map<Long, Long> threads = new HashMap<>();
     Path tasks = proc.resolve("task");

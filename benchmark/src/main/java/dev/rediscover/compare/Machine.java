@@ -11,7 +11,7 @@ import java.util.Map;
 record Machine(
     String processor, int cores, String memory, String system, String jdk, String redis) {
 
-  /// @param redis the version of the other server
+  /// @param redis the name and version of the other server
   static Machine here(String redis) {
     return new Machine(
         processorName(),
@@ -25,7 +25,7 @@ record Machine(
   String line() {
     return String.format(
         Locale.ROOT,
-        "Machine: %s, %d cores, %s, %s; JDK %s; Redis %s.",
+        "Machine: %s, %d cores, %s, %s; JDK %s; %s.",
         processor,
         cores,
         memory,

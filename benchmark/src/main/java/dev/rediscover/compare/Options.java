@@ -32,6 +32,7 @@ record Options(
   static final List<String> SECTIONS =
       List.of(
           "speed",
+          CommandsSection.NAME,
           "network",
           "scripts",
           "cold",
@@ -47,6 +48,11 @@ record Options(
 
   static final String REDIS =
       "redis-server --port {port} --bind 127.0.0.1 --save '' --appendonly no";
+
+  /// Whether the default peer of these sections is Valkey instead of Redis.
+  static boolean needsValkey(List<String> sections) {
+    return sections.contains(REPORT) || sections.equals(List.of(CommandsSection.NAME));
+  }
 
   boolean isReport() {
     return sections.contains(REPORT);

@@ -33,7 +33,7 @@ final class ReportCommand {
       new ReportFiles(options.out()).check();
     }
     Versions versions = checkPrograms(lab);
-    Machine machine = Machine.here(versions.valkey());
+    Machine machine = Machine.here("Valkey " + versions.valkey());
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("machine", machine.figures());
     figures.put("quick", options.quick());

@@ -133,6 +133,10 @@ final class Server implements AutoCloseable {
     return clock.now();
   }
 
+  long compilerNanos() {
+    return clock.compilerNanos();
+  }
+
   /// From the start of the process to its answer to the first PING.
   double firstReplyMillis() {
     return firstReplyNanos / 1e6;

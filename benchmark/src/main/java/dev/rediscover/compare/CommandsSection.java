@@ -1,0 +1,154 @@
+package dev.rediscover.compare;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/// `./compare commands`: the CPU time of every data command, with the worst ratio first.
+@NullMarked
+final class CommandsSection implements Section {
+  static final String NAME = "commands";
+
+  private static final int MAX_DEPTH = 64;
+  private static final int BATCH_MICROS = 500;
+  private static final int RUN_MICROS = 40_000;
+  private static final int QUICK_RUN_MICROS = 10_000;
+  private static final int QUIET_RUNS = 3;
+  private static final int MAX_WARM_UP_RUNS = 50;
+  private static final long QUIET_COMPILER_NANOS = 1_000_000;
+
+  /// A run is `count` pipelines of `depth` repetitions.
+  private record Size(int depth, int count) {
+    /// Sizes a run by what the peer needs for it.
+    static Size of(CommandLoad.Repeater peer, int runMicros) throws IOException {
+      int depth = Math.clamp((long) (BATCH_MICROS / peer.cpuMicros(4, 1)), 1, MAX_DEPTH);
+      int probes = depth == 1 ? 2 : 8;
+      double batchMicros = depth * peer.cpuMicros(depth, probes);
+      return new Size(depth, Math.clamp((long) (runMicros / batchMicros), 2, runMicros / 10));
+    }
+
+    double run(CommandLoad.Repeater repeater) throws IOException {
+      return repeater.cpuMicros(depth, count);
+    }
+  }
+
+  @Override
+  public Report run(Lab lab) throws IOException, InterruptedException {
+    List<CommandForm> forms = select(lab.options().only());
+    int runMicros = lab.options().quick() ? QUICK_RUN_MICROS : RUN_MICROS;
+    List<Finding> findings = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    try (Server ourServer = lab.start(lab.ours());
+        Server peerServer = lab.start(lab.redis());
+        CommandLoad ours = new CommandLoad(ourServer);
+        CommandLoad peer = new CommandLoad(peerServer)) {
+      // All forms run once first, so that the JIT compiler cannot specialize for the early ones.
+      lab.say("Warming up with " + forms.size() + " rows ...");
+      Map<CommandForm, Size> sizes = new LinkedHashMap<>();
+      for (CommandForm form : forms) {
+        CommandLoad.Repeater our = ours.prepare(form);
+        try {
+          long errors = peer.errors();
+          Size size = Size.of(peer.prepare(form), runMicros);
+          if (peer.errors() > errors) {
+            throw new RedisError("It rejects the dataset.");
+          }
+          size.run(our);
+          sizes.put(form, size);
+        } catch (RedisError e) {
+          notes.add("Not timed, because of the peer: " + form.name() + ". " + cause(e));
+        }
+      }
+      MachineLoad before = MachineLoad.withDescendants();
+      for (Map.Entry<CommandForm, Size> entry : sizes.entrySet()) {
+        Finding finding = measure(lab, entry.getKey(), entry.getValue(), ours, peer);
+        lab.say(Figure.fixed(finding.ratio().median(), 2) + " " + finding.quantity().what());
+        findings.add(finding);
+      }
+      double foreign = MachineLoad.withDescendants().foreignCores(before, 0);
+      notes.add("Background load: " + Figure.fixed(foreign, 2) + " cores.");
+    }
+    return report(findings, notes);
+  }
+
+  /// The forms whose name contains one of the texts that vertical bars separate in `only`.
+  static List<CommandForm> select(String only) throws IOException {
+    List<String> texts = Pattern.compile("\\|").splitAsStream(only).toList();
+    List<CommandForm> forms =
+        CommandForm.all().stream()
+            .filter(form -> texts.stream().anyMatch(form.name()::contains))
+            .toList();
+    if (forms.isEmpty()) {
+      throw new CannotCompare("No row has \"" + only + "\" in its name. Commands are in capitals.");
+    }
+    return forms;
+  }
+
+  /// An error's message without the arguments that it quotes, which can be long.
+  private static String cause(RedisError error) {
+    return String.valueOf(error.getMessage()).replaceFirst("(?s), with args.*", "");
+  }
+
+  private static Finding measure(
+      Lab lab, CommandForm form, Size size, CommandLoad ours, CommandLoad peer)
+      throws IOException, InterruptedException {
+    long errors = ours.errors() + peer.errors();
+    CommandLoad.Repeater our = ours.prepare(form);
+    CommandLoad.Repeater their = peer.prepare(form);
+    // The warm-up ends when the JIT compiler has been idle for several runs, whatever they cost.
+    for (int run = 0, quiet = 0; quiet < QUIET_RUNS && run < MAX_WARM_UP_RUNS; run++) {
+      long before = ours.server.compilerNanos();
+      size.run(our);
+      quiet = ours.server.compilerNanos() - before < QUIET_COMPILER_NANOS ? quiet + 1 : 0;
+    }
+    size.run(their);
+    Finding finding =
+        Finding.alternating(
+            lab, new Quantity(form.name(), 2), () -> size.run(our), () -> size.run(their));
+    if (ours.errors() + peer.errors() > errors) {
+      throw new CannotCompare("A server replied with an error while timing " + form.name() + ".");
+    }
+    return finding;
+  }
+
+  static Report report(List<Finding> measured, List<String> remarks) {
+    List<Finding> findings =
+        measured.stream()
+            .sorted(Comparator.comparingDouble(finding -> -finding.ratio().median()))
+            .toList();
+    Table table = new Table("form and data", "ours, µs", "peer, µs", "ours / peer");
+    for (Finding finding : findings) {
+      table.row(
+          finding.quantity().what(),
+          Figure.fixed(Spread.of(finding.ours()).median(), 2),
+          Figure.fixed(Spread.of(finding.redis()).median(), 2),
+          finding.ratio().text(2));
+    }
+    double mean =
+        Math.exp(
+            findings.stream()
+                .mapToDouble(finding -> Math.log(finding.ratio().median()))
+                .average()
+                .orElse(Double.NaN));
+    List<String> notes = new ArrayList<>(remarks);
+    notes.add("Each figure is the whole process' CPU time per repetition, on one connection.");
+    notes.add(
+        String.format(
+            Locale.ROOT,
+            "Geometric mean of the %d ratios: %s.",
+            findings.size(),
+            Figure.fixed(mean, 2)));
+    return new Report(
+        "CPU time per command",
+        notes,
+        table,
+        Map.of("geometricMean", mean, "rows", findings.stream().map(Finding::figures).toList()),
+        findings);
+  }
+}
