@@ -43,6 +43,19 @@ class ConnectionTest {
   }
 
   @Test
+  void drain_readsUpToTheEnd_whereverTheBufferSplitsIt() throws IOException {
+    for (int size = (1 << 17) - 40; size < 1 << 17; size++) {
+      try (ServerSocket server = listen()) {
+        answer(server, "x".repeat(size) + "<end of batch>\r\n");
+        try (Connection connection = new Connection(server.getLocalPort())) {
+          connection.drain(new byte[0]);
+          assertThatThrownBy(() -> connection.drain(new byte[0])).hasMessageContaining("closed");
+        }
+      }
+    }
+  }
+
+  @Test
   void load_sendsKeysOfSixteenBytesAndValuesOfThirtyTwo() throws Exception {
     try (ServerSocket server = listen();
         Connection connection = new Connection(server.getLocalPort());
