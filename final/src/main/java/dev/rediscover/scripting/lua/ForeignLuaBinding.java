@@ -1,6 +1,5 @@
 package dev.rediscover.scripting.lua;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import dev.rediscover.bytes.Slice;
@@ -50,10 +49,9 @@ final class ForeignLuaBinding implements LuaBinding {
   private final int raised;
   private int hookMaskBeforeError;
 
-  /// Whether the loaded library exports the C API. The Windows builds export only JNI functions.
+  /// Whether the library's C API can be called. The Windows builds export only JNI functions.
   static boolean isSupported() {
-    return ADDRESS.byteSize() == Long.BYTES
-        && SymbolLookup.loaderLookup().find("lua_pcall").isPresent();
+    return NativeCalls.isSupported() && SymbolLookup.loaderLookup().find("lua_pcall").isPresent();
   }
 
   ForeignLuaBinding(LuaQuota quota) {

@@ -66,14 +66,21 @@ public final class LuaNativeLibrary {
       loaded = true;
       return null;
     } catch (IOException | LinkageError | RuntimeException failure) {
+      String advice =
+          NativeCalls.isSupported()
+              ? "The directory must be writable and not mounted noexec; the JVM option"
+                  + " -Djava.io.tmpdir selects another one."
+              : "Scripting is supported on x86-64 and AArch64, but this processor is "
+                  + System.getProperty("os.arch")
+                  + ".";
       String error =
           String.format(
               Locale.ROOT,
               "Scripting is unavailable: cannot load the Lua library from the temporary directory"
-                  + " %s (%s). The directory must be writable and not mounted noexec; the JVM"
-                  + " option -Djava.io.tmpdir selects another one.",
+                  + " %s (%s). %s",
               temporary,
-              failure);
+              failure,
+              advice);
       if (!warned) {
         warned = true;
         LOG.warn("{}", error);

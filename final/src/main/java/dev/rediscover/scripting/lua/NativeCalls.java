@@ -13,6 +13,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /// Calls between Java and C functions that have at most four integer or pointer parameters.
@@ -33,10 +34,23 @@ final class NativeCalls {
   private static final MethodType LONGS =
       methodType(long.class, long.class, long.class, long.class, long.class);
 
-  private static final MethodHandle CALL = link();
-  private static final MethodHandle CRITICAL = link(Linker.Option.critical(false));
+  /// Linked on the first call, because the JVM has no linker for some processors.
+  private static final class Handles {
+    static final MethodHandle CALL = link();
+    static final MethodHandle CRITICAL = link(Linker.Option.critical(false));
+  }
 
   private NativeCalls() {}
+
+  /// Whether the processor is x86-64 or AArch64. Other 64-bit calling conventions may have other
+  /// rules for a narrow argument, and Lua's binding passes pointers as `long`.
+  static boolean isSupported() {
+    return isSupported(System.getProperty("os.arch"));
+  }
+
+  static boolean isSupported(String processor) {
+    return Set.of("amd64", "x86_64", "aarch64").contains(processor);
+  }
 
   private static MethodHandle link(Linker.Option... options) {
     return MethodHandles.explicitCastArguments(
@@ -47,7 +61,7 @@ final class NativeCalls {
   /// Calls a function that may call back into Java.
   static long call(MemorySegment function, long first, long second, long third, long fourth) {
     try {
-      return (long) CALL.invokeExact(function, first, second, third, fourth);
+      return (long) Handles.CALL.invokeExact(function, first, second, third, fourth);
     } catch (Throwable failure) {
       throw unchecked(failure);
     }
@@ -56,7 +70,7 @@ final class NativeCalls {
   /// Calls a function without the JVM's thread state transition, so it must never call Java.
   static long critical(MemorySegment function, long first, long second, long third, long fourth) {
     try {
-      return (long) CRITICAL.invokeExact(function, first, second, third, fourth);
+      return (long) Handles.CRITICAL.invokeExact(function, first, second, third, fourth);
     } catch (Throwable failure) {
       throw unchecked(failure);
     }

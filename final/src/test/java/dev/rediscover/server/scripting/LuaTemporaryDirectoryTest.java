@@ -30,6 +30,22 @@ final class LuaTemporaryDirectoryTest {
         name);
   }
 
+  /// The JDK must not know this processor, or it would link native calls by the wrong convention.
+  @Test
+  void onAnotherProcessor_scriptsNameIt_andOtherCommandsWork(@TempDir Path data)
+      throws IOException {
+    List<String> environment = List.of("env", "JAVA_TOOL_OPTIONS=-Dos.arch=sparc");
+    try (ServerProcess server =
+            ServerProcess.startBy(environment, "--port", "0", "--dir", data.toString());
+        Wire wire = server.connect(server.port())) {
+      assertThat(wire.ask("EVAL", "return 1", "0"))
+          .startsWith(UNAVAILABLE)
+          .contains("supported on x86-64 and AArch64, but this processor is sparc")
+          .doesNotContain("noexec");
+      assertThat(wire.ask("SET", "grape", "414")).isEqualTo("+OK\r\n");
+    }
+  }
+
   @Test
   void withoutTheDirectory_scriptsFailClearly_andWorkOnceItExists(@TempDir Path root)
       throws IOException {
@@ -46,7 +62,7 @@ final class LuaTemporaryDirectoryTest {
         Wire wire = server.connect(server.port())) {
       assertThat(wire.ask("EVAL", "return 1", "0"))
           .startsWith(UNAVAILABLE)
-          .contains(temporary.toString());
+          .contains(temporary.toString(), "noexec");
       assertThat(wire.ask("SCRIPT", "LOAD", "return 1")).startsWith(UNAVAILABLE);
       assertThat(wire.ask("FUNCTION", "LOAD", library("other"))).startsWith(UNAVAILABLE);
       assertThat(wire.ask("FCALL", "saved", "0")).startsWith(UNAVAILABLE);
