@@ -21,13 +21,9 @@ final class SettingsPageTest {
           """
           # Settings reference
 
-          This page lists every setting with its default value. \
-          [Configuration](configuration.md) explains how to set them, and \
-          [Security](security.md) covers the `user` and `rename-command` directives. \
-          [Plugins](plugins.md) covers `loadmodule`.
-
-          The column *CONFIG SET* says whether a setting can be changed at run time. \
-          *Protected* means that `enable-protected-configs` must allow the change.
+          [Configuration](configuration.md) explains how to change these settings. CONFIG SET of \
+          a *protected* one needs `enable-protected-configs`. Other pages cover \
+          [`user`, `rename-command`](security.md) and [`loadmodule`](plugins.md).
 
           <!-- Generated from the code. To update it, run: %s -->
           """,
@@ -57,8 +53,7 @@ final class SettingsPageTest {
           settings.forEach(setting -> page.append(row(config, setting)));
         });
     page.append("\n## Ignored settings\n\n")
-        .append("These settings of Redis and Valkey are accepted but have no effect. ")
-        .append("The server names the ones that you set in one warning at startup.\n\n")
+        .append("These settings of Redis and Valkey only cause a warning at startup.\n\n")
         .append(names(config.ignored()))
         .append("\n\n## Unsupported settings\n\n")
         .append("These settings accept only their default value, because ignoring another ")

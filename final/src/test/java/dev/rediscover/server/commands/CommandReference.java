@@ -21,11 +21,8 @@ final class CommandReference {
           """
           # Command reference
 
-          This page lists every command that the server accepts. Unless \
-          [Compatibility](compatibility.md) says otherwise, commands behave as in Redis 7.4, and \
-          the [Redis documentation](https://redis.io/commands/) describes their replies.
-
-          These commands are not part of Redis 7.4:
+          Unless [Compatibility](compatibility.md) says otherwise, commands behave as in \
+          [Redis 7.4](https://redis.io/commands/). These are additions:
 
           - HGETDEL, HGETEX, HSETEX, MSETEX, DELEX, DIGEST, XACKDEL, XDELEX and the IF conditions \
           of SET come from Redis 8, and DELIFEQ from Valkey 9.
@@ -33,12 +30,11 @@ final class CommandReference {
           implement [atomic slot migration](cluster.md#atomic-slot-migration).
           - The [RAFT commands](#raft-mode) exist only in Raft mode.
 
-          In the syntax, brackets enclose optional arguments, a vertical bar separates \
-          alternatives, angle brackets group a required choice, and an ellipsis marks repetition. \
-          As in Redis 7.4, no syntax is given for DEBUG, the COMMAND GETKEYS subcommands \
-          and some internal commands.
+          The syntax has Redis' notation, in which square brackets are optional and angle \
+          brackets required. As in Redis, DEBUG, COMMAND GETKEYS and some internal commands \
+          have none.
 
-          The page is generated from the server's command table. To update it, run `%s`.
+          `%s` generates this page.
           """,
           REGENERATE);
 
