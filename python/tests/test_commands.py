@@ -22,7 +22,7 @@ def test_str_is_stored_as_utf8(cache, text):
     assert cache.get(text, decode=False) == text.encode()
 
 
-@pytest.mark.parametrize("size", [1, 65_536, 3_000_000])
+@pytest.mark.parametrize("size", [1, 3_000, 65_536, 131_072, 3_000_000])
 @pytest.mark.parametrize("kind", [bytes, bytearray, memoryview])
 def test_binary_keys_and_values(cache, size, kind):
     key, value = bytes(range(256)), random.Random(size).randbytes(size)
@@ -31,11 +31,28 @@ def test_binary_keys_and_values(cache, size, kind):
     assert cache.execute("MGET", key, "none", key, decode=False) == [value, None, value]
 
 
-def test_a_reply_that_is_not_utf8_is_not_lost(cache):
-    cache.execute("RPUSH", "queue", "a", b"\xff")
+@pytest.mark.parametrize("count", [1, 100])
+def test_a_reply_that_is_not_utf8_is_not_lost(cache, count):
+    cache.execute("RPUSH", "queue", *["a"] * count, b"\xff")
     with pytest.raises(rediscache.DecodeError, match="decode=False") as error:
-        cache.execute("LPOP", "queue", 2)
-    assert error.value.reply == [b"a", b"\xff"]
+        cache.execute("LPOP", "queue", count + 1)
+    assert error.value.reply == [b"a"] * count + [b"\xff"]
+
+
+def test_long_arrays_whose_elements_look_like_the_protocol(cache):
+    values = ["", "é", "\r", "\n", "$1", "$-1", "\r\n", "a\r\n$1", "a\r\n$3", "\r\n$0\r\n", None]
+    for key, value in enumerate(values[:-1]):
+        cache.set(key, value)
+    chance = random.Random(1)
+    for _ in range(1000):
+        keys = chance.choices(chance.sample(range(len(values)), 3), k=chance.randint(1, 20))
+        assert cache.execute("MGET", *keys) == [values[key] for key in keys]
+    assert cache.execute("MGET", *[1] * 20, decode=False) == ["é".encode()] * 20
+
+
+def test_long_arrays_of_other_types(cache):
+    script = "return {1, 2, 3, 4, 5, 6, 7, 8, {'a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'}, 'i'}"
+    assert cache.execute("EVAL", script, 0) == [*range(1, 9), list("abcdefgh"), "i"]
 
 
 def test_numbers(cache):

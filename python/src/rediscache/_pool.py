@@ -17,18 +17,34 @@ from rediscache._errors import (
 from rediscache._instance import Instance
 
 _CLOSED = "The cache is closed."
+# JPype converts bytes one at a time, so it is faster to copy a longer request through a buffer.
+_CONVERTED_BYTES_MAX = 2 << 10
+_BUFFER_BYTES = 128 << 10
 
 
 class _Connection:
     """A `DirectConnection`, with its most used method looked up once."""
 
-    __slots__ = ("call", "in_multi", "java", "watching")
+    __slots__ = ("buffer", "call", "in_multi", "java", "watching")
 
     def __init__(self, java: Any) -> None:
         self.java = java
         self.call = java.call
         self.in_multi = False
         self.watching = False
+        self.buffer: Any = None
+
+    def to_java(self, request: bytes) -> Any:
+        """Copies a request to a Java array, through memory that both runtimes can address."""
+        if self.buffer is None:
+            self.buffer = jpype.JClass("java.nio.ByteBuffer").allocateDirect(_BUFFER_BYTES)
+        array = jpype.JArray(jpype.JByte)(len(request))
+        with memoryview(self.buffer).cast("B") as shared:
+            for start in range(0, len(request), _BUFFER_BYTES):
+                part = memoryview(request)[start : start + _BUFFER_BYTES]
+                shared[: len(part)] = part
+                self.buffer.get(0, array, start, len(part))
+        return array
 
 
 class ConnectionPool:
@@ -107,7 +123,8 @@ class ConnectionPool:
 def _exchange(connection: _Connection, request: bytes) -> bytes:
     """Returns the reply, or no bytes if the server had closed the connection beforehand."""
     try:
-        reply = connection.call(request)
+        is_short = len(request) <= _CONVERTED_BYTES_MAX
+        reply = connection.call(request if is_short else connection.to_java(request))
         # Java returns regularly while a command blocks, so that Python can handle signals.
         while reply is None:
             reply = connection.java.awaitReply()

@@ -9,6 +9,8 @@ Value = str | bytes | bytearray | memoryview | int | float
 
 _BULK, _INTEGER, _STATUS, _ERROR = b"$:+-"
 _ERROR_CLASSES = {"WRONGTYPE": WrongTypeError, "OOM": OutOfMemoryError}
+_SPLIT_COUNT_MIN = 8
+_SPLIT_ELEMENT_BYTES_MAX = 256
 
 
 def encode(value: Value) -> bytes:
@@ -26,11 +28,11 @@ def encode(value: Value) -> bytes:
 
 def request(words: Sequence[Value]) -> bytes:
     """Returns a command as an array of bulk strings."""
-    parts = [b"*%d\r\n" % len(words)]
+    fields: list[int | bytes] = [len(words)]
     for word in words:
         data = encode(word)
-        parts.append(b"$%d\r\n%b\r\n" % (len(data), data))
-    return b"".join(parts)
+        fields += (len(data), data)
+    return (b"*%d\r\n" + b"$%d\r\n%b\r\n" * len(words)) % tuple(fields)
 
 
 def parse(reply: bytes, decode: bool = True) -> Any:
@@ -65,8 +67,21 @@ def _parse_at(reply: bytes, start: int, decode: bool) -> tuple[Any, int]:
     if kind == _BULK:
         data = reply[offset : offset + number]
         return data.decode() if decode else data, offset + number + 2
+    if start == 0 and (strings := _split_strings(reply, number)):
+        return list(map(bytes.decode, strings)) if decode else strings, len(reply)
     elements = []
     for _ in range(number):
         element, offset = _parse_at(reply, offset, decode)
         elements.append(element)
     return elements, offset
+
+
+def _split_strings(reply: bytes, count: int) -> list[bytes] | None:
+    """Returns the elements of an array of many short strings, without a Python call for each."""
+    if count < _SPLIT_COUNT_MIN or len(reply) > count * _SPLIT_ELEMENT_BYTES_MAX:
+        return None
+    lines = reply.split(b"\r\n")
+    strings = lines[2::2]
+    # The headers differ if an element has another type or contains a line break.
+    headers = b"$%d\r\n" * len(strings) % tuple(map(len, strings))
+    return strings if headers == b"\r\n".join(lines[1::2]) else None
