@@ -115,6 +115,19 @@ class ConfinementTest {
   }
 
   @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void temporaryDirectory_isDeletedWithoutFollowingSymbolicLinks() throws IOException {
+    Path directory;
+    try (var redis = Rediscover.builder().start()) {
+      directory = redis.primary().directory();
+      Files.createSymbolicLink(directory.resolve("etc"), outside);
+      Files.createSymbolicLink(directory.resolve("broken"), outside.resolve("missing"));
+    }
+    assertThat(directory).doesNotExist();
+    assertNothingChangedOutside();
+  }
+
+  @Test
   void configSet_movesFilesOnlyInsideTheDirectory() throws IOException {
     Path backup = Files.createDirectory(own.resolve("backup"));
     try (var redis = builder().start();

@@ -7,11 +7,11 @@ import dev.rediscover.server.PortlessServer;
 import dev.rediscover.storage.RecoveryAof;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -86,19 +86,8 @@ final class DirectServer implements AutoCloseable {
   }
 
   private void deleteTemporaryDirectory() throws IOException {
-    if (!isPersistent) {
-      deleteTree(directory);
+    if (!isPersistent && Files.exists(directory)) {
+      PathUtils.deleteDirectory(directory);
     }
-  }
-
-  private static void deleteTree(Path path) throws IOException {
-    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-      try (var entries = Files.newDirectoryStream(path)) {
-        for (Path entry : entries) {
-          deleteTree(entry);
-        }
-      }
-    }
-    Files.deleteIfExists(path);
   }
 }
