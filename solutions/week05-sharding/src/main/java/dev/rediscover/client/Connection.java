@@ -1,17 +1,19 @@
 package dev.rediscover.client;
 
+import static java.nio.channels.SelectionKey.OP_READ;
+import static java.nio.channels.SelectionKey.OP_WRITE;
+
 import dev.rediscover.resp.ProtocolException;
 import dev.rediscover.resp.ReplyReader;
 import dev.rediscover.resp.RespValue;
 import dev.rediscover.resp.RespWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +26,10 @@ import java.util.Set;
 ///
 /// Thread: any one at a time.
 final class Connection implements AutoCloseable {
-  private static final int READ_BYTES = 8 << 10;
+  private static final int READ_BYTES = 64 << 10;
 
-  /// What a socket takes without anybody reading at the other end. More is written by a thread of its own, while this
-  /// one reads: else both sides could wait for each other with full hands.
-  private static final int QUICK_BYTES = 16 << 10;
+  /// The JDK copies all that a write is given, even if the socket accepts only a part.
+  private static final int WRITE_BYTES = 128 << 10;
 
   /// Within this time nobody hangs up: looking whether he has would cost more than it brings.
   private static final long FRESH_NANOS = 1_000_000;
@@ -37,18 +38,21 @@ final class Connection implements AutoCloseable {
   private static final Set<String> LOGIN_ERRORS = Set.of("WRONGPASS", "NOAUTH", "NOPERM");
 
   private final SocketChannel channel;
-  private final InputStream in;
+  private final Selector selector;
   private final ReplyReader reader = new ReplyReader();
   private final RespWriter out = new RespWriter();
   private final byte[] buffer = new byte[READ_BYTES];
   private String trouble;
 
-  /// When bytes went out or came in for the last time. Written by the thread that writes, too.
-  private volatile long movedAt;
+  /// How many bytes of `out` the socket has accepted.
+  private int sent;
 
-  private Connection(SocketChannel channel) throws IOException {
+  /// When bytes went out or came in for the last time.
+  private long movedAt;
+
+  private Connection(SocketChannel channel, Selector selector) {
     this.channel = channel;
-    in = channel.socket().getInputStream();
+    this.selector = selector;
   }
 
   /// Connects, says who we are, and asks for version 3 of the protocol.
@@ -63,14 +67,17 @@ final class Connection implements AutoCloseable {
       throw new UnknownHostException("cannot resolve host " + node.host());
     }
     SocketChannel channel = SocketChannel.open();
+    Selector selector = null;
     try {
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
       channel.socket().connect(address, (int) millis);
-      Connection connection = new Connection(channel);
+      channel.configureBlocking(false);
+      selector = Selector.open();
+      Connection connection = new Connection(channel, selector);
       connection.greet(settings, patience);
       return connection;
     } catch (IOException | RuntimeException e) {
-      channel.close();
+      close(channel, selector);
       throw e;
     }
   }
@@ -113,6 +120,7 @@ final class Connection implements AutoCloseable {
   /// @return the replies that came. If some are missing, the connection is broken: see [#trouble()]
   List<RespValue> exchange(List<Request> requests, Patience patience) {
     movedAt = System.nanoTime();
+    sent = 0;
     int expected = 0;
     for (Request request : requests) {
       request.writeTo(out);
@@ -120,45 +128,18 @@ final class Connection implements AutoCloseable {
     }
     List<RespValue> replies = new ArrayList<>(expected);
     try {
-      Thread writer = null;
-      if (out.size() > QUICK_BYTES) {
-        writer = Thread.startVirtualThread(this::writeAll);
-      } else {
-        write();
-      }
       while (replies.size() < expected) {
         replies.add(read(patience));
       }
-      if (writer != null) {
-        writer.join();
-      }
     } catch (IOException | ProtocolException e) {
       fail(e.getMessage() == null ? "connection lost" : e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      fail("interrupted");
     }
-    return replies;
-  }
-
-  private void write() throws IOException {
-    ByteBuffer bytes = ByteBuffer.wrap(out.array(), 0, out.size());
-    while (bytes.hasRemaining()) {
-      bytes.limit(Math.min(out.size(), bytes.position() + QUICK_BYTES));
-      channel.write(bytes);
-      bytes.limit(out.size());
-      movedAt = System.nanoTime();
-    }
-    out.clear();
-  }
-
-  /// For a thread of its own. The one that reads finds out when this fails.
-  private void writeAll() {
-    try {
-      write();
-    } catch (IOException e) {
+    if (sent < out.size()) {
+      // The server has rejected a request, such as an oversized one, without reading all of it.
       close();
     }
+    out.clear();
+    return replies;
   }
 
   private RespValue read(Patience patience) throws IOException {
@@ -177,25 +158,47 @@ final class Connection implements AutoCloseable {
     }
   }
 
+  /// Sends what the socket accepts, and waits until it accepts more or has bytes to read. If all
+  /// requests were sent first, both sides could block on full socket buffers.
   private void receive(Patience patience) throws IOException {
-    int count = 0;
-    while (count == 0) {
-      long millis = patience.left(movedAt);
-      if (millis < 1) {
-        throw new InterruptedIOException("timed out waiting for a reply");
-      }
-      channel.socket().setSoTimeout((int) Math.min(millis, Integer.MAX_VALUE));
-      try {
-        count = in.read(buffer);
-      } catch (SocketTimeoutException e) {
-        // Perhaps our own bytes are still going out.
-      }
+    if (sent < out.size()) {
+      send();
     }
-    if (count < 0) {
+    long millis = patience.left(movedAt);
+    if (millis < 1) {
+      throw new InterruptedIOException("timed out waiting for a reply");
+    }
+    channel.register(selector, sent < out.size() ? OP_READ | OP_WRITE : OP_READ);
+    selector.select(_ -> {}, millis);
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("interrupted");
+    }
+    if (!readAvailable()) {
       throw new IOException("connection closed by the server");
     }
-    movedAt = System.nanoTime();
-    reader.feed(buffer, 0, count);
+  }
+
+  private void send() {
+    try {
+      int length = Math.min(out.size() - sent, WRITE_BYTES);
+      int count = channel.write(ByteBuffer.wrap(out.array(), sent, length));
+      if (count > 0) {
+        sent += count;
+        movedAt = System.nanoTime();
+      }
+    } catch (IOException e) {
+      // A read reports the failure, after the replies that arrived before it.
+    }
+  }
+
+  /// Passes the bytes that have arrived to the reader, and returns false at the end of the stream.
+  private boolean readAvailable() throws IOException {
+    int count = channel.read(ByteBuffer.wrap(buffer));
+    if (count > 0) {
+      movedAt = System.nanoTime();
+      reader.feed(buffer, 0, count);
+    }
+    return count >= 0;
   }
 
   private void fail(String why) {
@@ -218,11 +221,7 @@ final class Connection implements AutoCloseable {
       return true;
     }
     try {
-      channel.configureBlocking(false);
-      int count = channel.read(ByteBuffer.wrap(buffer));
-      channel.configureBlocking(true);
-      reader.feed(buffer, 0, Math.max(count, 0));
-      return count >= 0;
+      return readAvailable();
     } catch (IOException e) {
       return false;
     }
@@ -230,7 +229,11 @@ final class Connection implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
+    close(channel, selector);
+  }
+
+  private static void close(SocketChannel channel, Selector selector) {
+    try (selector) {
       channel.close();
     } catch (IOException e) {
       // It's gone in any case.

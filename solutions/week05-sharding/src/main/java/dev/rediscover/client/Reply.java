@@ -3,11 +3,14 @@ package dev.rediscover.client;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.RespValue;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// What came of one request. If it failed, each method throws what went wrong, so nobody overlooks it.
 ///
 /// Thread: any.
 public final class Reply {
+  private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
+
   private final RespValue value;
   private final ClientException failure;
 
@@ -73,7 +76,7 @@ public final class Reply {
     return switch (value()) {
       case RespValue.Int(long number) -> number;
       case RespValue.Bool(boolean yes) -> yes ? 1 : 0;
-      case RespValue.Bulk(Slice bytes) when bytes.toString().matches("-?\\d{1,18}") ->
+      case RespValue.Bulk(Slice bytes) when INTEGER.matcher(bytes.toString()).matches() ->
           Long.parseLong(bytes.toString());
       case RespValue other -> throw isNot("an integer", other);
     };

@@ -31,7 +31,9 @@ public final class Request {
 
   /// A request made of texts. They are sent as UTF-8.
   public static Request of(String... words) {
-    return new Request(Arrays.stream(words).map(Slice::of).toList(), List.of(), false);
+    Slice[] slices = new Slice[words.length];
+    Arrays.setAll(slices, i -> Slice.of(words[i]));
+    return new Request(Arrays.asList(slices), List.of(), false);
   }
 
   /// A request made of any bytes. They aren't copied: leave them alone until there is a reply.
