@@ -97,13 +97,10 @@ final class FirstSession {
 
   private void runTheFirstTests() {
     String board = Checkout.codeBlock("START-HERE.md", "not started");
-    CommandResult exercise = type(commands.remove()).run();
-    assertShows(exercise.output(), board);
-    assertThat(exercise.status()).isOne();
-    CommandResult week = type(commands.remove()).run();
-    board.lines().limit(2).forEach(line -> assertShows(week.output(), line));
-    assertThat(week.output()).contains("1.7 ");
-    assertThat(week.status()).isOne();
+    assertShows(type(commands.remove()).fail(), board);
+    String week = type(commands.remove()).fail();
+    board.lines().limit(2).forEach(line -> assertShows(week, line));
+    assertThat(week).contains("1.7 ");
   }
 
   private void solveTheFirstExercise(String starter) throws IOException {

@@ -3,7 +3,6 @@ package dev.rediscover.acceptance.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
@@ -44,16 +43,16 @@ final class BuildOptionsTest {
             .in(Checkout.freshClone())
             .env("JAVA_HOME", jre.toString())
             .env("JAVA25_HOME", System.getProperty("java.home"));
-    assertThat(failure(maven)).contains("not started", "next: ").doesNotContain("ERROR");
+    assertThat(maven.fail()).contains("not started", "next: ").doesNotContain("ERROR");
   }
 
   @Test
   void mavenOnAnOlderJdkUsesTheInstalledOne_orSaysThatItIsMissing() {
     String command = "mvn test -pl week01-cache -Dexercise=1.0";
     ExternalCommand maven = onOlderJdk(command).env("JAVA25_HOME", System.getProperty("java.home"));
-    assertThat(failure(maven)).contains("not started", "next: ").doesNotContain("ERROR");
+    assertThat(maven.fail()).contains("not started", "next: ").doesNotContain("ERROR");
 
-    assertThat(failure(onOlderJdk(command + " -Dtoolchain.jdk.discover=false")))
+    assertThat(onOlderJdk(command + " -Dtoolchain.jdk.discover=false").fail())
         .contains("Rediscover needs JDK 25", "./course doctor");
   }
 
@@ -83,7 +82,7 @@ final class BuildOptionsTest {
     Path pom = clone.resolve("week01-cache/pom.xml");
     String release = "$0<maven.compiler.release>99</maven.compiler.release>";
     Files.writeString(pom, Files.readString(pom).replaceFirst("<properties>", release));
-    assertThat(failure(ExternalCommand.shell("mvn test -pl week01-cache").in(clone)))
+    assertThat(ExternalCommand.shell("mvn test -pl week01-cache").in(clone).fail())
         .contains("release version 99 not supported");
   }
 
@@ -91,14 +90,8 @@ final class BuildOptionsTest {
   @EnumSource(names = {"MAVEN_3_8", "MAVEN_4"})
   void benchmarkOfUnsolvedCodeNamesTheExercise(MavenRelease maven) {
     String command = "./course lab store-bench -e 'threads[^1]' -f 1 -wi 0 -i 1 -r 9ms";
-    assertThat(failure(maven.shell(command).in(CLONE)))
+    assertThat(maven.shell(command).in(CLONE).fail())
         .containsPattern("so solve exercises? 1\\.\\d")
         .doesNotContain("Exception", "\tat ", "ERROR");
-  }
-
-  private static String failure(ExternalCommand command) {
-    CommandResult result = command.run();
-    assertThat(result.status()).as(result.output()).isOne();
-    return result.output();
   }
 }

@@ -3,7 +3,6 @@ package dev.rediscover.acceptance.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
@@ -93,8 +92,6 @@ final class MavenReleasesTest {
   }
 
   private static String failure(MavenRelease maven, String command) {
-    CommandResult result = maven.shell(command).in(CLONE).run();
-    assertThat(result.status()).as(result.output()).isOne();
-    return result.output();
+    return maven.shell(command).in(CLONE).fail();
   }
 }

@@ -3,7 +3,6 @@ package dev.rediscover.acceptance.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.MavenMirror;
 import dev.rediscover.acceptance.support.ReleaseBuild;
@@ -35,14 +34,14 @@ final class SetupFaultsTest {
         MavenMirror.https(libraries, clone.resolve("mirror.p12"), "secret".toCharArray())) {
       mirror.writeSettings(home);
       // No JDK trusts the mirror yet. The remedy for that case prepares the default JDK.
-      String importFile = lineWith("-importcert", failure(DOCTOR));
+      String importFile = lineWith("-importcert", shell(DOCTOR).fail());
       assertThat(importFile).contains("-keystore " + jdk25);
       shell(importFile.replace(jdk25.toString(), javaHome.toString()) + " -noprompt").succeed();
 
-      String copyCertificates = lineWith("-importkeystore", failure(DOCTOR));
+      String copyCertificates = lineWith("-importkeystore", shell(DOCTOR).fail());
       assertThat(copyCertificates).contains("-destkeystore " + jdk25);
       for (String build : new String[] {FIRST_TEST, "./serve --version", "./compare --help"}) {
-        assertThat(failure(build)).as(build).contains("with the JDK in " + jdk25, DOCTOR);
+        assertThat(shell(build).fail()).as(build).contains("with the JDK in " + jdk25, DOCTOR);
       }
 
       shell(copyCertificates).succeed();
@@ -53,7 +52,7 @@ final class SetupFaultsTest {
   @Test
   void removedJavaHome() {
     javaHome = home.resolve("removed");
-    String report = failure(DOCTOR);
+    String report = shell(DOCTOR).fail();
     assertThat(report).contains("XX  JAVA_HOME  is " + javaHome).doesNotContain("Install Maven");
     assertThat(shell(lineWith("export ", report) + "; cd /; mvn -v").succeed())
         .contains("Apache Maven");
@@ -63,7 +62,7 @@ final class SetupFaultsTest {
   void mavenAndGitThatFailAreQuoted() throws IOException {
     Files.writeString(home.resolve(".mavenrc"), "MAVEN_OPTS=-Xmx1potato\n");
     Files.writeString(home.resolve(".gitconfig"), "[unclosed\n");
-    assertThat(failure(DOCTOR))
+    assertThat(shell(DOCTOR).fail())
         .contains("Invalid maximum heap size", "bad config line")
         .doesNotContain("Install Maven", "not the root of a clone");
   }
@@ -73,7 +72,7 @@ final class SetupFaultsTest {
     try (var mirror = MavenMirror.http(libraries)) {
       mirror.writeSettings(home);
       mirror.withhold(path -> path.contains("picocli"));
-      assertThat(failure(DOCTOR)).contains("XX  build", "lacks a library");
+      assertThat(shell(DOCTOR).fail()).contains("XX  build", "lacks a library");
 
       mirror.withhold(path -> false);
       assertLearnerCanBegin();
@@ -86,25 +85,19 @@ final class SetupFaultsTest {
     try (var mirror = MavenMirror.http(libraries)) {
       mirror.writeSettings(home);
       shell("find ." + touch).succeed();
-      assertThat(failure(FIRST_TEST)).containsOnlyOnce("Building");
-      assertThat(failure(FIRST_TEST)).contains("not started").doesNotContain("Building");
+      assertThat(shell(FIRST_TEST).fail()).containsOnlyOnce("Building");
+      assertThat(shell(FIRST_TEST).fail()).contains("not started").doesNotContain("Building");
     }
   }
 
   private void assertLearnerCanBegin() {
     assertThat(shell(DOCTOR).succeed()).contains("ok  build");
-    assertThat(failure(FIRST_TEST)).contains("not started").doesNotContain("Building");
+    assertThat(shell(FIRST_TEST).fail()).contains("not started").doesNotContain("Building");
   }
 
   private static String lineWith(String text, String report) {
     assertThat(report).contains(text);
     return report.lines().filter(line -> line.contains(text)).findFirst().orElseThrow();
-  }
-
-  private String failure(String line) {
-    CommandResult result = shell(line).run();
-    assertThat(result.status()).as(result.output()).isOne();
-    return result.output();
   }
 
   private ExternalCommand shell(String line) {

@@ -5,7 +5,6 @@ import static dev.rediscover.acceptance.maven.MavenRelease.MAVEN_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,8 +80,6 @@ final class TestSelectionTest {
   }
 
   private static String failure(MavenRelease maven, String command) {
-    CommandResult result = maven.shell(command).in(CLONE).run();
-    assertThat(result.status()).as(result.output()).isOne();
-    return result.output();
+    return maven.shell(command).in(CLONE).fail();
   }
 }

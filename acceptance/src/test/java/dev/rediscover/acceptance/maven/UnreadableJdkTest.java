@@ -3,7 +3,6 @@ package dev.rediscover.acceptance.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +39,6 @@ final class UnreadableJdkTest {
   }
 
   private String failure(String line) {
-    CommandResult result = ExternalCommand.shell(line).in(clone).env("LC_ALL", "C.UTF-8").run();
-    assertThat(result.status()).as(result.output()).isOne();
-    return result.output();
+    return ExternalCommand.shell(line).in(clone).env("LC_ALL", "C.UTF-8").fail();
   }
 }

@@ -3,7 +3,6 @@ package dev.rediscover.acceptance.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.publishing.MockRegistry.Request;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
@@ -181,9 +180,7 @@ final class ReleaseDryRunTest {
   }
 
   private static void assertFails(ExternalCommand command, String message) {
-    CommandResult result = command.run();
-    assertThat(result.output()).contains(message);
-    assertThat(result.status()).isOne();
+    assertThat(command.fail()).contains(message);
   }
 
   private static String state(String state) {

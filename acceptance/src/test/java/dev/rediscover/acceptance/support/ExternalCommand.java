@@ -1,5 +1,7 @@
 package dev.rediscover.acceptance.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -129,5 +131,12 @@ public final class ExternalCommand {
   /// Runs the command, requires exit status 0, and returns its output.
   public String succeed() {
     return run().successfulOutput();
+  }
+
+  /// Runs the command, and returns its output. It fails the test unless the exit status is 1.
+  public String fail() {
+    CommandResult result = run();
+    assertThat(result.status()).as(result.output()).isOne();
+    return result.output();
   }
 }

@@ -22,11 +22,6 @@ public final class SimulatedFile implements Closeable {
     this.life = life;
   }
 
-  /// The name that it was opened by.
-  public String name() {
-    return name;
-  }
-
   /// How many bytes it has.
   public long size() throws IOException {
     checkOpen();

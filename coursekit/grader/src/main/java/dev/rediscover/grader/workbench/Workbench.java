@@ -56,11 +56,6 @@ public final class Workbench implements AutoCloseable {
     return pool;
   }
 
-  /// Runs jobs in the workers.
-  public List<JobResult> run(List<Job> jobs) {
-    return pool.run(jobs);
-  }
-
   /// The module's marked solution.
   public StarterTree tree(CourseModule module) {
     return trees.computeIfAbsent(module, StarterTree::of);

@@ -19,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// What Maven recorded when it last built a module's dependencies. The profile `class-path` writes
 /// the file from the template `coursekit/launcher/class-path.txt`.
+///
+/// [ToolsJar] reads a record before the test kit is on the class path.
 @NullMarked
 final class BuildRecord {
   /// How Maven prints a module: its coordinates, and then its POM.

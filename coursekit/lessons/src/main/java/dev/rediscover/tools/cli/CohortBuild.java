@@ -3,11 +3,10 @@ package dev.rediscover.tools.cli;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.source.MemoryCompiler.JavaRelease;
-import java.io.File;
+import dev.rediscover.tools.worker.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,10 +48,7 @@ final class CohortBuild {
       FileBytes.write(classes.resolve(kindAndName[1]), FileBytes.read(file));
       return true;
     }
-    String libraries =
-        record.runtimeLibraries().stream()
-            .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator));
+    String libraries = JavaCommand.join(record.runtimeLibraries());
     return path.matches(".*/prediction/\\w+\\.java")
         && ToolProvider.getSystemJavaCompiler()
                 .run(

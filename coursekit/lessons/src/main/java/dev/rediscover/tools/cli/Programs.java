@@ -30,7 +30,7 @@ final class Programs {
   /// @param main any flags of the JVM, the main class and its arguments
   static ProcessBuilder java(List<Path> classPath, Map<String, String> options, List<String> main) {
     var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaCommand.PROGRAM);
     options.forEach((name, value) -> command.add("-D" + name + "=" + value));
     command.addAll(main);
     var builder = new ProcessBuilder(command);

@@ -1,19 +1,16 @@
 package dev.rediscover.tools.serve;
 
-import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.project.ServerError;
 import dev.rediscover.tools.compile.WeekStack;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.classfile.constantpool.StringEntry;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -35,13 +32,8 @@ public final class LearnerClasses {
   /// Compiles the weeks that have a finished exercise for the server, and ignores the others.
   ///
   /// @param weeks the learner's modules, in order
-  /// @throws ServerError if that code does not compile, or does not fit the server
-  public LearnerClasses(Path root, List<Path> weeks, ReferenceServer server, ServedProgram program)
-      throws IOException {
-    this(root, weeks, server, program, Set.of());
-  }
-
   /// @param incompatible the finished exercises that the reference must replace
+  /// @throws ServerError if that code does not compile, or does not fit the server
   public LearnerClasses(
       Path root,
       List<Path> weeks,
@@ -87,15 +79,13 @@ public final class LearnerClasses {
   }
 
   /// Makes the learner's methods leave an [ExecutionRecord].
-  public void recordExecution() throws IOException {
+  public void recordExecution() {
     ExerciseHooks.addExecutionRecords(classes, ownMethods);
     copyIntoServer(ExecutionRecord.class);
   }
 
-  private void copyIntoServer(Class<?> type) throws IOException {
-    try (InputStream file = type.getResourceAsStream(type.getSimpleName() + ".class")) {
-      classes.add(Objects.requireNonNull(file).readAllBytes());
-    }
+  private void copyIntoServer(Class<?> type) {
+    classes.add(FileBytes.resource(type, type.getSimpleName() + ".class").orElseThrow());
   }
 
   private void add(ClassSet mine, ClassSet reference, StarterMethods starter) {

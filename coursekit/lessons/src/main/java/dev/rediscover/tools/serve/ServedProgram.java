@@ -1,6 +1,5 @@
 package dev.rediscover.tools.serve;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +27,7 @@ public enum ServedProgram {
   }
 
   /// The rows of this program's table.
-  public List<ServerPart> parts() throws IOException {
+  public List<ServerPart> parts() {
     return ServerPart.all().stream()
         .filter(part -> part.condition().endsWith(OwnRaftOptions.FLAG) == (this == OWN_RAFT))
         .toList();

@@ -1,10 +1,7 @@
 package dev.rediscover.tools.serve;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import dev.rediscover.lessons.io.FileBytes;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /// Exercises of one layer that the server runs under the same condition: a line of `layers.txt`.
@@ -13,15 +10,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ServerPart(
     String layer, List<String> exercises, String condition, List<String> unused) {
-  public static List<ServerPart> all() throws IOException {
-    try (InputStream in = ServerPart.class.getResourceAsStream("layers.txt")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split(" *\\| *", -1))
-          .map(cells -> new ServerPart(cells[0], words(cells[1]), cells[2], words(cells[3])))
-          .toList();
-    }
+  public static List<ServerPart> all() {
+    return FileBytes.resourceLines(ServerPart.class, "layers.txt")
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split(" *\\| *", -1))
+        .map(cells -> new ServerPart(cells[0], words(cells[1]), cells[2], words(cells[3])))
+        .toList();
   }
 
   /// Whether this part calls a method of an exercise.

@@ -9,11 +9,9 @@ import dev.rediscover.tools.compile.SourceSet;
 import dev.rediscover.tools.workspace.ToyHandout;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -82,10 +80,6 @@ class BlameTest {
   }
 
   private String blame(String counter, String report, String module) throws IOException {
-    List<Path> libraries =
-        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(Path::of)
-            .toList();
     var toy = new ToyRepository(folder);
     ToyRepository.write(toy.counter, counter);
     ToyHandout.of(toy);
@@ -95,7 +89,7 @@ class BlameTest {
     ToyRepository.write(second.resolve("src/test/java/toy/ReportTest.java"), TEST);
 
     var below = new ArrayList<>(List.of(toy.module.resolve("target/classes")));
-    below.addAll(libraries);
+    below.addAll(ToyRepository.LIBRARIES);
     workspace = new Workspace(folder, second, below, PROPERTIES);
     assertThat(new ModuleCompiler(workspace).compile()).isEmpty();
     // Maven would have built a module that is not the learner's.

@@ -7,12 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.tools.compile.ModuleCompiler;
-import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.workspace.DeskError;
 import dev.rediscover.tools.workspace.ToyHandout;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +70,7 @@ class MethodBlameTest {
 
   /// Returns the screen as one line, and checks that nothing outside `target` has changed.
   private String blame(Path module, String id) {
-    var libraries =
-        new ArrayList<>(MemoryCompiler.ownClasspath().stream().map(File::toPath).toList());
+    var libraries = new ArrayList<>(ToyRepository.LIBRARIES);
     if (!module.equals(toy.module)) {
       libraries.addFirst(toy.module.resolve("target/classes"));
     }
@@ -249,7 +246,7 @@ class MethodBlameTest {
   void mistakeInAnOwnLayer_isFoundFromTheLaterWeek() throws IOException {
     solve(ADD, "return List.of();", "");
     Path later = toy.root.resolve("week02-toy");
-    write(later.resolve("README.md"), "# Week 2\n\n## 2.1 Report\n\nTest: `./course test 2.1`\n");
+    write(later.resolve("week2/2.1-report.md"), "# 2.1 Report\n\nTest: `./course test 2.1`\n");
     write(later.resolve("src/main/java/toy/Report.java"), "package toy; class Report {}");
     write(
         later.resolve("src/test/java/toy/CounterTest.java"),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.tools.worker.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -73,8 +74,7 @@ class AfterSudoTest {
 
   /// Without a PATH, the doctor finds no Maven and downloads nothing.
   private String doctor() throws Exception {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    return asLearner("env", "PATH=" + home, java, "coursekit/Doctor.java");
+    return asLearner("env", "PATH=" + home, JavaCommand.PROGRAM, "coursekit/Doctor.java");
   }
 
   private void repairAsPrinted(String output) throws Exception {

@@ -36,8 +36,7 @@ class BuildRecordTest {
           "week02/src/main/C.java",
           "later/pom.xml"
         }) {
-      Files.createDirectories(root.resolve(file).getParent());
-      Files.createFile(root.resolve(file));
+      FileBytes.write(root.resolve(file), "");
     }
     Stream<String> modules =
         Stream.of("tools", "mine-week01", "mine-week02", "later")

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.ExercisePages;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.progress.CurrentCode;
 import dev.rediscover.lessons.progress.LearnerCode;
@@ -30,9 +31,7 @@ final class CoursePages {
       var pages = new ArrayList<>(ExercisePages.markdownIn(module));
       ExercisePages.weekFolders(module).forEach(w -> pages.addAll(ExercisePages.markdownIn(w)));
       for (Path page : pages) {
-        Path copy = root.resolve(REAL.relativize(page).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(page, copy);
+        FileBytes.write(root.resolve(REAL.relativize(page).toString()), FileBytes.read(page));
       }
     }
     return new Catalog(root);
@@ -42,8 +41,7 @@ final class CoursePages {
   static void copyFolder(String folder, Path to) throws IOException {
     for (Path file : Fingerprint.files(REAL.resolve(folder))) {
       Path copy = to.resolve(REAL.resolve(folder).relativize(file).toString());
-      Files.createDirectories(copy.getParent());
-      Files.write(copy, Files.readAllBytes(file));
+      FileBytes.write(copy, FileBytes.read(file));
     }
   }
 

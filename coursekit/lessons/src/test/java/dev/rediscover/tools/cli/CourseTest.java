@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.board.StepPages;
 import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.question.Prediction;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,8 +138,7 @@ class CourseTest {
 
   @Test
   void handout_refusesWhatNeedsTheReference() throws IOException {
-    Files.createDirectories(root.resolve("coursekit"));
-    Files.writeString(root.resolve(HandoutLayout.PROPERTIES), "week=2");
+    FileBytes.write(root.resolve(HandoutLayout.PROPERTIES), "week=2");
     for (String line :
         List.of(
             "compare 1.1",
@@ -163,8 +163,7 @@ class CourseTest {
 
   @Test
   void mavenConfig_suppliesDefaults() throws IOException {
-    Files.createDirectories(root.resolve(".mvn"));
-    Files.writeString(
+    FileBytes.write(
         root.resolve(".mvn/maven.config"),
         "-am\r\n# -Dseed=1\r\n-Dlayers=mine -DkeepGoing\r\n\"-Dserver=go run .\"");
     assertThat(Context.of(root).defaults())

@@ -2,8 +2,8 @@ package dev.rediscover.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LabListTest {
   @TempDir Path root;
 
-  private void addLab(String module, String name) throws IOException {
-    Path file = root.resolve(module + "/src/test/java/" + name + ".java");
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, "class Lab {\n  void main() {}\n}");
+  private void addLab(String module, String name) {
+    FileBytes.write(
+        root.resolve(module + "/src/test/java/" + name + ".java"),
+        "class Lab {\n  void main() {}\n}");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.rediscover.tools.cli;
 
+import static dev.rediscover.lessons.io.FileBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
@@ -102,11 +103,6 @@ class LearnerHabitsTest {
       Marked marked = Marked.read("Reference.java", Files.readString(file.getValue()));
       write(file.getKey(), Starter.without(marked, id -> !List.of(ids).contains(id)));
     }
-  }
-
-  private static void write(Path file, String text) throws IOException {
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
   }
 
   private String test(String name, String ids) {

@@ -7,6 +7,7 @@ import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.board.ProgressNotes;
 import dev.rediscover.lessons.course.DesignTrack;
 import dev.rediscover.lessons.course.Lesson;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.lessons.project.ServerConfig;
 import java.io.IOException;
@@ -56,9 +57,7 @@ class ReleasedProgressTest {
         new ZipInputStream(
             getClass().getResourceAsStream("/released/" + release + "/progress.zip"))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path file = root.resolve(entry.getName());
-        Files.createDirectories(file.getParent());
-        Files.copy(zip, file);
+        FileBytes.write(root.resolve(entry.getName()), zip.readAllBytes());
       }
     }
     if (hasCode()) {
@@ -81,10 +80,6 @@ class ReleasedProgressTest {
 
   @Test
   void exercisesStepsPointsAndPositionAreKept() {
-    checkExercises();
-  }
-
-  private void checkExercises() {
     // The array parser was step 2.8.2 before 1.5.0, so the older clones' code fails today's 2.8.1.
     boolean lacksArrayParser = List.of("1.3.0", "1.4.0").contains(release);
     assertThat(run("board week2"))
@@ -108,8 +103,8 @@ class ReleasedProgressTest {
     }
     assertThat(run("board")).isEqualTo(board);
     assertThat(run("hint 2.8.2").lines().filter(line -> line.startsWith("Hint "))).hasSize(2);
-    checkExercises();
-    checkServers();
+    exercisesStepsPointsAndPositionAreKept();
+    selectedServerHasItsOwnProgress();
   }
 
   /// Release 1.0.0 wrote the same lines, but no steps and no position.
@@ -117,8 +112,7 @@ class ReleasedProgressTest {
   void resultsOfAnOlderReleaseAreMerged_andSelectTheirModule() throws IOException {
     run("board");
     Path old = root.resolve("week02-ttl-lru/target/progress.txt");
-    Files.createDirectories(old.getParent());
-    Files.writeString(old, "2.0 open 0 5f0c\r\n");
+    FileBytes.write(old, "2.0 open 0 5f0c\r\n");
     Files.setLastModifiedTime(old, FileTime.fromMillis(old.toFile().lastModified() + 60_000));
     assertThat(run("board")).contains("[ ] 2.0 ", "[x] 2.7 ").doesNotContain("Building");
     assertThat(old).doesNotExist();
@@ -152,10 +146,6 @@ class ReleasedProgressTest {
 
   @Test
   void selectedServerHasItsOwnProgress() {
-    checkServers();
-  }
-
-  private void checkServers() {
     assertThat(run("language")).contains("* python");
     assertThat(run("board p1")).contains("[x] p1.1 ", "[ ] p1.2 ");
     run("language java");

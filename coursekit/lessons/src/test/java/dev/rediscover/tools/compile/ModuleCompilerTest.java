@@ -3,12 +3,12 @@ package dev.rediscover.tools.compile;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.source.SourceEncoding;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
-import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.nio.charset.Charset;
@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,14 +42,9 @@ class ModuleCompilerTest {
 
   @TempDir private Path folder;
 
-  private final List<Path> libraries =
-      Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-          .map(Path::of)
-          .toList();
-
   private Workspace workspace(String module, Path... layers) {
     var path = new ArrayList<>(List.of(layers));
-    path.addAll(libraries);
+    path.addAll(ToyRepository.LIBRARIES);
     return new Workspace(folder, folder.resolve(module), path, Map.of());
   }
 
@@ -147,7 +141,7 @@ class ModuleCompilerTest {
     Files.writeString(file, "\uFEFFclass A {}");
     assertThat(compile(week))
         .containsExactly(name + " starts with a byte order mark: save it as UTF-8 without BOM.");
-    assertThat(SourceEncoding.firstProblem(folder, week.module()).stream())
+    assertThat(SourceEncoding.firstProblem(folder, ModuleSources.of(week.module())).stream())
         .as("the line that Maven's compile screen prints")
         .isEqualTo(compile(week));
     for (Charset charset :
@@ -177,7 +171,8 @@ class ModuleCompilerTest {
       source("week01-toy/src/main:A", "class A { " + type + " field; }");
       assertThat(compile(workspace("week01-toy"))).as(type).isNotEmpty();
     }
-    Workspace withGson = workspace("week01-toy").with(Workspace.RUNTIME_JARS, libraries.toString());
+    Workspace withGson =
+        workspace("week01-toy").with(Workspace.RUNTIME_JARS, ToyRepository.LIBRARIES.toString());
     assertThat(compile(withGson)).isEmpty();
   }
 
@@ -186,7 +181,9 @@ class ModuleCompilerTest {
     var toy = new ToyRepository(folder);
     ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "1 + befor"));
     assertThat(
-            new ModuleCompiler(new Workspace(toy.root, toy.module, libraries, Map.of())).compile())
+            new ModuleCompiler(
+                    new Workspace(toy.root, toy.module, ToyRepository.LIBRARIES, Map.of()))
+                .compile())
         .first()
         .isEqualTo(
             "week01-toy does not compile: Counter.java:15, cannot find symbol: method befor(java.lang.String)");
@@ -196,7 +193,8 @@ class ModuleCompilerTest {
   void compile_afterAMethodThatTestsNeedIsGone_saysSo() {
     var toy = new ToyRepository(folder);
     ToyRepository.write(toy.module.resolve("src/test/java/toy/CounterTest.java"), TEST);
-    var compiler = new ModuleCompiler(new Workspace(toy.root, toy.module, libraries, Map.of()));
+    var compiler =
+        new ModuleCompiler(new Workspace(toy.root, toy.module, ToyRepository.LIBRARIES, Map.of()));
     assertThat(compiler.compile()).isEmpty();
     ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("int size()", "int many()"));
     assertThat(compiler.compile())

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,14 +22,20 @@ class ResetTest {
 
   @TempDir private Path folder;
 
-  private static List<String> reset(ToyRepository toy, String id) {
+  private ToyRepository toy;
+
+  @BeforeEach
+  void writeCourse() {
+    toy = new ToyRepository(folder);
+  }
+
+  private List<String> reset(String id) {
     return new Reset(Place.of(toy.root, id), new Kept(toy.root, NOW)).run();
   }
 
   @Test
   void reset_ofOneExercise_leavesTheOtherAndTheHelper() throws IOException {
-    var toy = new ToyRepository(folder);
-    List<String> said = reset(toy, "1.1");
+    List<String> said = reset("1.1");
     assertThat(Files.readString(toy.counter))
         .isEqualTo(
             ToyRepository.SOLVED.replace(
@@ -43,18 +50,16 @@ class ResetTest {
 
   @Test
   void reset_again_hasNothingToDoAndKeepsNothing() {
-    var toy = new ToyRepository(folder);
-    reset(toy, "1.1");
-    assertThat(reset(toy, "1.1"))
+    reset("1.1");
+    assertThat(reset("1.1"))
         .containsExactly("Exercise 1.1 already matches the starter: nothing to do.");
     assertThat(folder.resolve("kept/2026-12-23-191502-2")).doesNotExist();
   }
 
   @Test
   void reset_ofAFileWithWindowsLineEnds_keepsThem() throws IOException {
-    var toy = new ToyRepository(folder);
     ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("\n", "\r\n"));
-    reset(toy, "1.2");
+    reset("1.2");
     String text = Files.readString(toy.counter);
     assertThat(text).contains("exercise 1.2: the words in order").contains("before(word));\r\n");
     assertThat(text.replace("\r\n", "")).doesNotContain("\n");
@@ -62,10 +67,9 @@ class ResetTest {
 
   @Test
   void reset_ofAFileThatIsNotInUtf8_keepsItsLetters() throws IOException {
-    var toy = new ToyRepository(folder);
     String text = ToyRepository.SOLVED.replace("/// Counts words.", "/// Z\u00e4hlt.");
     Files.writeString(toy.counter, text, StandardCharsets.ISO_8859_1);
-    reset(toy, "1.2");
+    reset("1.2");
     assertThat(Files.readString(toy.counter))
         .contains("/// Z\u00e4hlt.")
         .contains("exercise 1.2: the words in order");
@@ -73,19 +77,17 @@ class ResetTest {
 
   @Test
   void reset_ofAFileThatIsNoJavaAnyMore_givesAllOfItBack() throws IOException {
-    var toy = new ToyRepository(folder);
     ToyRepository.write(
         toy.counter, ToyRepository.SOLVED.replace("before(word));", "before(word);"));
-    assertThat(reset(toy, "1.1")).anyMatch(line -> line.contains("braces were unbalanced"));
+    assertThat(reset("1.1")).anyMatch(line -> line.contains("braces were unbalanced"));
     assertThat(Files.readString(toy.counter)).contains("exercise 1.1: ").contains("exercise 1.2: ");
   }
 
   @Test
   void reset_ofADeletedMethod_bringsItBack() throws IOException {
-    var toy = new ToyRepository(folder);
     String without = ToyRepository.SOLVED.replaceFirst("(?s)  /// Exercise 1.2.*?\n  }\n\n", "");
     ToyRepository.write(toy.counter, without);
-    reset(toy, "1.2");
+    reset("1.2");
     assertThat(Files.readString(toy.counter))
         .contains("  /// Exercise 1.2: the words, each once.\n  public List<String> words() {\n")
         .contains("exercise 1.2: the words in order");
@@ -93,8 +95,7 @@ class ResetTest {
 
   @Test
   void reset_ofAnUnknownExercise_namesThoseOfTheWeek() {
-    var toy = new ToyRepository(folder);
-    assertThatThrownBy(() -> reset(toy, "1.7"))
+    assertThatThrownBy(() -> reset("1.7"))
         .isInstanceOf(DeskError.class)
         .hasMessageContaining("There is no exercise 1.7")
         .hasMessageContaining("1.2  List the words");
@@ -102,16 +103,15 @@ class ResetTest {
 
   @Test
   void reset_ofHalfAName_namesWhatWasMeant() {
-    var toy = new ToyRepository(folder);
     ToyRepository.write(
         folder.resolve("exercises/lru-cache.md"), "# An LRU cache\n\nTest: `mvn test`\n");
     ToyRepository.write(folder.resolve("exercises/systems.md"), "# To read\n");
 
-    assertThatThrownBy(() -> reset(toy, "lru"))
+    assertThatThrownBy(() -> reset("lru"))
         .hasMessageContaining("lru-cache  An LRU cache")
         .hasMessageNotContaining("1.1");
-    assertThatThrownBy(() -> reset(toy, "systems")).hasMessageNotContaining("To read");
-    assertThatThrownBy(() -> reset(toy, "week01"))
+    assertThatThrownBy(() -> reset("systems")).hasMessageNotContaining("To read");
+    assertThatThrownBy(() -> reset("week01"))
         .hasMessageContaining("1.2  List the words")
         .hasMessageNotContaining("lru");
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.tools.compile.ModuleCompiler;
-import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
 import java.io.File;
@@ -65,8 +64,7 @@ class BoardRunTest {
   private static final String SERVER = "go run \"./\u65e5\u672c x\" \u2713";
 
   private final List<String> lines = new ArrayList<>();
-  private final List<Path> libraries =
-      new ArrayList<>(MemoryCompiler.ownClasspath().stream().map(File::toPath).toList());
+  private final List<Path> libraries = new ArrayList<>(ToyRepository.LIBRARIES);
   private ToyRepository toy;
 
   @BeforeEach

@@ -3,10 +3,8 @@ package dev.rediscover.tools.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.tools.compile.ModuleCompiler;
-import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,11 +82,10 @@ class NoviceMistakesTest {
             .collect(Collectors.joining("\n", "class LaterTest {", "}"));
     ToyRepository.write(
         module.resolve("src/test/java/dev/rediscover/novice/BoxTest.java"), TESTS + later);
-    List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
     return new Workspace(
         root,
         module,
-        libraries,
+        ToyRepository.LIBRARIES,
         Map.of("rediscover.module", "mine-week01-toy", "test.jvm", "-XX:TieredStopAtLevel=1"));
   }
 

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ProjectTrack;
-import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,9 +85,8 @@ class ScreenFitTest {
     var properties = new HashMap<>(options);
     properties.put("test.jvm", "-XX:TieredStopAtLevel=1");
     properties.putAll(Map.of("rediscover.module", "mine-week01-toy", "exercise", exercises));
-    List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
     var lines = new ArrayList<String>();
-    ModuleTests.run(new Workspace(root, module, libraries, properties), lines::add);
+    ModuleTests.run(new Workspace(root, module, ToyRepository.LIBRARIES, properties), lines::add);
     return String.join("\n", lines).replace(CourseCommand.PROGRAM, "./course");
   }
 

@@ -4,13 +4,11 @@ import static dev.rediscover.tools.workspace.ToyRepository.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.board.Progress;
-import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,9 +54,8 @@ class ServerChecksTest {
     var properties = new HashMap<>(options);
     properties.put("test.jvm", "-XX:TieredStopAtLevel=1");
     properties.putAll(Map.of("rediscover.module", "mine-week01-toy", "exercise", "1.1,1.2"));
-    List<Path> libraries = MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
     var lines = new ArrayList<String>();
-    ModuleTests.run(new Workspace(root, module, libraries, properties), lines::add);
+    ModuleTests.run(new Workspace(root, module, ToyRepository.LIBRARIES, properties), lines::add);
     return String.join("\n", lines);
   }
 

@@ -81,4 +81,32 @@ class SourceMergeTest {
 
     assertThat(merge.conflicts()).containsExactly("Toy.remove");
   }
+
+  @Test
+  void keepsWhatIsNoMethod() {
+    String base = "class Toy {\n  int find(int key) {\n    return 0;\n  }\n}\n";
+    String mine =
+        base.replace("0", "TABLE[key] + Other.ONE")
+            .replace(
+                "{\n  int find",
+                "{\n  static final int[] TABLE = new int[9];\n\n  static {\n    TABLE[1] = 1;\n  }\n\n"
+                    + "  int hits, misses;\n\n  int find")
+            .concat("\nclass Other {\n  static final int ONE = 1;\n}\n");
+    SourceMerge merge = SourceMerge.of(base, mine, base.replace("class Toy", "final class Toy"));
+    assertThat(merge.text())
+        .contains("final class Toy")
+        .contains("TABLE[1] = 1;")
+        .contains("int hits;")
+        .contains("int misses;")
+        .contains("class Other {\n  static final int ONE = 1;\n}");
+  }
+
+  @Test
+  void tellsOfAMethodThatHasAnotherShapeNow() {
+    String base = "class Toy {\n  int find(int key) {\n    return 0;\n  }\n}\n";
+    SourceMerge merge =
+        SourceMerge.of(base, base.replace("0", "key"), base.replace("int key", "long key"));
+    assertThat(merge.left()).containsExactly("Toy.find");
+    assertThat(merge.text()).contains("int find(long key)").contains("return key;");
+  }
 }

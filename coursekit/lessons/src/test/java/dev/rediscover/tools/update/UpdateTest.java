@@ -14,6 +14,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,8 @@ class UpdateTest {
   private static final String OWN = "week01-toy/src/main/java/toy/Own.java";
 
   @TempDir private Path folder;
+  private Path course;
+  private Path mine;
 
   private static void git(Path where, String... arguments) {
     var all =
@@ -39,22 +42,23 @@ class UpdateTest {
     assertThat(answer.code()).as("git %s: %s", all, answer.text()).isZero();
   }
 
-  private static List<String> update(Path mine) {
-    return new Update(mine, new Kept(mine, NOW)).run();
+  private static List<String> update(Path clone) {
+    return new Update(clone, new Kept(clone, NOW)).run();
   }
 
   /// The course with the starter, and a clone of it.
-  private Path cloned(Path course) throws IOException {
+  @BeforeEach
+  void cloneTheCourse() {
     Assumptions.assumeTrue(new Git(folder).run("--version").isGood(), "there is no git");
-    var toy = new ToyRepository(Files.createDirectories(course));
+    course = folder.resolve("course");
+    var toy = new ToyRepository(course);
     ToyRepository.write(toy.counter, starter(ToyRepository.SOLUTION));
     ToyRepository.write(course.resolve(TEST), "// first\n");
     git(course, "init", "--quiet");
     git(course, "add", "--all");
     git(course, "commit", "--quiet", "--message", "The course");
-    Path mine = folder.resolve("mine");
+    mine = folder.resolve("mine");
     git(folder, "clone", "--quiet", course.toString(), mine.toString());
-    return mine;
   }
 
   private static String starter(String solution) {
@@ -63,9 +67,7 @@ class UpdateTest {
 
   @Test
   void update_keepsTheLearnersCode_andTakesAllElse() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
-    Path counter = mine.resolve("week01-toy/src/main/java/toy/Counter.java");
+    Path counter = mine.resolve(COUNTER);
     ToyRepository.write(counter, ToyRepository.SOLVED);
     ToyRepository.write(mine.resolve(TEST), "// changed by the learner\n");
 
@@ -73,8 +75,7 @@ class UpdateTest {
         ToyRepository.SOLUTION
             .replace("begin: count the word", "begin: count the word once more")
             .replace("    return counts.size();", "    return Math.max(0, counts.size());");
-    ToyRepository.write(
-        course.resolve("week01-toy/src/main/java/toy/Counter.java"), starter(newer));
+    ToyRepository.write(course.resolve(COUNTER), starter(newer));
     ToyRepository.write(course.resolve(TEST), "// second\n");
     git(course, "commit", "--quiet", "--all", "--message", "Better");
 
@@ -95,15 +96,11 @@ class UpdateTest {
   }
 
   @Test
-  void update_ofTestsThatTheCourseDidNotChange_restoresThemToo() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_ofTestsThatTheCourseDidNotChange_restoresThemToo() {
     String own = TEST.replace("Counter", "Own");
     ToyRepository.write(mine.resolve(TEST), "// changed by the learner\n");
     ToyRepository.write(mine.resolve(own), "// the learner's\n");
-    ToyRepository.write(course.resolve("README.md"), "# Newer\n");
-    git(course, "add", "--all");
-    git(course, "commit", "--quiet", "--message", "Better");
+    goOn();
 
     assertThat(update(mine))
         .anyMatch(line -> line.endsWith("CounterTest.java was restored to the course's version."));
@@ -116,15 +113,13 @@ class UpdateTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"exercises/project", "exercises/system-design"})
-  void update_keepsTheLearnersProject_andRestoresItsStageTests(String module) throws IOException {
+  void update_keepsTheLearnersProject_andRestoresItsStageTests(String module) {
     String main = module + "/src/main/java/toy/Main.java";
     String stage = module + "/src/test/java/toy/PingStageTest.java";
     String server = "package toy;\n\nclass Main {\n  void main() {\n    %s;\n  }\n}\n";
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
     ToyRepository.write(course.resolve(main), String.format(Locale.ROOT, server, "IO.println(1)"));
     ToyRepository.write(course.resolve(stage), "// first\n");
-    goOn(course);
+    goOn();
     update(mine);
     ToyRepository.write(
         mine.resolve(main), String.format(Locale.ROOT, server, "IO.println(\"mine\")"));
@@ -139,31 +134,27 @@ class UpdateTest {
   }
 
   /// A change of the course's that no learner has touched.
-  private static void goOn(Path course) {
+  private void goOn() {
     ToyRepository.write(course.resolve("README.md"), "# Newer\n");
     git(course, "add", "--all");
     git(course, "commit", "--quiet", "--message", "Better");
   }
 
   @Test
-  void update_afterAnEditorChangedLineEndsAlone_hasNothingToCommitBefore() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_afterAnEditorChangedLineEndsAlone_hasNothingToCommitBefore() {
     git(mine, "config", "core.autocrlf", "input");
     ToyRepository.write(mine.resolve(TEST), "// first\r\n");
-    goOn(course);
+    goOn();
 
     assertThat(update(mine)).noneMatch(line -> line.contains("uncommitted"));
     assertThat(mine.resolve("README.md")).hasContent("# Newer\n");
   }
 
   @Test
-  void update_onNoBranch_isRefusedBeforeAnythingChanges() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_onNoBranch_isRefusedBeforeAnythingChanges() {
     git(mine, "checkout", "--quiet", "--detach");
     ToyRepository.write(mine.resolve("notes.txt"), "mine\n");
-    goOn(course);
+    goOn();
 
     assertThatThrownBy(() -> update(mine))
         .isInstanceOf(UpdateError.class)
@@ -172,23 +163,19 @@ class UpdateTest {
   }
 
   @Test
-  void update_onABranchThatWasPushed_takesTheCourses() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_onABranchThatWasPushed_takesTheCourses() {
     git(mine, "switch", "--quiet", "--create", "my-work");
     git(mine, "push", "--quiet", "--set-upstream", "origin", "my-work");
-    goOn(course);
+    goOn();
 
     update(mine);
     assertThat(mine.resolve("README.md")).hasContent("# Newer\n");
   }
 
   @Test
-  void update_ofATestThatTheLearnerRenamed_bringsItBack() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_ofATestThatTheLearnerRenamed_bringsItBack() {
     git(mine, "mv", TEST, TEST.replace("Counter", "Own"));
-    goOn(course);
+    goOn();
 
     update(mine);
     assertThat(mine.resolve(TEST)).hasContent("// first\n");
@@ -196,14 +183,12 @@ class UpdateTest {
   }
 
   @Test
-  void update_ofAFileThatBothRenamed_takesTheCourses() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_ofAFileThatBothRenamed_takesTheCourses() {
     String counter = "week01-toy/src/main/java/toy/Counter.java";
     String own = counter.replace("Counter", "MyCounter");
     git(mine, "mv", counter, own);
     git(course, "mv", counter, counter.replace("Counter", "WordCounter"));
-    goOn(course);
+    goOn();
 
     update(mine);
     assertThat(mine.resolve(counter)).doesNotExist();
@@ -213,15 +198,13 @@ class UpdateTest {
   }
 
   @Test
-  void update_whenOriginIsAFork_asksForTheCourseAndRemembersIt() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_whenOriginIsAFork_asksForTheCourseAndRemembersIt() {
     git(folder, "clone", "--quiet", "--bare", course.toString(), "fork");
     git(mine, "remote", "set-url", "origin", folder.resolve("fork").toString());
     ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
     git(mine, "commit", "--quiet", "--all", "--message", "Solved");
     git(mine, "push", "--quiet");
-    goOn(course);
+    goOn();
     var update = new Update(mine, new Kept(mine, NOW));
 
     assertThat(update.run()).last().asString().contains("fork", "./course update URL");
@@ -236,12 +219,10 @@ class UpdateTest {
   }
 
   @Test
-  void update_withASyntaxErrorInAFileToMerge_changesNothing() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_withASyntaxErrorInAFileToMerge_changesNothing() {
     String unfinished = ToyRepository.SOLVED.replace("before(word));", "before(word)");
     ToyRepository.write(mine.resolve(COUNTER), unfinished);
-    addGivenLine(course);
+    addGivenLine();
 
     assertThatThrownBy(() -> update(mine)).hasMessageContaining("Counter.java has a syntax error");
     assertThat(mine.resolve(COUNTER)).hasContent(unfinished);
@@ -250,35 +231,32 @@ class UpdateTest {
   }
 
   /// A course whose `Counter` is given code at `path`, and a clone that has added a member to it.
-  private Path clonedWithGivenCounter(Path course, String path) throws IOException {
-    Path mine = cloned(course);
+  private void editGivenCounter(String path) throws IOException {
     Files.delete(course.resolve(COUNTER));
     ToyRepository.write(course.resolve(path), ToyRepository.SOLVED);
-    goOn(course);
+    goOn();
     update(mine);
     ToyRepository.write(mine.resolve(path), withField("mine"));
-    return mine;
   }
 
   private static String withField(String name) {
     return ToyRepository.SOLVED.replace("public int size", "int " + name + ";\n  public int size");
   }
 
-  private static void releaseGivenCounter(Path course, String text) throws IOException {
+  private void releaseGivenCounter(String text) throws IOException {
     Files.deleteIfExists(course.resolve(COUNTER));
     ToyRepository.write(course.resolve(GIVEN), text);
-    goOn(course);
+    goOn();
   }
 
   @ParameterizedTest
   @CsvSource({COUNTER + ", true", COUNTER + ", false", GIVEN + ", true"})
   void update_ofAGivenFileThatBothChanged_mergesIt(String path, String detectsRenames)
       throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = clonedWithGivenCounter(course, path);
+    editGivenCounter(path);
     git(mine, "config", "merge.renames", detectsRenames);
     ToyRepository.write(mine.resolve(OWN), "package toy; class Own { Counter counter; }");
-    releaseGivenCounter(course, withField("theirs"));
+    releaseGivenCounter(withField("theirs"));
 
     assertThat(update(mine)).noneMatch(line -> line.matches(".*( ! |no longer|restored).*"));
 
@@ -290,10 +268,8 @@ class UpdateTest {
 
   @Test
   void update_thatTurnsAnExerciseIntoGivenCode_keepsTheSolutionInEffect() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
     ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
-    releaseGivenCounter(course, ToyRepository.SOLUTION);
+    releaseGivenCounter(ToyRepository.SOLUTION);
 
     assertThat(update(mine)).noneMatch(line -> line.contains(" ! "));
     assertThat(mine.resolve(COUNTER)).doesNotExist();
@@ -302,13 +278,11 @@ class UpdateTest {
   }
 
   @Test
-  void update_thatAddsAGivenFileWithTheNameOfTheLearners_leavesOneFile() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_thatAddsAGivenFileWithTheNameOfTheLearners_leavesOneFile() {
     ToyRepository.write(mine.resolve(OWN), "package toy;\nclass Own {\n  int mine;\n}\n");
     String given = MovedSource.given(OWN);
     ToyRepository.write(course.resolve(given), "package toy;\nclass Own {\n  int theirs;\n}\n");
-    goOn(course);
+    goOn();
 
     assertThat(update(mine)).contains("  " + given).noneMatch(line -> line.contains("compile"));
 
@@ -318,10 +292,9 @@ class UpdateTest {
 
   @Test
   void finish_leavesLaterWorkAlone() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = clonedWithGivenCounter(course, COUNTER);
+    editGivenCounter(COUNTER);
     ToyRepository.write(mine.resolve(OWN), "package toy; class Own {}");
-    releaseGivenCounter(course, withField("theirs"));
+    releaseGivenCounter(withField("theirs"));
     update(mine);
     // The merge as version 1.2 makes it.
     git(mine, "rm", "--quiet", OWN);
@@ -339,18 +312,16 @@ class UpdateTest {
     assertThat(Update.finish(mine)).isEmpty();
   }
 
-  private static void addGivenLine(Path course) {
+  private void addGivenLine() {
     String newer =
         ToyRepository.SOLUTION.replaceFirst(
             "// exercise \\S+ begin: count the word", "word.length();\n    $0");
     ToyRepository.write(course.resolve(COUNTER), starter(newer));
-    goOn(course);
+    goOn();
   }
 
   @Test
-  void update_commitsAndNamesOnlySourcesAndCourseFiles() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_commitsAndNamesOnlySourcesAndCourseFiles() {
     ToyRepository.write(mine.resolve("diary.md"), "public");
     git(mine, "add", "diary.md");
     git(mine, "commit", "--quiet", "--message", "Diary");
@@ -363,7 +334,7 @@ class UpdateTest {
     ToyRepository.write(mine.resolve(server), "package main");
     ToyRepository.write(mine.resolve(OWN), "package toy; class Own {}");
     ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
-    goOn(course);
+    goOn();
 
     List<String> output = update(mine);
 
@@ -372,11 +343,9 @@ class UpdateTest {
   }
 
   @Test
-  void update_inASubfolderOfAnotherRepository_changesNothing() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_inASubfolderOfAnotherRepository_changesNothing() {
     ToyRepository.write(mine.resolve("private.txt"), "private");
-    goOn(course);
+    goOn();
 
     assertThatThrownBy(() -> update(mine.resolve("week01-toy")))
         .hasMessageContaining("not the root");
@@ -385,16 +354,14 @@ class UpdateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void update_thatWouldLoseAFile_isRolledBack(boolean isTheCourses) throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_thatWouldLoseAFile_isRolledBack(boolean isTheCourses) {
     String before = new Git(mine).run("rev-parse", "HEAD").text();
     if (isTheCourses) {
       git(mine, "config", "pull.twohead", "ours");
     } else {
       ToyRepository.write(mine.resolve("README.md"), "private");
     }
-    goOn(course);
+    goOn();
 
     assertThatThrownBy(() -> update(mine)).hasMessageContainingAll("README.md", "rolled back");
     assertThat(new Git(mine).run("rev-parse", "HEAD").text()).isEqualTo(before);
@@ -402,26 +369,22 @@ class UpdateTest {
   }
 
   @Test
-  void update_ofAnEditedFileThatTheCourseRenamed_keepsTheEdit() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_ofAnEditedFileThatTheCourseRenamed_keepsTheEdit() {
     String renamed = COUNTER.replace("java/toy", "java");
     ToyRepository.write(mine.resolve(COUNTER), ToyRepository.SOLVED);
     git(course, "mv", COUNTER, renamed);
-    goOn(course);
+    goOn();
 
     update(mine);
     assertThat(mine.resolve(renamed)).hasContent(ToyRepository.SOLVED);
   }
 
   @Test
-  void update_thatTheNewUpdaterCannotFinish_isRolledBack() throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
+  void update_thatTheNewUpdaterCannotFinish_isRolledBack() {
     ToyRepository.write(
         course.resolve("coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java"),
         "void main(String[] args) { IO.println(args[1]); System.exit(1); }");
-    goOn(course);
+    goOn();
 
     assertThatThrownBy(() -> update(mine)).hasMessageContainingAll("--finish", "rolled back");
     assertThat(mine.resolve("README.md")).doesNotExist();
@@ -430,8 +393,6 @@ class UpdateTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void compileError_isReportedUnlessTheNewUpdaterRepairsIt(boolean repairs) throws IOException {
-    Path course = folder.resolve("course");
-    Path mine = cloned(course);
     ToyRepository.write(mine.resolve(OWN), "package toy; class Own { void run() { gone(); } }");
     String repair =
         """
@@ -442,7 +403,7 @@ class UpdateTest {
     ToyRepository.write(
         course.resolve("coursekit/lessons/src/main/java/dev/rediscover/lessons/desk/Update.java"),
         "void main() throws Exception {" + (repairs ? repair.replace("FILE", OWN) : "") + "}");
-    goOn(course);
+    goOn();
 
     assertThat(update(mine))
         .filteredOn(line -> line.contains("Own.run does not compile"))
@@ -450,37 +411,9 @@ class UpdateTest {
   }
 
   @Test
-  void merge_keepsWhatIsNoMethod() {
-    String base = "class Toy {\n  int find(int key) {\n    return 0;\n  }\n}\n";
-    String mine =
-        base.replace("0", "TABLE[key] + Other.ONE")
-            .replace(
-                "{\n  int find",
-                "{\n  static final int[] TABLE = new int[9];\n\n  static {\n    TABLE[1] = 1;\n  }\n\n"
-                    + "  int hits, misses;\n\n  int find")
-            .concat("\nclass Other {\n  static final int ONE = 1;\n}\n");
-    SourceMerge merge = SourceMerge.of(base, mine, base.replace("class Toy", "final class Toy"));
-    assertThat(merge.text())
-        .contains("final class Toy")
-        .contains("TABLE[1] = 1;")
-        .contains("int hits;")
-        .contains("int misses;")
-        .contains("class Other {\n  static final int ONE = 1;\n}");
-  }
-
-  @Test
   void update_ofAFolderThatIsNoClone_saysWhatToDo() {
     assertThatThrownBy(() -> update(folder))
         .isInstanceOf(UpdateError.class)
         .hasMessageContaining("project, drills and design labs");
-  }
-
-  @Test
-  void merge_tellsOfAMethodThatHasAnotherShapeNow() {
-    String base = "class Toy {\n  int find(int key) {\n    return 0;\n  }\n}\n";
-    SourceMerge merge =
-        SourceMerge.of(base, base.replace("0", "key"), base.replace("int key", "long key"));
-    assertThat(merge.left()).containsExactly("Toy.find");
-    assertThat(merge.text()).contains("int find(long key)").contains("return key;");
   }
 }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
-import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.worker.JavaCommand;
 import dev.rediscover.tools.workspace.ToyHandout;
 import dev.rediscover.tools.workspace.ToyRepository;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +48,7 @@ class BlameTerminalTest {
     toy = new ToyRepository(root);
     ToyHandout.of(toy);
     write(toy.counter, WRONG);
-    String classPath =
-        JavaCommand.join(MemoryCompiler.ownClasspath().stream().map(File::toPath).toList());
+    String classPath = JavaCommand.join(ToyRepository.LIBRARIES);
     terminal =
         new PseudoTerminal(
             root, Map.of("CLASSPATH", classPath, "JDK", System.getProperty("java.home")));

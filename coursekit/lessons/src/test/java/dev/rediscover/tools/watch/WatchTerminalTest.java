@@ -5,9 +5,8 @@ import static dev.rediscover.tools.workspace.ToyRepository.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.ProjectTrack;
-import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.worker.JavaCommand;
-import java.io.File;
+import dev.rediscover.tools.workspace.ToyRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,8 +111,7 @@ class WatchTerminalTest {
   }
 
   private void open(Phase phase) throws IOException {
-    String classPath =
-        JavaCommand.join(MemoryCompiler.ownClasspath().stream().map(File::toPath).toList());
+    String classPath = JavaCommand.join(ToyRepository.LIBRARIES);
     String jdk = System.getProperty("java.home");
     terminal =
         new PseudoTerminal(

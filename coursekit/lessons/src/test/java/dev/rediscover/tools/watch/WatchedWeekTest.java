@@ -357,7 +357,7 @@ class WatchedWeekTest {
         .last()
         .asString()
         .startsWith("That was the last hint.")
-        .endsWith("week01-toy/README.md#11-count-a-word");
+        .endsWith("week01-toy/week1/1.1-count-a-word.md");
   }
 
   /// Writes two weeks in which 7.1, 7.4 and 8.1 are the core path.

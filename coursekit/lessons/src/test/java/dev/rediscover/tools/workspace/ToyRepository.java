@@ -1,11 +1,12 @@
 package dev.rediscover.tools.workspace;
 
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.rediscover.tools.source.MemoryCompiler;
+import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
 
 /// A course of one week with two exercises in one file, in a folder of a test.
 public final class ToyRepository {
@@ -70,15 +71,13 @@ public final class ToyRepository {
                 public int size() {\
               """);
 
-  static final String LESSON =
+  private static final String FIRST_PAGE =
       """
-      # Week 1
-
-      ## 1.1 Count a word
+      # 1.1 Count a word
 
       Edit:
 
-      - [Counter.add](src/main/java/toy/Counter.java): one more
+      - [Counter.add](../src/main/java/toy/Counter.java): one more
 
       Test: `mvn test -pl week01-toy -Dtest=CounterTest#add*` (2 tests)
 
@@ -93,15 +92,18 @@ public final class ToyRepository {
       `Map.merge` does it in one call.
 
       </details>
+      """;
 
-      ## 1.2 List the words
+  private static final String SECOND_PAGE =
+      """
+      # 1.2 List the words
 
       Test: `mvn test -pl week01-toy -Dtest=CounterTest#words*` (1 test)
-
-      ## Checkpoint
-
-      Run it.
       """;
+
+  /// The class path of this JVM, on which the toy compiles and runs.
+  public static final List<Path> LIBRARIES =
+      MemoryCompiler.ownClasspath().stream().map(File::toPath).toList();
 
   public final Path root;
   public final Path module;
@@ -111,17 +113,13 @@ public final class ToyRepository {
     this.root = root;
     module = root.resolve("week01-toy");
     counter = module.resolve("src/main/java/toy/Counter.java");
-    write(module.resolve("README.md"), LESSON);
+    write(module.resolve("week1/1.1-count-a-word.md"), FIRST_PAGE);
+    write(module.resolve("week1/1.2-list-the-words.md"), SECOND_PAGE);
     write(root.resolve("solutions/week01-toy/src/main/java/toy/Counter.java"), SOLUTION);
     write(counter, SOLVED);
   }
 
   public static void write(Path file, String text) {
-    try {
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    FileBytes.write(file, text);
   }
 }

@@ -39,14 +39,9 @@ public record Progress(
     }
   }
 
-  /// Progress without stale results.
+  /// Progress without stale or retired results.
   public Progress(Map<String, Result> results) {
-    this(results, Set.of());
-  }
-
-  /// Progress without retired results.
-  public Progress(Map<String, Result> results, Set<String> stale) {
-    this(results, stale, Map.of());
+    this(results, Set.of(), Map.of());
   }
 
   /// What earlier runs have left.
@@ -224,17 +219,9 @@ public record Progress(
     return ids.stream().filter(this::isDone).mapToInt(id -> results.get(id).points).sum();
   }
 
-  public int done() {
-    return (int)
-        results.keySet().stream().filter(id -> isDone(id) && !ExerciseId.isStep(id)).count();
-  }
-
   /// The exercises that count as done although the code has changed since they were tested.
-  public List<String> earlier(String code) {
-    return earlier((_, tested) -> tested.equals(code));
-  }
-
-  /// The same, with a test of whether an ID's fingerprint is current.
+  ///
+  /// @param isCurrent takes an ID and its fingerprint
   public List<String> earlier(BiPredicate<String, String> isCurrent) {
     return results.entrySet().stream()
         .filter(entry ->

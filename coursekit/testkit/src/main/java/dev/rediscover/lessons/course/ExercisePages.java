@@ -27,7 +27,7 @@ public final class ExercisePages {
 
   private ExercisePages() {}
 
-  /// The page of each exercise, in exercise order. Empty for a module with a single-page lesson.
+  /// The page of each exercise, in exercise order.
   public static SortedMap<String, Path> byId(Path module) {
     var pages = new TreeMap<String, Path>(ExerciseId.IN_ORDER);
     for (Path folder : list(module, WEEK_FOLDER + "|" + OPTIONAL_FOLDER)) {

@@ -18,12 +18,7 @@ public final class Hints {
   /// @param module the folder of the week
   /// @param section what the lesson says of the exercise
   public static List<String> of(Path module, Lesson.Section section) {
-    String[] place = section.place().split("#", 2);
-    LessonPage page = LessonPage.read(module.resolve(place[0]));
-    if (place.length == 1) {
-      return in(page);
-    }
-    return in(page.from(place[1]));
+    return in(LessonPage.readOrEmpty(module.resolve(section.place())));
   }
 
   /// The hints of an exercise, or for a step all but those of other steps. A hint belongs to the

@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What the board takes from a module's lesson: one section for each exercise page or drill page. A
-/// README with a heading for each exercise is read as well.
+/// What the board takes from a module's lesson: one section for each exercise page or drill page.
 ///
 /// @param sections the sections by the id of their exercise
 /// @param steps the sections of the exercises' steps, by IDs such as `4.2.1`
@@ -32,14 +30,9 @@ public record Lesson(Map<String, Section> sections, Map<String, Section> steps) 
     }
   }
 
-  /// A lesson without steps.
-  public Lesson(Map<String, Section> sections) {
-    this(sections, Map.of());
-  }
-
-  /// Reads the exercise pages, the drill pages and `README.md`; without any there are no sections.
+  /// Reads the exercise pages and the drill pages; without any there are no sections.
   public static Lesson read(Path module) {
-    Map<String, Section> sections = inReadme(LessonPage.readOrEmpty(module.resolve("README.md")));
+    var sections = new TreeMap<String, Section>();
     var steps = new TreeMap<String, Section>();
     var pages = new HashMap<>(ExercisePages.byId(module));
     for (Path file : ExercisePages.markdownIn(module)) {
@@ -71,21 +64,6 @@ public record Lesson(Map<String, Section> sections, Map<String, Section> steps) 
     String place = page + "#" + anchor(step.content().title());
     String edit = step.content().editText();
     return new Section(Markdown.plain(step.title()), place, edit, CourseCommand.of("test", id));
-  }
-
-  public static Lesson parse(List<String> lines) {
-    return new Lesson(inReadme(LessonPage.parse(String.join("\n", lines))));
-  }
-
-  private static Map<String, Section> inReadme(LessonPage readme) {
-    var sections = new TreeMap<String, Section>();
-    for (LessonPage part : readme.sections(2, 4)) {
-      Matcher id = NUMBERED.matcher(part.title());
-      if (id.find()) {
-        sections.put(id.group(1), section("README.md#" + anchor(part.title()), part));
-      }
-    }
-    return sections;
   }
 
   /// The anchor that GitHub and the usual renderers give a heading.

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -85,14 +84,9 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
 
   /// The sections whose headings have this level, such as 2 for `##`.
   public List<LessonPage> sections(int level) {
-    return sections(level, level);
-  }
-
-  public List<LessonPage> sections(int minLevel, int maxLevel) {
     var sections = new ArrayList<LessonPage>();
     for (Markdown.Heading each : markdown.headings()) {
-      boolean hasLevel = each.level() >= minLevel && each.level() <= maxLevel;
-      if (hasLevel && each.line() >= first && each.line() <= last) {
+      if (each.level() == level && each.line() >= first && each.line() <= last) {
         sections.add(new LessonPage(markdown, each.text(), each.line(), markdown.endOf(each)));
       }
     }
@@ -106,20 +100,6 @@ public record LessonPage(Markdown markdown, String title, int first, int last) {
         .filter(section -> section.title.matches(Pattern.quote(heading) + "\\b.*"))
         .min(Comparator.comparing(section -> !section.title.equals(heading)))
         .orElseGet(() -> parse(""));
-  }
-
-  /// The part from the heading with this anchor up to the next exercise, if the page has several.
-  public LessonPage from(String anchor) {
-    for (LessonPage start : sections(1, 6)) {
-      if (Markdown.slug(start.title).equals(anchor)) {
-        IntStream ends =
-            sections(1, 3).stream()
-                .filter(next -> next.first > start.first && next.title.matches("\\d+\\.\\d+ .*"))
-                .mapToInt(next -> next.first - 1);
-        return new LessonPage(markdown, start.title, start.first, ends.findFirst().orElse(last));
-      }
-    }
-    return parse("");
   }
 
   public boolean isEmpty() {

@@ -7,7 +7,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.apache.commons.io.ByteOrderMark;
 import org.jspecify.annotations.NullMarked;
@@ -17,12 +16,7 @@ import org.jspecify.annotations.NullMarked;
 public final class SourceEncoding {
   private SourceEncoding() {}
 
-  /// The first problem among the Java files below a folder, which it names relative to `root`.
-  public static Optional<String> firstProblem(Path root, Path folder) {
-    return firstProblem(root, new ModuleSources(List.of(folder)));
-  }
-
-  /// The same for the files that a module compiles.
+  /// The first problem among the files that a module compiles, which it names relative to `root`.
   public static Optional<String> firstProblem(Path root, ModuleSources sources) {
     return sources.files().values().stream()
         .flatMap(file -> problemIn(root, file).stream())

@@ -12,18 +12,8 @@ public final class Starter {
   private static final int COLUMNS = 100;
   private static final Pattern IMPORT =
       Pattern.compile("import (?:static )?[\\w.]*\\.(\\w+|\\*);\\s*");
-  private static final Pattern COMMENT_OR_PLACEHOLDER =
-      Pattern.compile(
-          "//.*|/\\*(?s:.*?)(?:\\*/|\\z)"
-              + "|UnsupportedOperationException\\(\\s*\"exercise (\\d+\\.\\d+):");
 
   private Starter() {}
-
-  /// The exercise ID of each placeholder in a source that is not commented out.
-  public static List<String> placeholders(String source) {
-    var matches = COMMENT_OR_PLACEHOLDER.matcher(source).results();
-    return matches.map(match -> match.group(1)).filter(id -> id != null).toList();
-  }
 
   /// The starter's file: every exercise is to do, the parts that only the solution needs are gone.
   ///

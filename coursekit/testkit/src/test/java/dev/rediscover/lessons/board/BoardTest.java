@@ -24,7 +24,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 class BoardTest {
   private static final Path WEEK = Path.of("/course/week01-cache");
   private static final Lesson LESSON =
-      Lesson.parse(List.of("## 1.2 Growing", "Edit: `Dict.put`", "Test: `mvn test -Dtest=X`"));
+      new Lesson(
+          Map.of("1.2", new Lesson.Section("Growing", "week1/1.2-growing.md", "Dict.put", "")),
+          Map.of());
 
   private static RunResult run(Path folder, boolean learners, Class<?>... toys) {
     var listener = new BoardListener();
@@ -182,7 +184,7 @@ class BoardTest {
             "  expected  1\n",
             "  got       2\n",
             "  check     Toys$Mixed#put_wrong_tells (Toys.java:",
-            "  read      week01-cache/README.md#12-growing\n",
+            "  read      week01-cache/week1/1.2-growing.md\n",
             "  replay    ./course test 1.2 \"Toys*Mixed#put_wrong_tells\"\n")
         .containsOnlyOnce("what goes in comes out")
         .contains("1 more check fails.")

@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.File;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,10 +41,8 @@ final class IdeRunTest {
     Path module = root.resolve("week01-toy");
     Path classes = module.resolve("target/ide/test-classes");
     String file = TwoChecksTest.class.getName().replace('.', '/') + ".class";
-    Files.createDirectories(classes.resolve(file).getParent());
-    try (InputStream bytes = getClass().getClassLoader().getResourceAsStream(file)) {
-      Files.copy(bytes, classes.resolve(file));
-    }
+    FileBytes.write(
+        classes.resolve(file), FileBytes.resource(getClass(), "/" + file).orElseThrow());
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String path = classes + File.pathSeparator + System.getProperty("java.class.path");
     Process ide =

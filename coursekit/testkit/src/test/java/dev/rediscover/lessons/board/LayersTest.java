@@ -3,6 +3,7 @@ package dev.rediscover.lessons.board;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +26,11 @@ class LayersTest {
     Path module = repository.resolve("week01-cache");
     source = module.resolve("src/main/java/Dict.java");
     board = module.resolve("target/board.json");
-    Files.createDirectories(source.getParent());
-    Files.createDirectories(board.getParent());
-    Files.writeString(source, "class Dict {}");
+    FileBytes.write(source, "class Dict {}");
   }
 
   private void tested(String json) throws IOException {
-    Files.writeString(board, json);
+    FileBytes.write(board, json);
     Files.setLastModifiedTime(source, FileTime.fromMillis(1_000));
     Files.setLastModifiedTime(board, FileTime.fromMillis(2_000));
   }
@@ -91,8 +90,7 @@ class LayersTest {
   @Test
   void warnings_afterAnEditOfAGivenFile_saysThatTheWeekChanged() throws IOException {
     tested("{\"green\": true}");
-    Path given = Files.createDirectories(repository.resolve("week01-cache/src/given/java"));
-    Files.writeString(given.resolve("Slice.java"), "class Slice {}");
+    FileBytes.write(repository.resolve("week01-cache/src/given/java/Slice.java"), "class Slice {}");
     assertThat(MINE.warnings(repository)).anyMatch(line -> line.contains("has changed since"));
   }
 

@@ -3,6 +3,7 @@ package dev.rediscover.lessons.board;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Layout;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.lessons.progress.StateFile;
 import java.io.IOException;
@@ -32,15 +33,13 @@ class ProgressTest {
     assertThat(read.results()).isEqualTo(known.results());
     assertThat(read.results().keySet()).containsExactly("1.1", "1.10");
     assertThat(read.points()).isEqualTo(3);
-    assertThat(read.done()).isEqualTo(1);
-    assertThat(read.earlier("abc")).isEmpty();
-    assertThat(read.earlier("other code")).containsExactly("1.1");
+    assertThat(read.earlier((_, code) -> code.equals("abc"))).isEmpty();
+    assertThat(read.earlier((_, _) -> false)).containsExactly("1.1");
   }
 
   @Test
   void retiredPasses_keepTheirPoints_butNeverPassTheCurrentExercise() throws IOException {
-    Files.createDirectories(module.resolve("target"));
-    Files.writeString(
+    FileBytes.write(
         module.resolve("target/progress.txt"),
         """
         7.0 open 0 v1:new
@@ -61,8 +60,8 @@ class ProgressTest {
   }
 
   /// Lines as release 1.8.0 stored them.
-  private void store(String file, String lines) throws IOException {
-    Files.writeString(Files.createDirectories(module.resolve(".progress")).resolve(file), lines);
+  private void store(String file, String lines) {
+    FileBytes.write(module.resolve(".progress").resolve(file), lines);
   }
 
   /// Records a pass of a current exercise, and reads the progress again.
@@ -124,8 +123,7 @@ class ProgressTest {
 
   @Test
   void read_whatIsNoProgress_isPassedOver() throws IOException {
-    Files.createDirectories(module.resolve("target"));
-    Files.writeString(module.resolve("target/progress.txt"), "1.1 done three abc\n\n1.2\n");
+    FileBytes.write(module.resolve("target/progress.txt"), "1.1 done three abc\n\n1.2\n");
     assertThat(Progress.read(module).results()).isEmpty();
     assertThat(Progress.read(module.resolve("nowhere")).results()).isEmpty();
   }

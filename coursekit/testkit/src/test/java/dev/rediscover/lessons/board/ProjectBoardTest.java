@@ -12,6 +12,7 @@ import dev.rediscover.lessons.limits.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +49,7 @@ class ProjectBoardTest {
     }
   }
 
-  private static CheckResult check() {
+  static CheckResult check() {
     return new CheckResult(MethodSource.from(Checks.class.getName(), "check"), "check");
   }
 
@@ -148,6 +149,15 @@ class ProjectBoardTest {
         .contains("✗ p1.1 Title wrong 0/1", "Week 2: Loop 1 of 1 stages", "next: p1.1 Title")
         .anyMatch(line -> line.startsWith("replay " + CourseCommand.PROGRAM + " test p1.1 "))
         .noneMatch(line -> line.contains("p2.1"));
+  }
+
+  @Test
+  void manySkippedChecksWithOneReason_shareALine() {
+    CheckResult check = check();
+    check.skipped("no Raft");
+    assertThat(board(new ExerciseResult("p7.1", Collections.nCopies(12, check))))
+        .filteredOn(line -> line.contains("no Raft"))
+        .containsExactly("- skipped 12 checks: no Raft");
   }
 
   @Test

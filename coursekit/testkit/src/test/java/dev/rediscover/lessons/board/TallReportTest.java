@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /// What a failure leaves on a screen of 80 by 24, and what it prints above that.
 class TallReportTest {
@@ -31,11 +30,6 @@ class TallReportTest {
   private static final String ADVICE = "Advice that takes several rows. ".repeat(6).strip();
 
   @TempDir Path root;
-
-  /// The test method that the results of this class refer to.
-  static final class Checks {
-    void check() {}
-  }
 
   private static final class Failure extends AssertionError implements Told {
     private static final long serialVersionUID = 1;
@@ -62,7 +56,7 @@ class TallReportTest {
     Path page = Files.createDirectories(folder.resolve("week7")).resolve("7.1-vote.md");
     String links = METHODS.replaceAll("[\\w.]+", "[$0](../BasicRaft.java)");
     Files.writeString(page, "# 7.1 Vote\n\nEdit: " + links + "\n");
-    var check = new CheckResult(MethodSource.from(Checks.class.getName(), "check"), "check");
+    var check = ProjectBoardTest.check();
     check.ended(new Failure(List.of(rows)), "");
     var results = List.of(new ExerciseResult(id, List.of(check)));
     return new RunResult(folder, true, true, results, 1, 1, 0, TestSelection.parse("", "7.1"));

@@ -11,6 +11,8 @@ class WordsTest {
       delimiter = '|',
       value = {
         "put | put",
+        "roundTrip | round trip",
+        "pxAt_isKept | px at: is kept",
         "get_afterTheDeadline_findsNothing | get, after the deadline: finds nothing",
         "changes_ofAGrowingTable_areThoseOfATreeMap"
             + " | changes, of a growing table: are those of a tree map",

@@ -3,14 +3,18 @@ package dev.rediscover.lessons.build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CompileScreenTest {
   private static final String MAIN = "week01-cache/src/main/java/dev/rediscover/";
@@ -30,20 +34,14 @@ class CompileScreenTest {
         "package dev.rediscover.store; class DictTest {\n    dict.bucketCount();\n}\n");
   }
 
-  private void write(String file, String text) throws IOException {
-    Path path = root.resolve(file);
-    Files.createDirectories(path.getParent());
-    Files.writeString(path, text);
+  private void write(String file, String text) {
+    FileBytes.write(root.resolve(file), text);
   }
 
   private CompileScreen screen(String file, int line, int column, String... message) {
-    List<String> details = rest(message).stream().map(String::strip).toList();
+    List<String> details = Stream.of(message).skip(1).map(String::strip).toList();
     var error = new CompileError(root.resolve(file), line, column, message[0], details);
     return new CompileScreen(root, root.resolve("week01-cache"), List.of(error));
-  }
-
-  private static List<String> rest(String[] message) {
-    return List.of(message).subList(1, message.length);
   }
 
   @Test
@@ -66,13 +64,16 @@ class CompileScreenTest {
             "  hint      put  import dev.rediscover.bytes.Slice;  at the top of the file");
   }
 
-  @Test
-  void ofSources_missingImportOfAGivenClass_isSuggested() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "class Ticker, import dev.rediscover.time.Ticker;",
+    "class ArrayList, import java.util.ArrayList;",
+    "variable Slcie, did you mean Slice?"
+  })
+  void ofSources_givenJdkOrMisspelledClass_isSuggested(String symbol, String hint) {
     write(GIVEN + "time/Ticker.java", "package dev.rediscover.time;\npublic class Ticker {}\n");
-    var screen =
-        screen(MAIN + "store/Dict.java", 3, 3, "cannot find symbol", "symbol: class Ticker");
-
-    assertThat(screen.ofSources("").getLast()).contains("import dev.rediscover.time.Ticker;");
+    var screen = screen(MAIN + "store/Dict.java", 3, 3, "cannot find symbol", "symbol: " + symbol);
+    assertThat(screen.ofSources("").getLast()).contains(hint);
   }
 
   @Test
@@ -86,22 +87,6 @@ class CompileScreenTest {
     assertThat(screen(TESTS + "store/DictTest.java", 2, 5, error).ofTests()).contains(UNDO + file);
     assertThat(screen(MAIN + "store/Dict.java", 3, 3, "incompatible types").ofSources(""))
         .contains("  see       git diff " + file);
-  }
-
-  @Test
-  void ofSources_aClassOfTheJdk_isFoundToo() {
-    var screen =
-        screen(MAIN + "store/Dict.java", 3, 3, "cannot find symbol", "  symbol: class ArrayList");
-
-    assertThat(screen.ofSources("").getLast()).contains("import java.util.ArrayList;");
-  }
-
-  @Test
-  void ofSources_aTypoInAClass_saysTheNearest() {
-    var screen =
-        screen(MAIN + "store/Dict.java", 3, 3, "cannot find symbol", "  symbol: variable Slcie");
-
-    assertThat(screen.ofSources("").getLast()).contains("did you mean Slice?");
   }
 
   @Test

@@ -20,8 +20,7 @@ class CourseTestsTest {
   @Test
   void list_doesNotCareHowLinesEnd_butWhatTheySay() throws IOException {
     Path test = module.resolve("src/test/java/DictTest.java");
-    Files.createDirectories(test.getParent());
-    Files.writeString(test, "class DictTest {\n}\n");
+    FileBytes.write(test, "class DictTest {\n}\n");
     String list = CourseTests.list(module);
     assertThat(list).endsWith("  src/test/java/DictTest.java\n").hasLineCount(1);
 

@@ -2,52 +2,46 @@ package dev.rediscover.lessons.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.board.Words;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LessonTest {
-  private static final Lesson LESSON =
-      Lesson.parse(
-          """
-          # Week 1
+  @TempDir private Path module;
 
-          ## 1.1 A `Dict` that grows, slowly
-
-          Edit: [Dict.find](src/main/java/dev/rediscover/store/Dict.java), `Dict.put`
-
-          Test: `mvn test -pl week01-cache -Dtest=DictTest` (7 tests)
-
-          ## Checkpoint
-
-          Edit: nothing of 1.1
-          """
-              .lines()
-              .toList());
+  private Lesson.Section read(String page) {
+    FileBytes.write(module.resolve("week1/1.1-dict.md"), page);
+    return Lesson.read(module).of("1.1");
+  }
 
   @Test
-  void parse_section_hasTitleAnchorEditAndTest() {
-    assertThat(LESSON.of("1.1"))
+  void read_page_hasTitlePlaceEditAndTest() {
+    String page =
+        """
+        # 1.1 A `Dict` that grows, slowly
+        Edit: [Dict.find](src/main/java/dev/rediscover/store/Dict.java), `Dict.put`
+        Test: `mvn test -pl week01-cache -Dtest=DictTest` (7 tests)
+        """;
+    assertThat(read(page))
         .isEqualTo(
             new Lesson.Section(
                 "A Dict that grows, slowly",
-                "README.md#11-a-dict-that-grows-slowly",
+                "week1/1.1-dict.md",
                 "Dict.find, Dict.put",
                 "mvn test -pl week01-cache -Dtest=DictTest"));
   }
 
   @Test
-  void parse_aListToEdit_isItsEntries() {
-    Lesson lesson =
-        Lesson.parse(
+  void read_aListToEdit_isItsEntries() {
+    Lesson.Section section =
+        read(
             """
-            ## 1.6 Stripes
+            # 1.1 Stripes
 
             - [Not this](other.md): it stands before
 
@@ -64,45 +58,19 @@ class LessonTest {
             - [Not this](other.md): no longer
 
             Test: `mvn test -pl week01-cache -Dtest=StripesTest` (3 tests)
-            """
-                .lines()
-                .toList());
-    assertThat(lesson.of("1.6").edit()).isEqualTo("Dict.find, Dict#insert, Stripes.size");
-    assertThat(lesson.of("1.6").test()).isEqualTo("mvn test -pl week01-cache -Dtest=StripesTest");
-  }
-
-  @Test
-  void section_withHeadingsOfItsOwn_goesOnBehindThem() {
-    Lesson lesson =
-        Lesson.parse(
-            """
-            ## 1.6 Locks
-
-            ```
-            # a comment of a shell
-            ```
-
-            ### By hand
-
-            Test: `mvn test -pl week01-cache -Dtest=StripesTest` (3 tests)
-
-            ## Checkpoint
-
-            Edit: nothing
-            """
-                .lines()
-                .toList());
-    assertThat(lesson.of("1.6").test()).isEqualTo("mvn test -pl week01-cache -Dtest=StripesTest");
-    assertThat(lesson.of("1.6").edit()).isEmpty();
+            """);
+    assertThat(section.edit()).isEqualTo("Dict.find, Dict#insert, Stripes.size");
+    assertThat(section.test()).isEqualTo("mvn test -pl week01-cache -Dtest=StripesTest");
   }
 
   @Test
   void of_missingSection_isEmptyWithAnAnchor() {
-    assertThat(LESSON.of("1.2")).isEqualTo(new Lesson.Section("", "README.md#12", "", ""));
+    assertThat(Lesson.read(module).of("1.2"))
+        .isEqualTo(new Lesson.Section("", "README.md#12", "", ""));
   }
 
   @Test
-  void read_drills_areThePagesBesideTheReadme(@TempDir Path module) throws IOException {
+  void read_drills_areThePagesBesideTheReadme() throws IOException {
     Files.writeString(module.resolve("README.md"), "# Drills\n");
     Files.writeString(module.resolve("NOTES.md"), "# No drill\n");
     Files.writeString(
@@ -140,15 +108,5 @@ class LessonTest {
   void anchor_heading_asRenderersDo() {
     assertThat(Lesson.anchor("2.10 RESP: *any* split of the bytes"))
         .isEqualTo("210-resp-any-split-of-the-bytes");
-  }
-
-  @Test
-  void words_methodName_readsAsASentence() {
-    assertThat(
-            List.of(
-                Words.of("get_afterTheDeadline_findsNothing"),
-                Words.of("pxAt_isKept"),
-                Words.of("roundTrip")))
-        .containsExactly("get, after the deadline: finds nothing", "px at: is kept", "round trip");
   }
 }

@@ -13,6 +13,7 @@ import dev.rediscover.tools.cli.Labs;
 import dev.rediscover.tools.options.Arguments;
 import dev.rediscover.tools.options.AuthorOptions;
 import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.JavaCommand;
 import dev.rediscover.tools.worker.Job;
 import java.io.File;
 import java.io.IOException;
@@ -116,12 +117,7 @@ public final class SeedsToKill {
     Path output = Files.createTempFile("seeds", ".txt");
     Process process =
         new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java",
-                "-cp",
-                changed + File.pathSeparator + all,
-                lab,
-                "rates",
-                seeds)
+                JavaCommand.PROGRAM, "-cp", changed + File.pathSeparator + all, lab, "rates", seeds)
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

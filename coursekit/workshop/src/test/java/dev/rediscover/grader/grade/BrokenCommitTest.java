@@ -28,7 +28,7 @@ class BrokenCommitTest {
     folder.submit("ann", "Counter", "count >= MOST", "count >= unknown");
     String broken = clone.commit(2);
 
-    assertThat(String.join("\n", folder.grade("week01").lines()))
+    assertThat(String.join("\n", folder.grade("week01")))
         .contains("Counter.java does not compile in " + broken + " and was left out")
         .contains("The points of 1.0, 1.1 were earned in " + passing)
         .contains("1.1 DONE", "message: it does not compile in " + broken + ": Counter.java");

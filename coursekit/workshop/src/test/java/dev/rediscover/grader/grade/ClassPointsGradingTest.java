@@ -32,9 +32,7 @@ class ClassPointsGradingTest {
   }
 
   private List<String> grades(String week) throws IOException {
-    return folder.grade(week).lines().stream()
-        .filter(line -> line.matches("ann 1\\.[12] .*"))
-        .toList();
+    return folder.grade(week).stream().filter(line -> line.matches("ann 1\\.[12] .*")).toList();
   }
 
   @Test

@@ -18,21 +18,12 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// Chooses a submission's versions as the grader does, with a predicate in place of the tests.
-public final class DatedWork {
+final class DatedWork {
   private DatedWork() {}
 
   /// Gives ten points for each of these exercises that passes.
   ///
   /// @param passes takes a version's files and an exercise
-  public static WeekGrade grade(
-      Submission submission,
-      CourseModule module,
-      Settings settings,
-      Set<String> ids,
-      BiPredicate<Map<String, String>, String> passes) {
-    return outcome(submission, module, settings, ids, passes).grade();
-  }
-
   static VersionGrading.Outcome outcome(
       Submission submission,
       CourseModule module,

@@ -102,9 +102,9 @@ class EndlessLoopTest {
     folder.submit("ann", "Doubler", "", "");
 
     Texts.write(folder.policy(), LIMITS);
-    whole = folder.grade("week01").lines();
+    whole = folder.grade("week01");
     Texts.write(folder.policy(), LIMITS + "partial: 100");
-    partial = folder.grade("week01").lines();
+    partial = folder.grade("week01");
   }
 
   private static List<String> tests(List<String> lines, String outcome) {

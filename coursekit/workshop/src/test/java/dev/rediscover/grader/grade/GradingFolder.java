@@ -10,8 +10,8 @@ import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.score.WeekGrade;
 import dev.rediscover.tools.worker.TestResult;
 import dev.rediscover.workshop.proof.ToyCourse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,12 +20,6 @@ import java.util.Locale;
 
 /// An instructor's folder with a toy course, a grading file, submissions and a report folder.
 record GradingFolder(Path root) {
-  /// The result of one run of the grader.
-  ///
-  /// @param lines every grade and test result; each line starts with the name of its submission
-  /// @param output what the grader printed
-  record Outcome(List<String> lines, String output) {}
-
   Path course() {
     return root.resolve("course");
   }
@@ -42,11 +36,6 @@ record GradingFolder(Path root) {
     return root.resolve("report");
   }
 
-  /// The [Outcome#lines] of the released grader.
-  Path expected() {
-    return root.resolve("expected.txt");
-  }
-
   /// Submits a class of the reference solution, with one text in it replaced.
   void submit(String student, String type, String from, String to) {
     String path = ToyCourse.COUNTER.replace("Counter", type);
@@ -58,10 +47,10 @@ record GradingFolder(Path root) {
   /// Grades week 1 for a cohort, which makes the grader keep a secret in the report folder.
   ///
   /// @param week `week01` for the module, or `1` for the week
-  Outcome grade(String week) throws IOException {
+  /// @return every grade and test result; each line starts with the name of its submission
+  List<String> grade(String week) throws IOException {
     Course course = Course.at(course());
-    var output = new ByteArrayOutputStream();
-    var out = new PrintStream(output, true, UTF_8);
+    var out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     Settings settings = Settings.read(policy());
     var assignment =
         Assignment.of(
@@ -76,7 +65,7 @@ record GradingFolder(Path root) {
         lines.add(grades.submission() + " " + line.replaceAll("\\R", "\\\\n"));
       }
     }
-    return new Outcome(lines, output.toString(UTF_8));
+    return lines;
   }
 
   private static List<String> describe(WeekGrade week) {

@@ -2,8 +2,8 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -69,9 +69,7 @@ class ReleasedGradingTest {
   private void unpack(String resource) throws IOException {
     try (var zip = new ZipInputStream(getClass().getResourceAsStream(resource))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path file = root.resolve(entry.getName());
-        Files.createDirectories(file.getParent());
-        Files.copy(zip, file);
+        FileBytes.write(root.resolve(entry.getName()), zip.readAllBytes());
       }
     }
   }

@@ -1,15 +1,10 @@
 package dev.rediscover.workshop.compatibility;
 
 import dev.rediscover.grader.course.Texts;
-import dev.rediscover.lessons.io.FileBytes;
-import java.io.IOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
+import dev.rediscover.lessons.course.SourcePaths;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,27 +17,12 @@ record SourceTree(Path root, List<String> files) {
   private static final Pattern SKIPPED =
       Pattern.compile("target|node_modules|data|\\.(?!mvn|github).*");
 
-  static SourceTree of(Path root) throws IOException {
-    List<String> files = new ArrayList<>();
-    Files.walkFileTree(
-        root,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return !folder.equals(root) && SKIPPED.matcher("" + folder.getFileName()).matches()
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (!FileBytes.isMetadata(file)) {
-              files.add(root.relativize(file).toString().replace('\\', '/'));
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return new SourceTree(root, List.copyOf(files));
+  static SourceTree of(Path root) {
+    Predicate<Path> isEntered =
+        folder -> folder.equals(root) || !SKIPPED.matcher("" + folder.getFileName()).matches();
+    List<Path> files = Texts.find(root, isEntered, "");
+    return new SourceTree(
+        root, files.stream().map(file -> SourcePaths.pathIn(root, file)).toList());
   }
 
   /// The qualified name of the class in one of [#files].

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Repository;
-import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -59,7 +58,7 @@ class SupportedClassesTest {
   }
 
   @Test
-  void examples_useNoInternalClass() throws IOException {
+  void examples_useNoInternalClass() {
     SourceTree tree = SourceTree.of(Repository.root());
     Set<String> supported = SupportedClasses.inManual(tree.root());
     Set<String> internal =

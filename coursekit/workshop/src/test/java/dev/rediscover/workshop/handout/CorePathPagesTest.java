@@ -7,8 +7,6 @@ import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.board.CoursePath;
 import dev.rediscover.lessons.course.ClassPoints;
 import dev.rediscover.lessons.course.ExercisePages;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -70,16 +68,11 @@ class CorePathPagesTest {
   }
 
   @Test
-  void toolsAndPages_leadToTheSamePlace_fromEveryExerciseOfAClass(@TempDir Path root)
-      throws IOException {
-    Files.createDirectories(root.resolve("coursekit"));
+  void toolsAndPages_leadToTheSamePlace_fromEveryExerciseOfAClass(@TempDir Path root) {
     Path points = root.resolve(ClassPoints.FILE);
-    Files.writeString(points, "7.0 1 optional\n7.1 1 core\n7.3 1 core\n7.7 1 core\n7.21 1 core\n");
+    Texts.write(points, "7.0 1 optional\n7.1 1 core\n7.3 1 core\n7.7 1 core\n7.21 1 core\n");
     CorePathPages.edit(pages, ClassPoints.read(points));
-    Files.createDirectories(root.resolve(WEEK));
-    for (var page : pages.entrySet()) {
-      Files.writeString(root.resolve(page.getKey()), page.getValue());
-    }
+    pages.forEach((path, text) -> Texts.write(root.resolve(path), text));
 
     Path module = root.resolve("week07-raft");
     List<String> ids = List.copyOf(ExercisePages.byId(module).keySet());

@@ -41,31 +41,33 @@ class HandoutPagesTest {
     edited = HandoutPages.edit(pages, new TreeSet<>(pages.keySet()), 8);
   }
 
+  /// A page as it is in a handout that ends with `week`.
+  private static String handedOut(String path, int week, String... otherFiles) {
+    var paths = new TreeSet<>(List.of(otherFiles));
+    paths.add(path);
+    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
+    return HandoutPages.edit(page, paths, week).get(path);
+  }
+
   @Test
   void checkpointOnTheServer_isKeptOnlyIfTheHandoutHasTheServer() {
     String path = "week03-replication/week4/wrap-up.md";
-    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
-    var paths = new TreeSet<>(page.keySet());
-    assertThat(HandoutPages.edit(page, paths, 8).get(path))
+    assertThat(handedOut(path, 8))
         .contains("./course lab replication run", "Skip this step", "Previous: ")
         .doesNotContain("./course serve");
 
-    paths.add(HandoutLayout.SERVER_POM);
-    assertThat(HandoutPages.edit(page, paths, 8).get(path)).contains("$ ./course serve");
+    assertThat(handedOut(path, 8, HandoutLayout.SERVER_POM)).contains("$ ./course serve");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"course blame", "`blame` command", "you run the server", "./serve"})
   void firstPage_offersOnlyWhatTheHandoutHas(String offer) {
     String path = "START-HERE.md";
-    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
-    var paths = new TreeSet<>(page.keySet());
-    assertThat(HandoutPages.edit(page, paths, 1).get(path))
+    assertThat(handedOut(path, 1))
         .contains("  replay    ./course test 1.0", "The board summarizes")
         .doesNotContain(offer, "under `solutions`");
 
-    paths.add(HandoutLayout.SERVER_POM);
-    assertThat(HandoutPages.edit(page, paths, 1).get(path)).contains(offer);
+    assertThat(handedOut(path, 1, HandoutLayout.SERVER_POM)).contains(offer);
   }
 
   @Test
@@ -81,8 +83,7 @@ class HandoutPagesTest {
   @Test
   void designMode_hasOnlyTheQuestionsOfReleasedWeeks() {
     String path = "vibing-history/design-mode.md";
-    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
-    assertThat(HandoutPages.edit(page, new TreeSet<>(page.keySet()), 3).get(path))
+    assertThat(handedOut(path, 3))
         .contains("## The steps", "**3a**")
         .doesNotContain("**4a**", "## Week 8", "course reset");
   }
@@ -96,12 +97,9 @@ class HandoutPagesTest {
       })
   void ownRaft_isPromisedOnlyIfTheHandoutHasTheServer(String path) {
     String promise = "--own-raft|three real processes";
-    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
-    var paths = new TreeSet<>(page.keySet());
-    assertThat(HandoutPages.edit(page, paths, 8).get(path)).doesNotContainPattern(promise);
+    assertThat(handedOut(path, 8)).doesNotContainPattern(promise);
 
-    paths.add(HandoutLayout.SERVER_POM);
-    assertThat(HandoutPages.edit(page, paths, 8).get(path)).containsPattern(promise);
+    assertThat(handedOut(path, 8, HandoutLayout.SERVER_POM)).containsPattern(promise);
   }
 
   @ParameterizedTest

@@ -44,7 +44,7 @@ class ExpiryBudgetTest {
 
     try (var bench = new Workbench(course, 1, 120)) {
       var job = bench.job(week).withSources(code, sources).withTests(List.of(CHECK));
-      JobResult result = bench.run(List.of(job)).getFirst();
+      JobResult result = bench.pool().run(job);
 
       assertThat(result.compileError()).isEmpty();
       assertThat(result.tests()).extracting(TestResult::verdict).containsExactly(expected);

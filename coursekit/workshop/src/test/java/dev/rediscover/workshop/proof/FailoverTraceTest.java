@@ -62,7 +62,7 @@ class FailoverTraceTest {
     String wrong = Texts.read(week.solutionSources()).get(PROTOCOL).replace(statement, "");
     try (var bench = new Workbench(course, 1, 120)) {
       var job = bench.job(week).withSources("old votes", Map.of(PROTOCOL, wrong));
-      JobResult result = bench.run(List.of(job.withTests(List.of(SIMULATION)))).getFirst();
+      JobResult result = bench.pool().run(job.withTests(List.of(SIMULATION)));
       String message = result.of(SIMULATION).orElseThrow().message();
       assertThat(message).containsPattern(PAGE);
       String name = PAGE.matcher(message).results().findFirst().orElseThrow().group();

@@ -459,7 +459,7 @@ class ProveTest {
   @Test
   void mutants_killedOnlyByAnotherStepOfTheirExercise_fail() {
     divideIntoSteps("check", "add");
-    addMutant("by < 0", "by > 0", "add_one_countsOne");
+    crashingMutant("add_one_countsOne");
     assertThat(toy.prove("mutants"))
         .contains("\"by > 0\" must name a test of 1.1.1, whose code it edits")
         .doesNotContain("must name a test of 1.2");
@@ -467,17 +467,13 @@ class ProveTest {
 
   @Test
   void mutants_ofAHelper_belongToTheExerciseThatCallsIt() {
-    addMutant("by < 0", "by > 0", "isFull_whenItIs_isTrue");
+    crashingMutant("isFull_whenItIs_isTrue");
     assertThat(toy.prove("mutants")).containsOnlyOnce("must name a test of 1.1,");
   }
 
-  private void addMutant(String find, String put, String killer) {
-    String first = "mistake: is full one too late";
-    String entry =
-        "mistake: %2$s\nfile: Counter.java\nfind: %1$s\nput: %2$s\n"
-            + "killed by: CounterTest#%3$s\ndies by: crash\n\n";
-    toy.change(
-        ToyCourse.MUTANTS, first, String.format(Locale.ROOT, entry, find, put, killer) + first);
+  private void crashingMutant(String killer) {
+    mutant("by > 0", "by < 0", "by > 0", killer);
+    toy.write(ToyCourse.MUTANTS, toy.read(ToyCourse.MUTANTS) + "dies by: crash\n");
   }
 
   @Test

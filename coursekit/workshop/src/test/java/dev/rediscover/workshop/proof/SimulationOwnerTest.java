@@ -32,7 +32,7 @@ class SimulationOwnerTest {
 
     try (var bench = new Workbench(course, 1, 120)) {
       var job = bench.job(week).withSources("wrong offset", Map.of(PROTOCOL, wrong));
-      JobResult result = bench.run(List.of(job.withTests(List.of(SIMULATION)))).getFirst();
+      JobResult result = bench.pool().run(job.withTests(List.of(SIMULATION)));
 
       assertThat(result.compileError()).isEmpty();
       assertThat(result.of(SIMULATION).orElseThrow().message())

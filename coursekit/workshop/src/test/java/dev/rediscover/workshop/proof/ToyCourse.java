@@ -1,22 +1,24 @@
 package dev.rediscover.workshop.proof;
 
 import dev.rediscover.grader.course.Course;
+import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.TextDecoder;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.workshop.starter.WriteStarters;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.io.FileUtils;
 
 /// A course of one week with three exercises, in a folder of its own: what the proof is tried on.
 ///
@@ -75,11 +77,7 @@ public final class ToyCourse {
   }
 
   private static String resource(String name) {
-    try (var in = ToyCourse.class.getResourceAsStream("/toy/" + name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextDecoder.decode(FileBytes.resource(ToyCourse.class, "/toy/" + name).orElseThrow());
   }
 
   /// The root of the course.
@@ -99,11 +97,7 @@ public final class ToyCourse {
 
   /// Copies the files of a folder.
   void copy(String from, String to) throws IOException {
-    for (Path file : Texts.walk(root.resolve(from))) {
-      Path copy = root.resolve(to).resolve(root.resolve(from).relativize(file));
-      Files.createDirectories(copy.getParent());
-      Files.copy(file, copy);
-    }
+    FileUtils.copyDirectory(root.resolve(from).toFile(), root.resolve(to).toFile(), false);
   }
 
   /// The text of a file.
@@ -136,21 +130,14 @@ public final class ToyCourse {
   }
 
   static void compile(Path sources, Path target, List<File> before) {
-    Map<String, String> texts = new LinkedHashMap<>();
-    for (Path file : Texts.walk(sources)) {
-      texts.put(sources.relativize(file).toString().replace('\\', '/'), Texts.read(file));
-    }
+    Map<String, String> texts = Texts.read(CourseModule.files(sources));
     var classpath = new ArrayList<>(before);
     classpath.addAll(MemoryCompiler.ownClasspath());
     MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(texts, classpath);
     if (!compiled.error().isEmpty()) {
       throw new IllegalStateException(compiled.error());
     }
-    try {
-      MemoryCompiler.write(compiled.classes(), target);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> MemoryCompiler.write(compiled.classes(), target));
   }
 
   /// Runs a proof, or all with an empty name, and gives what it prints.

@@ -3,8 +3,7 @@ package dev.rediscover.workshop.rooms;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.rediscover.grader.course.Repository;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.io.FileBytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,15 +18,12 @@ final class ProductClasses {
 
   private static List<Path> folders() {
     Path root = Repository.root();
-    try (Stream<Path> solutions = Files.list(root.resolve("solutions"))) {
-      return Stream.concat(
-              solutions.filter(each -> each.getFileName().toString().startsWith("week")).sorted(),
-              Stream.of("coursekit/raft", "plugin-api", "final").map(root::resolve))
-          .map(module -> module.resolve("target/classes"))
-          .filter(Files::isDirectory)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Stream.concat(
+            FileBytes.list(root.resolve("solutions")).stream()
+                .filter(each -> each.getFileName().toString().startsWith("week")),
+            Stream.of("coursekit/raft", "plugin-api", "final").map(root::resolve))
+        .map(module -> module.resolve("target/classes"))
+        .filter(Files::isDirectory)
+        .toList();
   }
 }

@@ -78,8 +78,7 @@ class LabClassesTest {
     classPath.addFirst(root.resolve("lab.jar"));
     lab.classes().writeJar(classPath.getFirst());
 
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var command = new ProcessBuilder(java, LabMain.class.getName(), "MyLab");
+    var command = new ProcessBuilder(JavaCommand.PROGRAM, LabMain.class.getName(), "MyLab");
     command.environment().put("CLASSPATH", JavaCommand.join(classPath));
     Process process = command.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

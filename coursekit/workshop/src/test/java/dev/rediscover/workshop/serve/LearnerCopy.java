@@ -2,12 +2,12 @@ package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ExercisePages;
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.SourcePaths;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.ReferenceSources;
@@ -19,16 +19,17 @@ import dev.rediscover.tools.serve.LearnerClasses;
 import dev.rediscover.tools.serve.ReferenceServer;
 import dev.rediscover.tools.serve.ServedProgram;
 import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.JavaCommand;
 import dev.rediscover.tools.workspace.Workspace;
 import dev.rediscover.workshop.starter.ReleasedWork;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// A learner's copy of the first weeks, in which some exercises are solved.
@@ -56,8 +57,7 @@ final class LearnerCopy {
         copy(pages);
       }
       for (var file : ReferenceSources.of(root, weeks.getLast()).entrySet()) {
-        Files.createDirectories(file.getKey().getParent());
-        Files.writeString(file.getKey(), solve(Files.readString(file.getValue()), isSolved));
+        Texts.write(file.getKey(), solve(Files.readString(file.getValue()), isSolved));
       }
     }
     MemoryCompiler.ownClasspath().forEach(library -> libraries.add(library.toPath()));
@@ -81,9 +81,7 @@ final class LearnerCopy {
 
   void copy(Path folder) throws IOException {
     for (Path file : Fingerprint.files(folder)) {
-      Path copy = root.resolve(COURSE.relativize(file));
-      Files.createDirectories(copy.getParent());
-      Files.copy(file, copy);
+      FileBytes.write(root.resolve(COURSE.relativize(file)), FileBytes.read(file));
     }
   }
 
@@ -142,17 +140,15 @@ final class LearnerCopy {
 
   LearnerClasses build(ServedProgram program) throws IOException {
     var server = new ReferenceServer(COURSE.resolve("final/target/classes"), libraries);
-    return new LearnerClasses(root, weeks, server, program);
+    return new LearnerClasses(root, weeks, server, program, Set.of());
   }
 
   /// Loads classes as the learner's server does.
   URLClassLoader loader(LearnerClasses mine) throws IOException {
     Path jar = Files.createTempFile(root, "mine", ".jar");
     mine.classes().writeJar(jar);
-    var urls = new ArrayList<>(List.of(jar.toUri().toURL()));
-    for (Path library : libraries) {
-      urls.add(library.toUri().toURL());
-    }
-    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    var classPath = new ArrayList<>(libraries);
+    classPath.addFirst(jar);
+    return new URLClassLoader(JavaCommand.urls(classPath), ClassLoader.getPlatformClassLoader());
   }
 }

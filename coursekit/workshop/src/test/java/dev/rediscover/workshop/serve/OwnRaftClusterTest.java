@@ -7,6 +7,7 @@ import dev.rediscover.tools.serve.LearnerClasses;
 import dev.rediscover.tools.serve.OwnRaftCluster;
 import dev.rediscover.tools.serve.OwnRaftOptions;
 import dev.rediscover.tools.serve.ServedProgram;
+import dev.rediscover.tools.worker.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,10 +41,9 @@ class OwnRaftClusterTest {
   }
 
   private ProcessBuilder java(List<String> arguments) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var builder =
         new ProcessBuilder(
-            java,
+            JavaCommand.PROGRAM,
             "-Xmx32m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -84,10 +84,7 @@ class OwnRaftClusterTest {
   @Test
   void data_survivesTheLeaderASnapshotAndARestartOnOtherPorts() throws Exception {
     // The learner has every other exercise, so the reference is grafted into both classes.
-    new LearnerCopy(root, LearnerCopy.WEEKS.size(), id -> id.matches("7\\.[024]"))
-        .build(ServedProgram.OWN_RAFT)
-        .classes()
-        .writeJar(root.resolve("mine.jar"));
+    install(new LearnerCopy(root, LearnerCopy.WEEKS.size(), id -> id.matches("7\\.[024]")));
     try (var cluster = cluster(PORT)) {
       cluster.start();
       int leader = Integer.parseInt(await("leads term").getLast().substring(0, 5));

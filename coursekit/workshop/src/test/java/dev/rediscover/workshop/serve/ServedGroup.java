@@ -4,6 +4,7 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.ReservedPorts;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.tools.serve.ServedProgram;
+import dev.rediscover.tools.worker.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ final class ServedGroup implements AutoCloseable {
   ServedGroup(Path root, Path learnerJar) {
     command =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaCommand.PROGRAM,
                 "@" + LearnerCopy.COURSE.resolve("final/jvm-flags"),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
