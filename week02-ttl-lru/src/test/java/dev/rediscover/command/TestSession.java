@@ -5,7 +5,6 @@ final class TestSession implements Session {
   private int database;
   private int protocol = 2;
   private String name = "";
-  private boolean closing;
 
   @Override
   public long id() {
@@ -43,11 +42,5 @@ final class TestSession implements Session {
   }
 
   @Override
-  public void closeAfterReply() {
-    closing = true;
-  }
-
-  boolean isClosing() {
-    return closing;
-  }
+  public void closeAfterReply() {}
 }

@@ -12,7 +12,6 @@ import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.KeyspaceListener;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -124,12 +123,5 @@ final class Cache implements KeyspaceListener {
     Set<String> keys = new TreeSet<>();
     keyspace.forEach(handle -> keys.add(key(handle)));
     return keys;
-  }
-
-  /// The deadlines there are, by key.
-  Map<String, Long> deadlines() {
-    Map<String, Long> byKey = new TreeMap<>();
-    deadlines.forEach((handle, deadline) -> byKey.put(key(handle), deadline));
-    return byKey;
   }
 }

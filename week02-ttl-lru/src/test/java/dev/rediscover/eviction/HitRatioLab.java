@@ -4,8 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.rediscover.lessons.chart.LineChart;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,8 +60,7 @@ public final class HitRatioLab {
                   .orElse("");
           System.out.printf(Locale.ROOT, "| %s | %s |%n", eviction, row);
         });
-    Path file = images().resolve("hit-ratio-" + name + ".svg");
-    chart.write(file);
+    chart.writeImage("week02-ttl-lru", "hit-ratio-" + name + ".svg");
   }
 
   private static Map<String, IntToDoubleFunction> ratios(int[] trace) {
@@ -98,11 +95,5 @@ public final class HitRatioLab {
             })
             .count();
     return (double) hits / trace.length;
-  }
-
-  /// The lesson's images, seen from the repository or from the week itself.
-  private static Path images() {
-    Path week = Path.of("week02-ttl-lru");
-    return (Files.isDirectory(week) ? week : Path.of("")).resolve("images");
   }
 }

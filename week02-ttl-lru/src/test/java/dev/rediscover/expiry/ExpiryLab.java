@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /// Measures two ways to find dead keys that nobody reads: samples and the wheel. Four kinds of load,
 /// two minutes each on a clock that the lab moves. Ten slow cycles a second, with Redis' time limits,
@@ -29,84 +31,37 @@ public final class ExpiryLab {
   private static final int CYCLES_A_SECOND = 10;
   private static final int FAST_CYCLES = 39;
 
-  /// What keys do in a tenth of a second.
-  private interface Load {
-    void prepare(Run run);
-
-    void step(Run run);
-  }
+  /// @param firstTtl draws the TTL of each of the [#KEYS] keys that exist at the start
+  /// @param writes the number of writes in a tenth of a second
+  private record Load(ToIntFunction<SplittableRandom> firstTtl, int writes, Consumer<Run> write) {}
 
   /// A million sessions of half an hour to an hour; each request moves a deadline. Nearly none dies.
   private static final Load SESSIONS =
-      new Load() {
-        @Override
-        public void prepare(Run run) {
-          for (int i = 0; i < KEYS; i++) {
-            run.set(i, 60_000 + run.random.nextInt(3_600_000));
-          }
-        }
-
-        @Override
-        public void step(Run run) {
-          for (int i = 0; i < 2_000; i++) {
-            run.expire(run.random.nextInt(KEYS), 3_600_000);
-          }
-        }
-      };
+      new Load(
+          random -> 60_000 + random.nextInt(3_600_000),
+          2_000,
+          run -> run.expire(run.random.nextInt(KEYS), 3_600_000));
 
   /// A million keys that live for a minute or less; as many new ones as die.
   private static final Load SHORT_LIVED =
-      new Load() {
-        @Override
-        public void prepare(Run run) {
-          for (int i = 0; i < KEYS; i++) {
-            run.set(i, 1 + run.random.nextInt(60_000));
-          }
-        }
-
-        @Override
-        public void step(Run run) {
-          for (int i = 0; i < 2_500; i++) {
-            run.set(KEYS + run.fresh++, 1 + run.random.nextInt(60_000));
-          }
-        }
-      };
+      new Load(
+          random -> 1 + random.nextInt(60_000),
+          2_500,
+          run -> run.set(KEYS + run.fresh++, 1 + run.random.nextInt(60_000)));
 
   /// A million keys loaded at night that all die in the same second, beside a few others.
   private static final Load ALL_AT_ONCE =
-      new Load() {
-        @Override
-        public void prepare(Run run) {
-          for (int i = 0; i < KEYS; i++) {
-            run.set(i, 30_000 + run.random.nextInt(1_000));
-          }
-        }
-
-        @Override
-        public void step(Run run) {
-          for (int i = 0; i < 200; i++) {
-            run.set(KEYS + run.fresh++, 600_000);
-          }
-        }
-      };
+      new Load(
+          random -> 30_000 + random.nextInt(1_000),
+          200,
+          run -> run.set(KEYS + run.fresh++, 600_000));
 
   /// A million keys that live for a day, and 1,000 a second that live for ten seconds.
   private static final Load NEEDLES =
-      new Load() {
-        @Override
-        public void prepare(Run run) {
-          for (int i = 0; i < KEYS; i++) {
-            run.set(i, 3_600_000 + run.random.nextInt(86_400_000));
-          }
-        }
-
-        @Override
-        public void step(Run run) {
-          for (int i = 0; i < 100; i++) {
-            run.set(KEYS + run.fresh++, 10_000);
-          }
-        }
-      };
+      new Load(
+          random -> 3_600_000 + random.nextInt(86_400_000),
+          100,
+          run -> run.set(KEYS + run.fresh++, 10_000));
 
   private ExpiryLab() {}
 
@@ -201,12 +156,16 @@ public final class ExpiryLab {
     }
 
     void go() {
-      load.prepare(this);
+      for (int i = 0; i < KEYS; i++) {
+        set(i, load.firstTtl.applyAsInt(random));
+      }
       bytesADeadline = (double) deadlines.bytes() / deadlines.size();
       measureSets();
       for (int step = 0; step < SECONDS * CYCLES_A_SECOND; step++) {
         clock.advance(1_000 / CYCLES_A_SECOND);
-        load.step(this);
+        for (int i = 0; i < load.writes; i++) {
+          load.write.accept(this);
+        }
         for (int turn = 0; turn <= FAST_CYCLES; turn++) {
           long start = cpuNanos();
           if (turn == 0) {

@@ -3,14 +3,13 @@ package dev.rediscover.net;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.persistence.RdbBase;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,11 +48,7 @@ final class KillLab {
 
     @Override
     public void append(int database, Slice resp) {
-      try {
-        file.write(resp.array(), resp.offset(), resp.length());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      Unchecked.run(() -> file.write(resp.array(), resp.offset(), resp.length()));
     }
 
     /// Serves a node with it.
@@ -88,9 +83,7 @@ final class KillLab {
                   folder.toString())
               .redirectErrorStream(true)
               .start();
-      BufferedReader lines =
-          new BufferedReader(
-              new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+      BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
       StringBuilder said = new StringBuilder();
       String line = lines.readLine();
       while (line != null && !line.startsWith(READY)) {

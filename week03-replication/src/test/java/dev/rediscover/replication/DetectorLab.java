@@ -2,8 +2,6 @@ package dev.rediscover.replication;
 
 import dev.rediscover.lessons.chart.LineChart;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -76,13 +74,7 @@ public final class DetectorLab {
     new LineChart(title, "detection time", "false positives per hour", places)
         .line("timeout", ofTimeout)
         .line("phi", ofPhi)
-        .write(images().resolve("detector-" + name + ".svg"));
-  }
-
-  /// The lesson's images, seen from the repository or from the week itself.
-  private static Path images() {
-    Path week = Path.of("week03-replication");
-    return (Files.isDirectory(week) ? week : Path.of("")).resolve("images");
+        .writeImage("week03-replication", "detector-" + name + ".svg");
   }
 
   /// The threshold with which phi notices a death after so long, on average.

@@ -1,8 +1,6 @@
 package dev.rediscover.cluster;
 
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.RespError;
-import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.SlotTable;
 import dev.rediscover.simulator.Boot;
 import dev.rediscover.simulator.Effects;
@@ -24,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 
 /// A [Membership] in the simulator.
-final class ClusterMachine implements Machine, MembershipEffects {
+final class ClusterMachine extends NoEffects implements Machine {
   /// Half of them are primaries.
   static final int FOUNDERS = 6;
 
@@ -290,32 +288,7 @@ final class ClusterMachine implements Machine, MembershipEffects {
   }
 
   @Override
-  public void pauseWrites(long until) {}
-
-  @Override
-  public void resumeWrites() {}
-
-  @Override
   public long offset() {
     return offset;
   }
-
-  @Override
-  public long dataAge() {
-    return 0;
-  }
-
-  @Override
-  public int keysIn(int slot) {
-    return 0;
-  }
-
-  @Override
-  public void deleteKeys(SlotSet slots) {}
-
-  @Override
-  public void published(boolean isSharded, Slice channel, Slice message) {}
-
-  @Override
-  public void note(String what) {}
 }

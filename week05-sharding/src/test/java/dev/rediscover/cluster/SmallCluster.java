@@ -1,6 +1,5 @@
 package dev.rediscover.cluster;
 
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.cluster.BusMessage.Header;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.SlotTable;
@@ -8,7 +7,7 @@ import java.util.SplittableRandom;
 
 /// Five primaries, `a` to `e`, with ten slots each, and `r`, a replica of `b`. The node under test is `a`. A node
 /// fails after 1,000 ms without an answer.
-class SmallCluster implements MembershipEffects {
+class SmallCluster extends NoEffects {
   static final int TIMEOUT = 1000;
 
   /// The clock's first reading: milliseconds since 1970, so it is far above 2^31.
@@ -67,57 +66,4 @@ class SmallCluster implements MembershipEffects {
   static Header request(long epoch, long configEpoch, int marks, SlotSet slots) {
     return new Header(id('r'), epoch, configEpoch, 0, slots, id('b'), "", 1, 2, 2, true, marks);
   }
-
-  @Override
-  public void send(Link link, BusMessage message) {}
-
-  @Override
-  public void connect(Link link, String host, int port) {}
-
-  @Override
-  public void close(Link link) {}
-
-  @Override
-  public void save(String nodes) {}
-
-  @Override
-  public void follow(String host, int port) {}
-
-  @Override
-  public void lead() {}
-
-  @Override
-  public boolean follows() {
-    return false;
-  }
-
-  @Override
-  public void pauseWrites(long until) {}
-
-  @Override
-  public void resumeWrites() {}
-
-  @Override
-  public long offset() {
-    return 0;
-  }
-
-  @Override
-  public long dataAge() {
-    return 0;
-  }
-
-  @Override
-  public int keysIn(int slot) {
-    return 0;
-  }
-
-  @Override
-  public void deleteKeys(SlotSet slots) {}
-
-  @Override
-  public void published(boolean isSharded, Slice channel, Slice message) {}
-
-  @Override
-  public void note(String what) {}
 }

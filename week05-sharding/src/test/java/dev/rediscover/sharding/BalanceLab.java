@@ -3,8 +3,6 @@ package dev.rediscover.sharding;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.chart.LineChart;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
@@ -56,7 +54,7 @@ public final class BalanceLab {
             List.of("1", "10", "100", "1,000"))
         .line("fullest node", fullest)
         .line("standard deviation", deviations)
-        .write(images().resolve("balance.svg"));
+        .writeImage("week05-sharding", "balance.svg");
 
     System.out.println(
         "\n| hash, with 100 tokens per node | standard deviation | fullest | worst ring |");
@@ -94,11 +92,5 @@ public final class BalanceLab {
       row[2] = Math.max(row[2], balance.worst());
     }
     return row;
-  }
-
-  /// The lesson's images, seen from the repository or from the week itself.
-  private static Path images() {
-    Path week = Path.of("week05-sharding");
-    return (Files.isDirectory(week) ? week : Path.of("")).resolve("images");
   }
 }

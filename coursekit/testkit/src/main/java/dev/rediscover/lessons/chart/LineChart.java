@@ -69,6 +69,12 @@ public final class LineChart {
     Files.writeString(file, svg());
   }
 
+  /// Replaces one of a week's images, whether the lab runs in the repository or in that module.
+  public void writeImage(String module, String name) throws IOException {
+    Path week = Path.of(module);
+    write((Files.isDirectory(week) ? week : Path.of("")).resolve("images").resolve(name));
+  }
+
   /// The chart as SVG.
   public String svg() {
     double top = topOfScale();
