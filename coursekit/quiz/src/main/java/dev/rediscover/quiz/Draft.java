@@ -21,6 +21,7 @@ final class Draft {
   private final Random random;
   private final List<String> lines = new ArrayList<>();
   private final List<String> steps = new ArrayList<>();
+  private final List<Long> labels = new ArrayList<>();
   private boolean isFair = true;
 
   Draft(Random random) {
@@ -73,6 +74,12 @@ final class Draft {
     mistaken.add(wrong);
   }
 
+  /// The same for an item that its step labels with a number, such as a time.
+  void append(long label, Object right, Object wrong) {
+    labels.add(label);
+    append(right, wrong);
+  }
+
   /// Says whether a letter belongs to an answer that is a set.
   void include(String letter, boolean inRight, boolean inWrong) {
     answer.addAll(inRight ? List.of(letter) : List.of());
@@ -89,7 +96,7 @@ final class Draft {
   /// misconception would reach it too.
   Optional<Question> done(Form form) {
     String text = String.join("\n", lines) + "\n" + form.instruction();
-    return Optional.of(new Question(text, steps, form.print(answer), form.print(mistaken)))
+    return Optional.of(new Question(text, steps, form.print(answer), form.print(mistaken), labels))
         .filter(drawn -> isFair && !answer.isEmpty() && !drawn.answer().equals(drawn.mistaken()));
   }
 }

@@ -37,11 +37,19 @@ sealed interface Form {
   }
 
   /// A typed answer as the key would print it, or nothing if it is unreadable or ambiguous.
-  default Optional<String> read(String typed) {
+  ///
+  /// @param labels the numbers that label the items in the key, such as 99 in `99 bytes: 96`
+  default Optional<String> read(String typed, List<Long> labels) {
     String plain =
         Normalizer.normalize(typed, Normalizer.Form.NFKC)
             .toLowerCase(Locale.ROOT)
-            .replaceAll("[\\p{Pd}\u2212]", "-");
+            .replaceAll("[\\p{Pd}\u2212]", "-")
+            .replaceFirst("^\\W*(the )?answer( is)?:", "")
+            .replace("in any order", "");
+    return readPlain(plain).or(() -> readPlain(withoutKeyLabels(plain, labels)));
+  }
+
+  private Optional<String> readPlain(String plain) {
     // An item next to one of these words may not be a part of the answer.
     boolean isHedged = !find("\\b(not|except|but|or)\\b|n['\u2019]t\\b", plain).isEmpty();
     return isHedged ? Optional.empty() : items(plain).map(this::print);
@@ -51,7 +59,8 @@ sealed interface Form {
   record Letters(int count, boolean isSet) implements Form {
     private static final String FILLER =
         "\\b(and|then|the|only|is|are|answer|first|second|third|last|(key|replica|node|request"
-            + "|read|move|win)s?|evicted|granted|served)\\b";
+            + "|read|move|win|find|evict|return)s?|evicted|granted|served|found|returned|continue"
+            + "|(in (the )?)?new array|partial resync|(to |now )?n4(\\Ws)?)\\b";
 
     @Override
     public String instruction() {
@@ -86,7 +95,8 @@ sealed interface Form {
 
     @Override
     public Optional<List<String>> items(String typed) {
-      List<Integer> places = names.stream().map(name -> typed.indexOf(name.split(" ")[0])).toList();
+      String named = typed.replace("written", "kill").replace("durable", "power");
+      List<Integer> places = names.stream().map(name -> named.indexOf(name.split(" ")[0])).toList();
       boolean isSwapped = !places.isEmpty() && 0 <= places.get(1) && places.get(1) < places.get(0);
       // A hyphen directly after a letter or digit is a separator, and otherwise a sign.
       return withoutLabels(typed.replaceAll("kill *-?9\\b", "kill"))
@@ -121,6 +131,21 @@ sealed interface Form {
     }
     var ordinals = IntStream.rangeClosed(1, labels.size()).mapToObj(Integer::toString).toList();
     return Optional.of(LABEL.matcher(typed).replaceAll(" ")).filter(_ -> labels.equals(ordinals));
+  }
+
+  /// A label that is out of order stays, so that the answer has too many numbers.
+  private static String withoutKeyLabels(String typed, List<Long> labels) {
+    var read = new StringBuilder();
+    String rest = typed;
+    for (long label : labels) {
+      String[] around = rest.split("\\b" + label + "(?!\\d)[^\\d:]*(:|replies)", 2);
+      if (around.length == 2) {
+        read.append(around[0]).append(' ');
+        // With a full stop, the item would look like an ordinal.
+        rest = around[1].replaceFirst("^(\\D*\\d+)\\.(?!\\d)", "$1,");
+      }
+    }
+    return read + rest;
   }
 
   private static List<String> find(String regex, String text) {

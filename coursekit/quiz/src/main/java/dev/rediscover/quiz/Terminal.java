@@ -28,7 +28,7 @@ record Terminal(Path root, BufferedReader in, PrintStream out, boolean pauses) {
       out.println();
       print("Question " + ++number + " of " + generators.size());
       print(question.text());
-      Optional<String> given = answer(generator.form());
+      Optional<String> given = answer(generator.form(), question.labels());
       if (given.isEmpty()) {
         return false;
       }
@@ -41,14 +41,14 @@ record Terminal(Path root, BufferedReader in, PrintStream out, boolean pauses) {
   }
 
   /// Asks until the answer is readable or blank. Returns nothing if the input ends first.
-  private Optional<String> answer(Form form) throws IOException {
+  private Optional<String> answer(Form form, List<Long> labels) throws IOException {
     while (true) {
       out.print("Your answer, or Enter to see it: ");
       String typed = in.readLine();
       if (typed == null) {
         return Optional.empty();
       }
-      Optional<String> given = typed.isBlank() ? Optional.of("") : form.read(typed);
+      Optional<String> given = typed.isBlank() ? Optional.of("") : form.read(typed, labels);
       if (given.isPresent()) {
         return given;
       }

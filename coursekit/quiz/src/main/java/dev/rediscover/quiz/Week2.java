@@ -43,7 +43,7 @@ final class Week2 {
       String state = deadline < 0 ? "no deadline" : "deadline " + (deadline - start) / 1000 + " s";
       draft.step("%d s: %s replies %s; %s.", second, command, reply, state);
       if (command.startsWith("TTL")) {
-        draft.append(reply, other);
+        draft.append(second, reply, other);
       } else if (!command.equals("SET k 7")) {
         // No two commands ask for the same deadline.
         draft.require(

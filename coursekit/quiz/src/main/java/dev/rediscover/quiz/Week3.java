@@ -106,7 +106,7 @@ final class Week3 {
     for (int length : lengths) {
       LogEnd end = LogScan.run("aof", new MemoryFile(file.substring(0, length)), 0);
       draft.step("%d bytes: the valid prefix ends at %d.", length, end.end());
-      draft.append(end.end(), ends.headSet(length, true).last());
+      draft.append(length, end.end(), ends.headSet(length, true).last());
     }
   }
 

@@ -98,7 +98,7 @@ final class Week4 {
     for (int offset : writes) {
       draft.step("ACKs of %d or more: %d.", offset, primary.acknowledged(offset));
       long sent = primary.replicas().stream().filter(each -> each.sent() >= offset).count();
-      draft.append(primary.acknowledged(offset), sent);
+      draft.append(offset, primary.acknowledged(offset), sent);
     }
   }
 

@@ -88,7 +88,7 @@ final class Week8 {
       String reply = store.apply(0, incr(client, sequence));
       String kind = isNew ? "is new" : "is a duplicate, so it gets the saved reply";
       draft.step("%s %d %s: %s.", client, sequence, kind, reply);
-      draft.append(reply, forgetful.apply(0, incr(client, sequence)));
+      draft.append(sequence, reply, forgetful.apply(0, incr(client, sequence)));
       hasOldReply |= !reply.equals(store.apply(0, "GET n"));
     }
     draft.require(hasOldReply); // A saved reply differs from the current value on every sheet.
@@ -124,7 +124,7 @@ final class Week8 {
       if (command.startsWith("INCR")) {
         String why = reply.equals("1") ? ", because the key has expired" : "";
         draft.step("At %d, %s replies %s%s.", timestamp, command, reply, why);
-        draft.append(reply, other);
+        draft.append(timestamp, reply, other);
       } else {
         long deadline = timestamp + Long.parseLong(command.split(" ", -1)[2]);
         draft.step("At %d, %s sets the deadline %d.", timestamp, command, deadline);

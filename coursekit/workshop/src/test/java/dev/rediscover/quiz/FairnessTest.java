@@ -107,8 +107,9 @@ class FairnessTest {
   void answers_areReadAsTheKeyPrintsThem_andNoPartIsPredictable(Generator generator) {
     var places = new ArrayList<String>();
     for (Question question : questions(generator)) {
-      assertThat(generator.form().read(question.answer())).contains(question.answer());
-      assertThat(generator.form().read(question.mistaken())).contains(question.mistaken());
+      for (String answer : List.of(question.answer(), question.mistaken())) {
+        assertThat(generator.form().read(answer, question.labels())).contains(answer);
+      }
       String[] items = question.answer().split(", ");
       for (int i = 0; i < items.length; i++) {
         places.add(generator.form().isSet() ? items[i] : items[i] + " at " + i);

@@ -2,6 +2,7 @@ package dev.rediscover.quiz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,7 +34,12 @@ class FormTest {
           3.1 | power loss 23, kill -9 45       | 45, 23
           3.1 | 45 (kill -9), 23 (power)        | 45, 23
           3.2 | 96 bytes, 52 bytes, 180 bytes   | 96, 52, 180
-          3.2 | 99: 96, 60: 52, 190: 180        | again
+          3.2 | 99: 96, 60: 52, 190: 180        | 96, 52, 180
+          3.2 | 60: 52, 99: 96, 190: 180        | again
+          3.1 | durable: 23, written: 45        | 45, 23
+          1.2 | new array: A, B                 | A, B
+          1.2 | old array: A, B                 | again
+          4.8 | +FULLRESYNC: A, B               | again
           5.5 | response 7, version 25          | 7, 25
           5.5 | version 25, response 7          | 7, 25
           5.5 | the 7th, v25                    | 7, 25
@@ -58,7 +64,7 @@ class FormTest {
           6.2 | ask ask ask ask ask not served  | again
           """)
   void typedAnswer_isReadOrAskedAgain(String lesson, String typed, String read) {
-    assertThat(form(lesson).read(typed).orElse("again")).isEqualTo(read);
+    assertThat(form(lesson).read(typed, List.of(99L, 60L, 190L)).orElse("again")).isEqualTo(read);
   }
 
   @ParameterizedTest
@@ -71,7 +77,8 @@ class FormTest {
           served / Try again / -ASK b / -MOVED 15891 a:7000 / served after ASKING / try-again
           """)
   void words_mayHaveLabelsAndArguments(String typed) {
-    assertThat(form("6.2").read(typed)).contains("SERVED, TRYAGAIN, ASK, MOVED, SERVED, TRYAGAIN");
+    assertThat(form("6.2").read(typed, List.of()))
+        .contains("SERVED, TRYAGAIN, ASK, MOVED, SERVED, TRYAGAIN");
   }
 
   private static Form form(String lesson) {

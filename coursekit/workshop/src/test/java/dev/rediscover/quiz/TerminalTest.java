@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TerminalTest {
-  private record Session(boolean isComplete, String screen) {}
+  record Session(boolean isComplete, String screen) {}
 
-  private static Session run(List<Generator> generators, long seed, boolean pauses, String typed)
+  static Session run(List<Generator> generators, long seed, boolean pauses, String typed)
       throws IOException {
     var screen = new ByteArrayOutputStream();
     var in = new BufferedReader(new StringReader(typed));
