@@ -129,7 +129,7 @@ final class DeskCommands {
                 + " with a design, or with coding and a drill, to print it for a friend; interview"
                 + " for both rounds; answer for the model answer; a number to record how many of"
                 + " its points you covered, or after a round one number per part. debug, optionally"
-                + " with a level, starts a debugging round: debug check runs its failing check,"
+                + " with a level, starts a debugging round: debug check shows its failing check,"
                 + " debug serve its server with the flags that follow, and next tests your fix.")
     private List<String> words = new ArrayList<>();
 
@@ -145,12 +145,12 @@ final class DeskCommands {
       Mock.run(context.catalog().root(), wanted, flags, this::runDebugTool);
     }
 
-    private boolean runDebugTool(List<String> arguments) {
+    private int runDebugTool(List<String> arguments) {
       Catalog catalog = context.catalog();
       var main = new ArrayList<>(List.of(DEBUG_TOOL));
       main.addAll(arguments);
       Path reference = catalog.reference(catalog.project());
-      return LabCommand.run(catalog, context.options(), reference, main, catalog.root()) == 0;
+      return LabCommand.run(catalog, context.options(), reference, main, catalog.root());
     }
   }
 

@@ -15,10 +15,16 @@ public record DebugCase(
     String level,
     String mistake,
     String report,
+    String setup,
     String cause,
     String cost,
+    String question,
+    String answer,
     String lesson) {
   static final String FILE = "solutions/project/proof/debugging-cases.txt";
+
+  /// The exit status of the project's `DebugTool` if the case's own check fails.
+  public static final int STILL_FAILS = 3;
 
   public static List<DebugCase> read(Path root) {
     if (!Files.exists(root.resolve(FILE))) {
@@ -26,8 +32,18 @@ public record DebugCase(
     }
     return Stream.of(Place.read(root.resolve(FILE)).split("\\R+case: "))
         .skip(1)
-        .map(entry -> entry.replaceAll("\\R  ", " ").strip().split("\\R\\w+: "))
-        .map(it -> new DebugCase(it[0], it[1], it[2], it[3], it[4], it[5], it[6]))
+        .map(entry -> entry.replaceAll("\\R  ", " ").strip().split("\\R\\w+: ?"))
+        .map(f -> new DebugCase(f[0], f[1], f[2], f[3], f[4], f[5], f[6], f[7], f[8], f[9]))
         .toList();
+  }
+
+  /// Whether the round starts with the failing check, which is otherwise a hint.
+  public boolean isEasy() {
+    return level.equals("easy");
+  }
+
+  /// The folder with the logs or data that come with the report. Not every case has one.
+  public Path evidence(Path root) {
+    return root.resolve(FILE).resolveSibling("debugging-evidence").resolve(id);
   }
 }

@@ -1,25 +1,69 @@
 package dev.rediscover.tools.mock;
 
-import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.course.CourseCommand;
-import java.util.ArrayList;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.tools.workspace.Place;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// One attempt at a case, counted from 1, and what the mock prints during it.
+/// The state of one attempt at a case. `kept/mock-debug.txt` has the latest one's fields.
+///
+/// @param attempt counted from 1
+/// @param hint the most that the candidate saw before the fix
+/// @param solvedAfter the seconds from the start to the first fix that passed, or [#UNSOLVED]
 @NullMarked
-record DebugRound(DebugCase bug, int attempt) {
+record DebugRound(DebugCase bug, int attempt, Hint hint, long solvedAfter) {
   static final String TITLE = "Debugging round: ";
   static final String FOLDERS = "kept/debug/";
-  static final List<String> CHECKLIST =
-      List.of(
-          "Reproduced the failure before changing the code.",
-          "Stated a hypothesis, and tested it.",
-          "Found the cause, and can explain the symptom with it.",
-          "Made a minimal fix.",
-          "Looked for the same mistake elsewhere.");
+  private static final long UNSOLVED = -1;
+  private static final String FILE = "kept/mock-debug.txt";
+  private static final Pattern FIELDS =
+      Pattern.compile("(\\S+)\t(\\d{1,9})\t(NONE|UNKNOWN|CHECK|RULE)\t(-?\\d{1,18})");
 
-  /// The history identifies the round by this title.
+  /// In ascending order.
+  enum Hint {
+    NONE,
+    UNKNOWN,
+    CHECK,
+    RULE
+  }
+
+  DebugRound(DebugCase bug, int attempt) {
+    this(bug, attempt, Hint.NONE, UNSOLVED);
+  }
+
+  /// The round with this title in the history, if its case still exists.
+  static Optional<DebugRound> load(Path root, String title) {
+    List<DebugCase> cases = DebugCase.read(root);
+    Path file = root.resolve(FILE);
+    var saved = FIELDS.matcher(Files.exists(file) ? Place.read(file).strip() : "");
+    for (DebugCase bug : cases) {
+      if (saved.matches() && saved.group(1).equals(bug.id())) {
+        int attempt = Integer.parseInt(saved.group(2));
+        long seconds = Long.parseLong(saved.group(4));
+        var round = new DebugRound(bug, attempt, Hint.valueOf(saved.group(3)), seconds);
+        if (round.title().equals(title)) {
+          return Optional.of(round);
+        }
+      }
+      // Version 1.8.0 stored only the title.
+      if (title.matches(TITLE + bug.id() + ", attempt \\d{1,9}")) {
+        int attempt = Integer.parseInt(title.replaceAll("\\D", ""));
+        return Optional.of(new DebugRound(bug, attempt, Hint.UNKNOWN, UNSOLVED));
+      }
+    }
+    return Optional.empty();
+  }
+
+  void save(Path root) {
+    FileBytes.write(
+        root.resolve(FILE), bug.id() + "\t" + attempt + "\t" + hint + "\t" + solvedAfter + "\n");
+  }
+
+  /// The round's name in the history.
   String title() {
     return TITLE + bug.id() + ", attempt " + attempt;
   }
@@ -28,34 +72,16 @@ record DebugRound(DebugCase bug, int attempt) {
     return FOLDERS + bug.id() + "-" + attempt;
   }
 
-  List<String> opening() {
-    return List.of(
-        title() + ", " + bug.level() + ", " + Round.MINUTES + " minutes",
-        "",
-        Layout.row("report", bug.report()),
-        Layout.row("code", folder() + ", a Maven project of its own"),
-        "",
-        "The timer is running. Think aloud. Run these commands in the course's folder:",
-        command("Run the failing check", "mock debug check"),
-        command("Start the server", "mock debug serve --port 6380"),
-        command("Talk to it", "lab connect 6380"),
-        command("If stuck, see the check's rule", "mock facts"),
-        command("Test your fix", "mock next"),
-        command("End the round", "mock answer"));
+  boolean isSolved() {
+    return solvedAfter != UNSOLVED;
   }
 
-  private static String command(String purpose, String words) {
-    return "  " + Layout.padded(purpose, 32) + CourseCommand.of(words.split(" "));
+  DebugRound solved(long seconds) {
+    return isSolved() ? this : new DebugRound(bug, attempt, hint, seconds);
   }
 
-  /// What follows the planted change.
-  List<String> review(long seconds) {
-    var lines = new ArrayList<>(List.of("", Layout.row("cause", bug.cause())));
-    lines.add(Layout.row("cost", bug.cost()));
-    lines.add(Layout.row("lesson", bug.lesson()));
-    lines.addAll(List.of("", MockText.took(seconds, Round.MINUTES)));
-    CHECKLIST.forEach(point -> lines.add("  [ ] " + point));
-    lines.add("Record how many points you covered, for example: " + CourseCommand.of("mock", "4"));
-    return lines;
+  DebugRound hinted(Hint shown) {
+    boolean isNew = !isSolved() && shown.compareTo(hint) > 0;
+    return isNew ? new DebugRound(bug, attempt, shown, solvedAfter) : this;
   }
 }

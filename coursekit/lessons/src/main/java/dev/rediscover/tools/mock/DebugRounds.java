@@ -4,6 +4,7 @@ import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.page.LessonPage;
+import dev.rediscover.tools.mock.DebugRound.Hint;
 import dev.rediscover.tools.workspace.DeskError;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,15 +12,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 
 /// Starts debugging rounds, and runs the commands of the current one.
 ///
-/// @param tool runs the project's `DebugTool` on the terminal, and returns whether it succeeded
+/// @param tool runs the project's `DebugTool` on the terminal, and returns its exit status
 @NullMarked
-record DebugRounds(Path root, MockRecord record, Predicate<List<String>> tool) {
+record DebugRounds(Path root, MockRecord record, ToIntFunction<List<String>> tool) {
   /// Whether the mock has asked nothing else since it started a debugging round.
   boolean isRunning() {
     return record.last() != null && record.last().question().startsWith(DebugRound.TITLE);
@@ -39,14 +41,28 @@ record DebugRounds(Path root, MockRecord record, Predicate<List<String>> tool) {
     }
     Collections.shuffle(rounds, random);
     DebugRound round = Collections.min(rounds, Comparator.comparingInt(DebugRound::attempt));
-    runTool("create", round, List.of());
+    require(runTool("create", round, List.of()));
     Path folder = root.resolve(round.folder());
+    List<String> opening = new DebugScreens(round).opening(copyEvidence(round.bug(), folder));
     // An assistant that is started in the folder does not see the repository's instructions.
     var rules = LessonPage.read(root.resolve("AGENTS.md")).section("Rules for a debugging round");
     FileBytes.write(folder.resolve("AGENTS.md"), rules.text());
-    FileBytes.write(folder.resolve("README.txt"), String.join("\n", round.opening()) + "\n");
-    record.asked(round.title(), DebugRound.CHECKLIST.size(), second);
-    return round.opening();
+    FileBytes.write(folder.resolve("README.txt"), String.join("\n", opening) + "\n");
+    round.save(root);
+    record.asked(round.title(), DebugScreens.CHECKLIST.size(), second);
+    return opening;
+  }
+
+  /// Returns the paths of the copies in the folder.
+  private List<String> copyEvidence(DebugCase bug, Path folder) {
+    var copies = new ArrayList<String>();
+    if (Files.exists(bug.evidence(root))) {
+      for (Path file : FileBytes.list(bug.evidence(root))) {
+        copies.add("evidence/" + file.getFileName());
+        FileBytes.write(folder.resolve(copies.getLast()), FileBytes.read(file));
+      }
+    }
+    return copies;
   }
 
   /// The history forgets a round without a score, and the candidate may delete a folder.
@@ -62,28 +78,44 @@ record DebugRounds(Path root, MockRecord record, Predicate<List<String>> tool) {
   /// Runs `check`, `serve`, `facts`, `next` or `answer`.
   List<String> step(String action, List<String> serverFlags, long second) {
     String none = "No debugging round is running. Run: " + CourseCommand.of("mock", "debug");
-    String title = isRunning() ? record.last().question() : "";
-    DebugRound round =
-        DebugCase.read(root).stream()
-            .filter(bug -> title.startsWith(DebugRound.TITLE + bug.id() + ","))
-            .map(bug -> new DebugRound(bug, Integer.parseInt(title.replaceAll("\\D", ""))))
-            .findFirst()
-            .orElseThrow(() -> new DeskError(none));
-    long seconds = Math.max(0, second - record.last().second());
-    runTool(action, round, serverFlags);
-    if (action.equals("next")) {
-      String review = "To compare and score your fix: " + CourseCommand.of("mock", "answer");
-      return List.of("Solved. " + MockText.took(seconds, Round.MINUTES), review);
+    DebugRound round = current().orElseThrow(() -> new DeskError(none));
+    int status = runTool(action, round, serverFlags);
+    if (status == DebugCase.STILL_FAILS && action.equals("next")) {
+      throw new DeskError(DebugScreens.unsolved());
+    } else if (status == DebugCase.STILL_FAILS) {
+      round.hinted(action.equals("facts") ? Hint.RULE : Hint.CHECK).save(root);
     }
-    return action.equals("answer") ? round.review(seconds) : List.of();
+    if (status != 0 && action.matches("check|facts|next")) {
+      throw new DeskError("Not solved yet.");
+    }
+    require(status);
+    if (action.equals("next")) {
+      DebugRound solved = round.solved(Math.max(0, second - record.last().second()));
+      solved.save(root);
+      return new DebugScreens(solved).solved();
+    }
+    return action.equals("answer") ? new DebugScreens(round).review() : List.of();
   }
 
-  private void runTool(String action, DebugRound round, List<String> flags) {
+  /// The follow-up question with its answer, or nothing outside a debugging round.
+  List<String> followUp() {
+    Optional<DebugRound> round = isRunning() ? current() : Optional.empty();
+    return round.map(DebugScreens::new).map(DebugScreens::followUp).orElse(List.of());
+  }
+
+  private Optional<DebugRound> current() {
+    return DebugRound.load(root, isRunning() ? record.last().question() : "");
+  }
+
+  private int runTool(String action, DebugRound round, List<String> flags) {
     var arguments = new ArrayList<>(List.of(action, round.folder(), round.bug().mistake()));
     arguments.addAll(flags);
-    if (!tool.test(arguments)) {
-      boolean isCheck = action.matches("check|facts|next");
-      throw new DeskError(isCheck ? "Not solved yet." : "The command did not complete.");
+    return tool.applyAsInt(arguments);
+  }
+
+  private static void require(int status) {
+    if (status != 0) {
+      throw new DeskError("The command did not complete.");
     }
   }
 }

@@ -29,7 +29,7 @@ public final class Mock {
   private final Random random;
 
   /// @param clock the seconds since 1970
-  Mock(Path root, LongSupplier clock, Random random, Predicate<List<String>> debugTool) {
+  Mock(Path root, LongSupplier clock, Random random, ToIntFunction<List<String>> debugTool) {
     this.root = root;
     this.clock = clock;
     this.random = random;
@@ -43,12 +43,12 @@ public final class Mock {
   /// @param arguments the repository, and what is wanted: `true`, `answer`, `interview`, `next`, `facts`,
   ///     numbers, `design`, `sheet` or `coding` with an optional name, or a topic and a level
   public static void main(String[] arguments) {
-    run(Path.of(arguments[0]), arguments[1], List.of(), _ -> false);
+    run(Path.of(arguments[0]), arguments[1], List.of(), _ -> 1);
   }
 
   /// The same with the flags of `debug serve`, and the tool that only `./course` can start.
   public static void run(
-      Path root, String wanted, List<String> serverFlags, Predicate<List<String>> debugTool) {
+      Path root, String wanted, List<String> serverFlags, ToIntFunction<List<String>> debugTool) {
     DeskError.tell(() -> {
       LongSupplier seconds = () -> System.currentTimeMillis() / 1000;
       var mock = new Mock(root, seconds, new Random(), debugTool);
@@ -224,7 +224,9 @@ public final class Mock {
               + ".");
     }
     record.said(said);
-    return List.of(said + " of " + points + ".", history());
+    var lines = new ArrayList<>(debugging.followUp());
+    lines.addAll(List.of(said + " of " + points + ".", history()));
+    return lines;
   }
 
   private String history() {

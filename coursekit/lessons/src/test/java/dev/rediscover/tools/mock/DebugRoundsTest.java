@@ -2,6 +2,7 @@ package dev.rediscover.tools.mock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.TemporaryFiles;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The course of a debugging round, on the real cases. `DebugToolTest` covers the tool itself.
 class DebugRoundsTest {
   private final List<List<String>> calls = new ArrayList<>();
-  private boolean succeeds = true;
+  private int status;
   private long now = 1000;
 
   @TempDir Path root;
@@ -32,8 +33,17 @@ class DebugRoundsTest {
   }
 
   private String mock(String wanted, String... flags) {
-    var mock = new Mock(root, () -> now, new Random(1), call -> calls.add(call) && succeeds);
+    var mock = new Mock(root, () -> now, new Random(1), call -> calls.add(call) ? status : 1);
     return String.join("\n", mock.run(wanted, List.of(flags)));
+  }
+
+  /// Returns the message of a command whose tool exits with this status.
+  private String fail(String wanted, int toolStatus) {
+    status = toolStatus;
+    String message = catchThrowableOfType(DeskError.class, () -> mock(wanted)).getMessage();
+    status = 0;
+    assertThat(message).startsWith("Not solved yet");
+    return message;
   }
 
   @Test
@@ -64,15 +74,62 @@ class DebugRoundsTest {
             "clears the deadline in INCR",
             "--proxy",
             "A:1,B:2");
-    succeeds = false;
-    assertThatThrownBy(() -> mock("next")).hasMessageStartingWith("Not solved yet");
-    succeeds = true;
+    fail("next", 1);
     now += 754;
     assertThat(mock("next")).startsWith("Solved. You took 12:34");
-    assertThat(mock("answer")).contains("INCR", "leaks memory", "2.1-ttl", "minimal fix");
+    now += 600;
+    assertThat(mock("next")).startsWith("Solved. You took 12:34");
+    assertThat(mock("answer"))
+        .contains("You took 12:34", "leaks memory", "regression test", "lost their TTL")
+        .doesNotContain("PTTL");
     assertThatThrownBy(() -> mock("6")).hasMessageContaining("has 5 points");
     assertThatThrownBy(() -> mock("1,1,0,1,1")).hasMessageContaining("Give one number");
-    assertThat(mock("5")).contains("5 of 5.", "100%");
+    assertThat(mock("5")).contains("PTTL is -1", "2.1-ttl", "5 of 5.", "100%");
+  }
+
+  @Test
+  void hardCase_startsWithoutItsCheck_whichNextOffersAndAnswerReports() {
+    DebugCase bug = DebugCase.read(root).getLast();
+    FileBytes.write(bug.evidence(root).resolve("application.log"), "GET");
+    mock("debug");
+    assertThat(mock("debug,wrong-profile"))
+        .contains("--proxy", "evidence/application.log")
+        .doesNotContain("mock debug check", "mock facts");
+    assertThat(root.resolve("kept/debug/wrong-profile-1/evidence/application.log"))
+        .hasContent("GET");
+
+    assertThat(fail("next", DebugCase.STILL_FAILS)).contains("mock debug check");
+    fail("debug,check", 1); // The copy does not compile, so the check shows nothing.
+    assertThat(mock("answer")).contains("did not use the failing check", "No fix has passed");
+    fail("debug,check", DebugCase.STILL_FAILS);
+    assertThat(mock("answer")).contains("You used the failing check.");
+    fail("facts", DebugCase.STILL_FAILS);
+    fail("debug,check", DebugCase.STILL_FAILS);
+    assertThat(mock("answer")).contains("You used the failing check and its rule.");
+
+    mock("debug,wrong-profile");
+    assertThat(root.resolve("kept/mock-debug.txt")).content().startsWith("wrong-profile\t2\t");
+    mock("next");
+    fail("debug,check", DebugCase.STILL_FAILS);
+    assertThat(mock("answer")).contains("did not use the failing check");
+  }
+
+  @Test
+  void roundInProgress_ofRelease1_8_0_continues() {
+    String scored = "1799210000\t4\t5\tDebugging round: stale-prices, attempt 11\n";
+    String open = "1799214959\t-\t5\tDebugging round: stale-prices, attempt 12\n";
+    FileBytes.write(root.resolve("kept/mock.txt"), scored + open);
+    Path mine = root.resolve("kept/debug/stale-prices-12/README.txt");
+    FileBytes.write(mine, "mine");
+    now = 1799214959 + 198;
+
+    assertThat(mock("next")).startsWith("Solved. You took 3:18");
+    assertThat(calls.getLast()).contains("kept/debug/stale-prices-12");
+    now += 1180;
+    assertThat(mock("answer")).contains("You took 3:18", "no record of whether");
+    assertThat(mock("5")).contains("5 of 5.", "2 answers, 90%");
+    assertThat(root.resolve("kept/mock.txt")).content().startsWith(scored);
+    assertThat(mine).hasContent("mine");
   }
 
   @Test
@@ -84,7 +141,7 @@ class DebugRoundsTest {
       titles.add(opening.lines().findFirst().orElseThrow());
       assertThat(Stream.of(opening, mock("answer")))
           .allSatisfy(screen ->
-              assertThat(screen.lines()).hasSizeLessThan(18).allMatch(l -> l.length() <= 80));
+              assertThat(screen.lines()).hasSizeLessThan(19).allMatch(l -> l.length() <= 80));
     }
     assertThat(titles).doesNotHaveDuplicates().allMatch(title -> title.contains("attempt 1"));
     assertThat(titles.subList(0, 5)).allMatch(title -> title.contains(", hard, "));

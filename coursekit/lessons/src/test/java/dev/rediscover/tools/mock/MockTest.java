@@ -199,7 +199,7 @@ class MockTest {
 
   private String mock(String wanted) {
     return String.join(
-        "\n", new Mock(root, () -> now, new Random(1), _ -> false).run(wanted, List.of()));
+        "\n", new Mock(root, () -> now, new Random(1), _ -> 1).run(wanted, List.of()));
   }
 
   @Test

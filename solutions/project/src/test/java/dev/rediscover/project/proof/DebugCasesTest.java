@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class DebugCasesTest {
         .doesNotHaveDuplicates()
         .allMatch(id -> id.matches("[a-z-]+"));
     assertThat(CASES).extracting(DebugCase::mistake).doesNotHaveDuplicates();
+    assertThat(CASES).extracting(DebugCase::question).doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
@@ -53,14 +55,17 @@ class DebugCasesTest {
       if (bug.level().equals("hard")) {
         assertThat(text).as(name + " implements no command").doesNotContain("commands.add(");
       }
-      assertThat(bug.report()).doesNotContain(name);
+      assertThat(bug.report() + bug.setup()).doesNotContain(name);
     });
   }
 
   @ParameterizedTest
   @FieldSource("CASES")
-  void case_hasAShortReportAndALesson(DebugCase bug) {
+  void case_hasAShortReport_aFollowUpAndALesson(DebugCase bug) {
     assertThat(bug.report().split("(?<=\\.) ")).hasSizeBetween(2, 3);
+    assertThat(bug.setup().isEmpty()).as("only an easy case has no setup").isEqualTo(bug.isEasy());
+    assertThat(bug.question()).endsWith("?");
+    assertThat(bug.answer()).endsWith(".");
     assertThat(ROOT.resolve(bug.lesson())).isRegularFile();
   }
 
@@ -75,13 +80,19 @@ class DebugCasesTest {
 
   @Test
   void roundsPom_usesTheVersionsThatTheCourseHasDownloaded() throws IOException {
-    String pom = Files.readString(SourceTree.module().resolve("proof/debugging-pom.txt"));
-    assertThat(Files.readString(ROOT.resolve("pom.xml")).replaceAll("\\s", ""))
-        .contains("jspecify</artifactId><version>" + versionOf("jspecify", pom) + "<")
-        .contains("maven-compiler-plugin</artifactId><version>" + versionOf("plugin", pom) + "<");
+    String pom = DebugFolder.template("pom").replaceAll("\\s", "").replace("-jupiter<", "-bom<");
+    String root = Files.readString(ROOT.resolve("pom.xml")).replaceAll("\\s", "");
+    assertThat(Pattern.compile("[a-z-]+</artifactId><version>[^<]+<").matcher(pom).results())
+        .hasSize(6)
+        .allSatisfy(artifact -> assertThat(root).contains(artifact.group()));
   }
 
-  private static String versionOf(String artifact, String pom) {
-    return pom.replaceFirst("(?s).*" + artifact + "</artifactId>\\s*<version>([^<]+).*", "$1");
+  @Test
+  void diff_showsMovedLinesAndNewFiles_butNotIndentation() {
+    var before = Map.of("a/A.java", "one\ntwo\nthree\n", "B.java", "same\n");
+    var after =
+        Map.of("a/A.java", "two\nthree\none\n", "B.java", "\r\n  same\r\n", "C.java", "new");
+    assertThat(SourceDiff.between("Yours", before, after))
+        .containsExactly("Yours in C.java:", "+ new", "Yours in A.java:", "- one", "+ one");
   }
 }

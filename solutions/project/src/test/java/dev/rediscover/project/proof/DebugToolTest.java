@@ -1,26 +1,30 @@
 package dev.rediscover.project.proof;
 
+import static dev.rediscover.tools.mock.DebugCase.STILL_FAILS;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.tools.mock.DebugCase;
-import dev.rediscover.tools.workspace.DeskError;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /// Plays the debugging round's cases against real server processes.
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class DebugToolTest {
   static final List<DebugCase> CASES = DebugCase.read(ServerCommand.repository());
 
@@ -28,15 +32,14 @@ class DebugToolTest {
 
   @TempDir Path folder;
 
-  private String run(String action, String mistake) throws Exception {
-    var lines = new ArrayList<String>();
-    try {
-      new DebugTool(new DebugFolder(folder), WrongSolution.named(mistake), lines::add)
-          .run(action, List.of());
-    } catch (DeskError e) {
-      throw new DeskError(String.join("\n", lines) + "\n" + e.getMessage());
-    }
-    return String.join("\n", lines);
+  /// Returns the screen of an action that must end with this status.
+  private String run(String action, String mistake, int status) throws Exception {
+    var screen = new ByteArrayOutputStream();
+    var out = new PrintStream(screen, true, UTF_8);
+    var tool = new DebugTool(new DebugFolder(folder), WrongSolution.named(mistake), out);
+    int actual = tool.run(action, List.of());
+    assertThat(actual).as(screen.toString(UTF_8)).isEqualTo(status);
+    return screen.toString(UTF_8).replace("\r", "");
   }
 
   private List<Path> files() throws IOException {
@@ -45,8 +48,8 @@ class DebugToolTest {
     }
   }
 
-  private void editStringOps(String find, String put) throws IOException {
-    Path file = new DebugFolder(folder).source("dev/rediscover/project/ops/StringOps.java");
+  private void edit(String name, String find, String put) throws IOException {
+    Path file = new DebugFolder(folder).source("dev/rediscover/project/" + name + ".java");
     assertThat(Files.readString(file)).contains(find);
     Files.writeString(file, Files.readString(file).replace(find, put));
   }
@@ -56,42 +59,78 @@ class DebugToolTest {
   void case_failsItsCheck_andGivesNoAnswerAway(DebugCase bug) throws Exception {
     WrongSolution wrong = WrongSolution.named(bug.mistake());
     String check = wrong.caughtBy().substring(wrong.stage().length() + 1);
-    run("create", bug.mistake());
+    run("create", bug.mistake(), 0);
     assertThat(files().stream().map(file -> file.toFile().lastModified()).distinct()).hasSize(1);
 
-    assertThatThrownBy(() -> run("check", bug.mistake()))
-        .isInstanceOf(DeskError.class)
-        .message()
+    String screen = run("check", bug.mistake(), STILL_FAILS);
+    assertThat(screen)
         .contains("  did  ", "\n  expected  ", "\n  got  ")
         .doesNotContain("  rule  ", check);
+    // The verdict and the prompt take the last two of a terminal's 24 lines.
+    List<String> inView = screen.lines().toList().reversed().stream().limit(22).toList();
+    assertThat(inView).allMatch(line -> line.length() <= 80 || line.startsWith("Testing"));
+    assertThat(screen.split("\\s+"))
+        .filteredOn(word -> word.matches("--(?!port)[a-z-]+"))
+        .allMatch(String.join(" ", inView)::contains);
     assertThat(Files.readAllLines(folder.resolve("target/failure/transcript.txt")))
         .isNotEmpty()
         .allMatch(line -> line.matches("(?s)\\d+\\.\\d{4} .*"));
     for (Path file : files()) {
       assertThat(Files.readString(file)).doesNotContain(check, bug.mistake());
     }
-    assertThat(run("answer", bug.mistake()).lines()).hasSizeBetween(2, 5);
+    assertThat(run("answer", bug.mistake(), 0).lines())
+        .hasSizeBetween(4, 7)
+        .endsWith("You did not change the server.", "You did not add a test.");
   }
 
   @Test
-  void round_isSolvedOnlyByAFixThatBreaksNothingElse() throws Exception {
-    run("create", INCR);
-    assertThatThrownBy(() -> run("facts", INCR))
-        .hasMessageContaining("  rule      p2.5: INCR keeps");
-    assertThatThrownBy(() -> run("next", INCR)).message().doesNotContain("INCR keeps");
+  void round_isSolvedOnlyByAFixThatPassesEveryStage() throws Exception {
+    run("create", INCR, 0);
+    assertThat(run("next", INCR, STILL_FAILS).lines()).hasSize(1);
+    assertThat(folder.resolve("target")).doesNotExist();
+    assertThat(run("facts", INCR, STILL_FAILS)).contains("  rule      p2.5: INCR keeps");
 
-    editStringOps("KeyRecord.NO_DEADLINE", "database.deadlineOf(key)");
-    assertThatThrownBy(() -> run("next", INCR))
-        .hasMessageContainingAll("does not compile", "StringOps.java:");
+    // This fix keeps the TTL, but neither logs nor replicates the new value.
+    String planted = "setString(key, Long.toString(sum), KeyRecord.NO_DEADLINE)";
+    String silent =
+        "store(key, new dev.rediscover.project.store.StoredValue.StringValue(\"\" + sum))";
+    edit("ops/StringOps", planted, silent);
+    assertThat(run("next", INCR, 1)).contains("does not compile", "StringOps.java:");
+    edit("store/Database", "private void store(", "public void store(");
+    assertThat(run("next", INCR, 1))
+        .contains("bug report passes", "\n  p1.1 p1.2 ", " p2.9\n  p3.1", "  rule      p3.");
 
-    editStringOps("deadlineOf(key)", "deadline(key)");
-    editStringOps("Math.addExact(", "Long.sum(");
-    assertThat(run("check", INCR)).contains("passes");
-    assertThatThrownBy(() -> run("next", INCR)).hasMessageContaining("  rule      p1.4: ");
+    edit("ops/StringOps", silent, "setString(key, \"\" + sum, database.deadline(key))");
+    assertThat(run("next", INCR, 0)).endsWith(" p6.5\n");
+    FileBytes.write(folder.resolve("src/test/java/MyTest.java"), "class MyTest {}");
+    assertThat(run("answer", INCR, 0))
+        .containsSubsequence(
+            "The planted change in StringOps.java:",
+            "+ database." + planted,
+            "Your change in StringOps.java:",
+            "+ database.setString(key, \"\" + sum, database.deadline(key));",
+            "Your change in Database.java:")
+        .doesNotContain("You did not");
+  }
 
-    editStringOps("Long.sum(", "Math.addExact(");
-    assertThat(run("next", INCR)).contains("p1.1 to p2.5");
-    assertThat(run("answer", INCR))
-        .contains("StringOps.java", "- database.setString(", "KeyRecord.NO_DEADLINE");
+  /// Maven runs on the default JDK, which may be older than that of the tests.
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void folder_hasALauncher_andItsExampleTestPassesWithMaven() throws Exception {
+    Path root = folder;
+    FileBytes.write(root.resolve("course"), "#!/bin/sh\necho course \"$@\"\n");
+    root.resolve("course").toFile().setExecutable(true);
+    folder = root.resolve("kept/debug/support-calls-1");
+    run("create", INCR, 0);
+
+    assertThat(shell("./course mock next")).isEqualTo("course mock next\n");
+    assertThat(shell("unset JAVA_HOME; PATH=/usr/bin:$PATH; mvn -B test"))
+        .contains("Tests run: 1, Failures: 0, Errors: 0", "BUILD SUCCESS");
+  }
+
+  private String shell(String line) throws IOException {
+    var command = new ProcessBuilder("sh", "-c", line).directory(folder.toFile());
+    return new String(
+        command.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
   }
 }

@@ -172,9 +172,7 @@ final class Checks {
       throws IOException {
     var classPath = new ArrayList<>(MemoryCompiler.ownClasspath());
     classPath.removeIf(entry -> !overReference && entry.isDirectory());
-    var sources = new TreeMap<String, String>();
-    tree.files().forEach((name, text) -> sources.put(tree.pathOf(name), text));
-    MemoryCompiler.Compiled compiled = COMPILER.compile(sources, List.copyOf(classPath));
+    MemoryCompiler.Compiled compiled = COMPILER.compile(tree.byPath(), List.copyOf(classPath));
     assertThat(compiled.error()).as("compiler errors").isEmpty();
     MemoryCompiler.write(compiled.classes(), directory);
     classPath.addFirst(directory.toFile());

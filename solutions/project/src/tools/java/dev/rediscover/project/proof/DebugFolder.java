@@ -13,11 +13,19 @@ import org.jspecify.annotations.NullMarked;
 
 /// The candidate's copy of the server in a debugging round.
 record DebugFolder(Path path) {
+  static final String TEST = "dev/rediscover/project/ServerTest.java";
+
   /// Writes the sources as a Maven project whose files all have the same modification time.
   void create(SourceTree server) throws IOException {
-    server.files().forEach((name, text) -> FileBytes.write(source(server.pathOf(name)), text));
-    String pom = Place.read(SourceTree.module().resolve("proof/debugging-pom.txt"));
-    FileBytes.write(path.resolve("pom.xml"), pom.replace("FOLDER", "" + path.getFileName()));
+    server.byPath().forEach((name, text) -> FileBytes.write(source(name), text));
+    String pom = template("pom").replace("FOLDER", "" + path.getFileName());
+    FileBytes.write(path.resolve("pom.xml"), pom);
+    FileBytes.write(ModuleSources.testsOf(path).file(TEST), template("test"));
+    // The folder is three levels below the course's launchers.
+    FileBytes.write(path.resolve("course.cmd"), "@\"%~dp0..\\..\\..\\course.cmd\" %*\r\n");
+    Path launcher = path.resolve("course");
+    FileBytes.write(launcher, "#!/bin/sh\nexec \"$(dirname -- \"$0\")/../../../course\" \"$@\"\n");
+    launcher.toFile().setExecutable(true);
     // Maven would otherwise find the course's .mvn folder, and apply its options.
     Files.createDirectories(path.resolve(".mvn"));
     FileTime now = FileTime.from(Instant.now());
@@ -28,14 +36,32 @@ record DebugFolder(Path path) {
     }
   }
 
+  static String template(String name) {
+    return Place.read(SourceTree.module().resolve("proof/debugging-" + name + ".txt"));
+  }
+
   Path source(String name) {
-    return path.resolve("src/main/java").resolve(name);
+    return ModuleSources.of(path).file(name);
+  }
+
+  /// The text of each of the server's files, by its path.
+  Map<String, String> sources() {
+    return read(ModuleSources.of(path));
+  }
+
+  Map<String, String> tests() {
+    return read(ModuleSources.testsOf(path));
+  }
+
+  private static Map<String, String> read(ModuleSources sources) {
+    var texts = new TreeMap<String, String>();
+    sources.files().forEach((name, file) -> texts.put(name, Place.read(file)));
+    return texts;
   }
 
   /// Returns a temporary directory, so a check does not replace the classes of a running server.
   Path compile() throws IOException {
-    var sources = new TreeMap<String, String>();
-    ModuleSources.of(path).files().forEach((name, file) -> sources.put(name, Place.read(file)));
+    Map<String, String> sources = sources();
     if (sources.isEmpty()) {
       throw new DeskError("There are no sources in " + path + ".");
     }
@@ -50,10 +76,16 @@ record DebugFolder(Path path) {
     return classes;
   }
 
+  /// Runs the server, whose `--dir` is relative to this folder.
   void serve(List<String> flags) throws IOException, ReflectiveOperationException {
+    var all = new ArrayList<>(List.of("--dir", ""));
+    all.addAll(flags);
     // Of two values for a flag, the server takes the last.
-    Object args =
-        Stream.concat(Stream.of("--dir", "" + path), flags.stream()).toArray(String[]::new);
+    int value = all.lastIndexOf("--dir") + 1;
+    if (value < all.size()) {
+      all.set(value, "" + Files.createDirectories(path.resolve(all.get(value))));
+    }
+    Object args = all.toArray(String[]::new);
     try (var loader = new URLClassLoader(JavaCommand.urls(List.of(compile())), null)) {
       Class<?> main = loader.loadClass("dev.rediscover.project.Main");
       main.getMethod("main", String[].class).invoke(null, args);

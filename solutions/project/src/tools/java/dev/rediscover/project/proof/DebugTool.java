@@ -10,80 +10,125 @@ import dev.rediscover.lessons.io.TerminalText;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageFailure;
 import dev.rediscover.project.harness.StageRun;
+import dev.rediscover.tools.mock.DebugCase;
 import dev.rediscover.tools.workspace.DeskError;
 import dev.rediscover.tools.workspace.Place;
 import org.opentest4j.TestAbortedException;
 
 /// The part of `./course mock debug` that needs the reference server and the stages' checks.
-record DebugTool(DebugFolder folder, WrongSolution wrong, Consumer<String> out) {
+record DebugTool(DebugFolder folder, WrongSolution wrong, PrintStream out) {
   /// The server of this week is complete except for Raft, so it needs no library at run time.
   static final int WEEK = 6;
+
+  private static final String FAILURE = "target/failure";
 
   /// @param args the action, the round's folder, the wrong solution's name and the server's flags
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
     TerminalText.adaptStandardStreams();
     var folder = new DebugFolder(Path.of(args[1]));
-    var tool = new DebugTool(folder, WrongSolution.named(args[2]), System.out::println);
+    var tool = new DebugTool(folder, WrongSolution.named(args[2]), System.out);
+    System.exit(tool.run(args[0], List.of(args).subList(3, args.length)));
+  }
+
+  /// Returns the exit status.
+  int run(String action, List<String> flags) throws IOException, ReflectiveOperationException {
     try {
-      tool.run(args[0], List.of(args).subList(3, args.length));
+      switch (action) {
+        case "create" -> folder.create(SourceTree.afterWeek(WEEK).edited(wrong.edits()));
+        case "answer" -> showChanges(SourceTree.afterWeek(WEEK));
+        case "serve" -> folder.serve(flags);
+        default -> {
+          return test(action);
+        }
+      }
+      return 0;
     } catch (DeskError e) {
-      System.out.println(e.getMessage());
-      System.exit(1);
+      out.println(e.getMessage());
+      return 1;
     }
   }
 
-  void run(String action, List<String> flags) throws IOException, ReflectiveOperationException {
-    switch (action) {
-      case "create" -> folder.create(SourceTree.afterWeek(WEEK).edited(wrong.edits()));
-      case "answer" -> showChange(SourceTree.afterWeek(WEEK));
-      case "serve" -> folder.serve(flags);
-      default -> test(action.equals("facts"), action.equals("next"));
-    }
-  }
-
-  /// The bug's own check runs first, and by default without its rule, which often states the fix.
-  private void test(boolean showsRule, boolean runsStages)
-      throws IOException, ReflectiveOperationException {
+  /// Runs the bug's own check. `check` shows its failure, and `facts` also its rule, which often
+  /// states the fix. `next` shows neither, and continues with every stage if the check passes.
+  private int test(String action) throws IOException, ReflectiveOperationException {
+    out.println("Testing " + folder.path() + " ...");
     var server = ServerCommand.java(ServerCommand.QUICK_JVM, folder.compile().toString());
     var checks = new ArrayList<>(Checks.all());
-    checks.removeIf(check -> check.stage().compareTo(wrong.stage()) > 0);
+    checks.removeIf(check -> check.week() > WEEK);
     int own = checks.stream().map(Checks.Check::toString).toList().indexOf(wrong.caughtBy());
     try (StageRun run = Checks.newRun(server, Checks.LEARNER_LIMIT)) {
       Runtime.getRuntime().addShutdownHook(new Thread(run::close));
-      require(checks.remove(own), run, showsRule);
-      out.accept("The check of the bug report passes.");
-      if (runsStages) {
-        out.accept("Running the project's stages p1.1 to " + wrong.stage() + " ...");
-        for (Checks.Check check : checks) {
-          require(check, run, true);
+      Optional<StageFailure> failure = attempt(checks.remove(own), run);
+      if (failure.isPresent()) {
+        if (!action.equals("next")) {
+          show(failure.get(), wrong.stage(), action.equals("facts"));
         }
+        return DebugCase.STILL_FAILS;
       }
+      out.println("The check of the bug report passes.");
+      return !action.equals("next") || passes(checks, run) ? 0 : 1;
     }
   }
 
-  private void require(Checks.Check check, StageRun run, boolean showsRule)
+  /// Prints each stage as it starts, with a line for each week.
+  private boolean passes(List<Checks.Check> checks, StageRun run)
+      throws ReflectiveOperationException {
+    out.print("Running every stage of weeks 1 to " + WEEK + ", which takes a few minutes:");
+    String stage = "";
+    for (Checks.Check check : checks) {
+      if (!check.stage().equals(stage)) {
+        out.print((stage.startsWith("p" + check.week()) ? " " : "\n  ") + check.stage());
+        out.flush();
+        stage = check.stage();
+      }
+      Optional<StageFailure> failure = attempt(check, run);
+      if (failure.isPresent()) {
+        out.println(" fails:");
+        show(failure.get(), stage, true);
+        return false;
+      }
+    }
+    out.println();
+    return true;
+  }
+
+  private Optional<StageFailure> attempt(Checks.Check check, StageRun run)
       throws ReflectiveOperationException {
     try {
-      StageFailure failure = check.run(run).orElse(null);
-      if (failure != null) {
-        out.accept(Layout.row("did", failure.row("did")));
-        out.accept(Layout.row("saved", "the transcript and the logs, in " + save(failure)));
-        if (showsRule) {
-          out.accept(Layout.row("rule", check.stage() + ": " + failure.row("rule")));
-        }
-        out.accept(Layout.row("expected", failure.row("expected")));
-        throw new DeskError(Layout.row("got", failure.row("got")));
-      }
+      return check.run(run);
     } catch (NotJudged busy) {
-      throw new DeskError("A check could not judge your copy: " + busy.getMessage());
+      throw new DeskError("\nA check could not judge your copy: " + busy.getMessage());
     } catch (TestAbortedException skip) {
-      out.accept(skip.getMessage().replace("Assumption failed: ", ""));
+      out.print("\n" + skip.getMessage().replace("Assumption failed: ", "") + "\n ");
+      return Optional.empty();
     }
+  }
+
+  /// The servers' flags are repeated below the steps, whose beginning may scroll away.
+  private void show(StageFailure failure, String stage, boolean showsRule) {
+    out.println(Layout.row("did", failure.row("did")));
+    String flags =
+        failure
+            .row("did")
+            .lines()
+            .filter(step -> step.matches("start .* --port \\d+ .+"))
+            .map(step -> step.replaceFirst("start (.*) --port \\d+", "$1:"))
+            .collect(Collectors.joining("\n"));
+    if (!flags.isEmpty()) {
+      out.println(Layout.row("flags", flags));
+    }
+    save(failure);
+    out.println(Layout.row("saved", "the transcript and logs, in the round's " + FAILURE));
+    if (showsRule) {
+      out.println(Layout.row("rule", stage + ": " + failure.row("rule")));
+    }
+    out.println(Layout.row("expected", failure.row("expected")));
+    out.println(Layout.row("got", failure.row("got")));
   }
 
   /// Copies the failure's files, without the transcript's heading, which states the rule.
-  private Path save(StageFailure failure) {
-    Path copies = folder.path().resolve("target/failure");
+  private void save(StageFailure failure) {
+    Path copies = folder.path().resolve(FAILURE);
     TemporaryFiles.delete(copies);
     for (Path file :
         failure.row("saved").lines().map(ServerCommand.repository()::resolve).toList()) {
@@ -91,21 +136,17 @@ record DebugTool(DebugFolder folder, WrongSolution wrong, Consumer<String> out) 
       String text = Place.read(file).replaceFirst(heading, "");
       FileBytes.write(copies.resolve(file.getFileName()), text);
     }
-    return copies;
   }
 
-  private void showChange(SourceTree reference) {
-    SourceTree changed = reference.edited(wrong.edits()).changedSince(reference);
-    for (String name : changed.files().keySet()) {
-      out.accept("The planted change in " + name + ".java (- is the correct code):");
-      showExtraLines("- ", reference.files().get(name), changed.files().get(name));
-      showExtraLines("+ ", changed.files().get(name), reference.files().get(name));
+  private void showChanges(SourceTree reference) {
+    Map<String, String> planted = reference.edited(wrong.edits()).byPath();
+    SourceDiff.between("The planted change", reference.byPath(), planted).forEach(out::println);
+    List<String> own = SourceDiff.between("Your change", planted, folder.sources());
+    out.println(own.isEmpty() ? "You did not change the server." : String.join("\n", own));
+    var example = Map.of(DebugFolder.TEST, DebugFolder.template("test"));
+    if (SourceDiff.between("", example, folder.tests()).stream()
+        .noneMatch(l -> l.startsWith("+"))) {
+      out.println("You did not add a test.");
     }
-  }
-
-  private void showExtraLines(String sign, String text, String other) {
-    var lines = new ArrayList<>(text.lines().toList());
-    other.lines().forEach(lines::remove);
-    lines.forEach(line -> out.accept(sign + line.strip()));
   }
 }

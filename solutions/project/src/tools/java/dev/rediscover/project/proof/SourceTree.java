@@ -85,6 +85,13 @@ record SourceTree(Map<String, String> files) {
     return packageOf(name).replace('.', '/') + "/" + name + ".java";
   }
 
+  /// The text of each class, by its [#pathOf].
+  Map<String, String> byPath() {
+    var texts = new TreeMap<String, String>();
+    files.forEach((name, text) -> texts.put(pathOf(name), text));
+    return texts;
+  }
+
   /// The reference as it stands at the end of a week, derived by undoing the later weeks.
   static SourceTree afterWeek(int week) throws IOException {
     SourceTree tree = server();
