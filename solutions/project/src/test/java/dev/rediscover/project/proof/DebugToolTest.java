@@ -66,12 +66,13 @@ class DebugToolTest {
     assertThat(screen)
         .contains("  did  ", "\n  expected  ", "\n  got  ")
         .doesNotContain("  rule  ", check);
-    // The verdict and the prompt take the last two of a terminal's 24 lines.
-    List<String> inView = screen.lines().toList().reversed().stream().limit(22).toList();
-    assertThat(inView).allMatch(line -> line.length() <= 80 || line.startsWith("Testing"));
+    // The verdict and the prompt take the last two rows of a terminal of 80 by 24.
+    List<String> rows = screen.replaceAll("(.{80})(?=.)", "$1\n").lines().toList();
+    String inView = String.join("\n", rows.subList(Math.max(0, rows.size() - 22), rows.size()));
+    assertThat(inView).contains("  expected  ");
     assertThat(screen.split("\\s+"))
         .filteredOn(word -> word.matches("--(?!port)[a-z-]+"))
-        .allMatch(String.join(" ", inView)::contains);
+        .allMatch(inView::contains);
     assertThat(Files.readAllLines(folder.resolve("target/failure/transcript.txt")))
         .isNotEmpty()
         .allMatch(line -> line.matches("(?s)\\d+\\.\\d{4} .*"));

@@ -21,6 +21,7 @@ record DebugTool(DebugFolder folder, WrongSolution wrong, PrintStream out) {
   static final int WEEK = 6;
 
   private static final String FAILURE = "target/failure";
+  private static final Pattern START = Pattern.compile("(?m)^start (.+) --port \\d+ (.+)");
 
   /// @param args the action, the round's folder, the wrong solution's name and the server's flags
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
@@ -104,19 +105,9 @@ record DebugTool(DebugFolder folder, WrongSolution wrong, PrintStream out) {
     }
   }
 
-  /// The servers' flags are repeated below the steps, whose beginning may scroll away.
+  /// The servers' flags are repeated at the end, because the first steps may scroll away.
   private void show(StageFailure failure, String stage, boolean showsRule) {
     out.println(Layout.row("did", failure.row("did")));
-    String flags =
-        failure
-            .row("did")
-            .lines()
-            .filter(step -> step.matches("start .* --port \\d+ .+"))
-            .map(step -> step.replaceFirst("start (.*) --port \\d+", "$1:"))
-            .collect(Collectors.joining("\n"));
-    if (!flags.isEmpty()) {
-      out.println(Layout.row("flags", flags));
-    }
     save(failure);
     out.println(Layout.row("saved", "the transcript and logs, in the round's " + FAILURE));
     if (showsRule) {
@@ -124,6 +115,12 @@ record DebugTool(DebugFolder folder, WrongSolution wrong, PrintStream out) {
     }
     out.println(Layout.row("expected", failure.row("expected")));
     out.println(Layout.row("got", failure.row("got")));
+    var servers = new LinkedHashMap<String, String>();
+    START
+        .matcher(failure.row("did"))
+        .results()
+        .forEach(start -> servers.merge(start.group(2), start.group(1), (a, b) -> a + ", " + b));
+    servers.forEach((flags, names) -> out.println(Layout.row("flags", names + ": " + flags)));
   }
 
   /// Copies the failure's files, without the transcript's heading, which states the rule.
