@@ -17,7 +17,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,14 +29,9 @@ class CommitGuardTest {
   private final List<Member> members =
       Stream.generate(() -> new Member("127.0.0.1", FreePorts.next())).limit(2).toList();
   private final Member follower = members.getFirst();
-  private final ScriptedLeader leader = new ScriptedLeader(members.getLast(), follower);
+  @AutoClose private final ScriptedLeader leader = new ScriptedLeader(members.getLast(), follower);
 
   @TempDir private Path folder;
-
-  @AfterEach
-  void closeLeader() {
-    leader.close();
-  }
 
   @Test
   void server_commitsOnlyCheckedEntries() throws IOException {

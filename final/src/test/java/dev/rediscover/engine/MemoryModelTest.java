@@ -3,7 +3,6 @@ package dev.rediscover.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.engine.admission.WriteCost;
 import dev.rediscover.eviction.EvictionPolicy;
@@ -13,6 +12,7 @@ import dev.rediscover.persistence.RdbLoad;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbSave;
 import dev.rediscover.persistence.RdbWriter;
+import dev.rediscover.server.testing.ActiveLog;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,18 +52,7 @@ final class MemoryModelTest {
   private final Random random = new Random(0);
 
   MemoryModelTest() {
-    engine.logTo(
-        new WriteLog() {
-          @Override
-          public boolean isOn() {
-            return true;
-          }
-
-          @Override
-          public void append(int database, Slice resp) {
-            log.add(resp.toBytes());
-          }
-        });
+    engine.logTo((ActiveLog) (_, resp) -> log.add(resp.toBytes()));
   }
 
   private static LoggedEngine start() {

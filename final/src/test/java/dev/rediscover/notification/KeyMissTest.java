@@ -59,15 +59,12 @@ final class KeyMissTest {
   }
 
   @Test
-  void keymiss_unlessAskedFor_isNotTold() {
-    try (Wire wire = server.connect();
-        Wire listener = server.connect()) {
-      wire.ask("CONFIG", "SET", "notify-keyspace-events", "KEA");
-      listener.ask("PSUBSCRIBE", "__key*");
-      wire.ask("GET", "gone");
-      wire.ask("PUBLISH", "__key", "end");
-      assertThat(listener.reply()).endsWith("\r\nend\r\n");
-    }
+  void keymiss_unlessAskedFor_isNotTold(Wire wire, Wire listener) {
+    wire.ask("CONFIG", "SET", "notify-keyspace-events", "KEA");
+    listener.ask("PSUBSCRIBE", "__key*");
+    wire.ask("GET", "gone");
+    wire.ask("PUBLISH", "__key", "end");
+    assertThat(listener.reply()).endsWith("\r\nend\r\n");
   }
 
   private static List<String> told(int port) {

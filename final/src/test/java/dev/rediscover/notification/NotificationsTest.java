@@ -288,16 +288,13 @@ final class NotificationsTest {
   }
 
   @Test
-  void aKeyThatExpires_isTold() {
-    try (Wire wire = server.connect();
-        Wire listener = server.connect()) {
-      wire.ask("CONFIG", "SET", "notify-keyspace-events", "Ex");
-      wire.ask("SET", "k", "v", "PX", "100");
-      listener.ask("SUBSCRIBE", "__keyevent@0__:expired");
-      server.clock().advance(101);
-      wire.ask("GET", "k");
-      assertThat(listener.reply()).endsWith("$22\r\n__keyevent@0__:expired\r\n$1\r\nk\r\n");
-    }
+  void aKeyThatExpires_isTold(Wire wire, Wire listener) {
+    wire.ask("CONFIG", "SET", "notify-keyspace-events", "Ex");
+    wire.ask("SET", "k", "v", "PX", "100");
+    listener.ask("SUBSCRIBE", "__keyevent@0__:expired");
+    server.clock().advance(101);
+    wire.ask("GET", "k");
+    assertThat(listener.reply()).endsWith("$22\r\n__keyevent@0__:expired\r\n$1\r\nk\r\n");
   }
 
   @ParameterizedTest

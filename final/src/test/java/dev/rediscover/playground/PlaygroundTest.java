@@ -1,5 +1,6 @@
 package dev.rediscover.playground;
 
+import static dev.rediscover.server.testing.Replies.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -80,12 +81,6 @@ class PlaygroundTest {
     Poll.until(
         "a node replies " + reply.strip(),
         () -> ports.stream().anyMatch(port -> ask(port, command).equals(reply)));
-  }
-
-  private static String ask(int port, String... command) {
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(command);
-    }
   }
 
   /// Nothing is left behind, whether it ends by itself or not.

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,83 +126,70 @@ final class PubSubTest {
   }
 
   @Test
-  void aListenerThatLeaves_isForgotten() {
-    try (Wire publisher = server.connect()) {
-      try (Wire listener = server.connect()) {
-        listener.ask("SUBSCRIBE", "news");
-        listener.ask("PSUBSCRIBE", "*");
-        assertThat(publisher.ask("PUBLISH", "news", "x")).isEqualTo(":2\r\n");
-      }
-      server.awaitNoListeners();
-      assertThat(publisher.ask("PUBLISH", "news", "x")).isEqualTo(":0\r\n");
-      assertThat(publisher.ask("PUBSUB", "NUMPAT")).isEqualTo(":0\r\n");
-    }
-  }
-
-  @Test
-  void aListenerThatDoesNotRead_isCutAtItsLimit_andNobodyWaits() {
-    try (Wire publisher = server.connect();
-        Wire listener = server.connect();
-        Replies reader = new Replies(server.port())) {
-      publisher.ask("CONFIG", "SET", "client-output-buffer-limit", "pubsub 1mb 1mb 0");
+  void aListenerThatLeaves_isForgotten(Wire publisher) {
+    try (Wire listener = server.connect()) {
       listener.ask("SUBSCRIBE", "news");
-      reader.ask(List.<String[]>of(new String[] {"SUBSCRIBE", "news"}));
-      String payload = "x".repeat(100_000);
-      // The socket's own buffers take some megabytes before anything lies unread here.
-      String sent = ":2\r\n";
-      int messages = 0;
-      while (sent.equals(":2\r\n") && messages < 1000) {
-        sent = publisher.ask("PUBLISH", "news", payload);
-        reader.next();
-        messages++;
-      }
-      assertThat(sent).as("after %d messages", messages).isEqualTo(":1\r\n");
-      assertThat(publisher.ask("PING")).isEqualTo("+PONG\r\n");
-      assertThat(publisher.ask("PUBLISH", "news", "y")).isEqualTo(":1\r\n");
+      listener.ask("PSUBSCRIBE", "*");
+      assertThat(publisher.ask("PUBLISH", "news", "x")).isEqualTo(":2\r\n");
+    }
+    server.awaitNoListeners();
+    assertThat(publisher.ask("PUBLISH", "news", "x")).isEqualTo(":0\r\n");
+    assertThat(publisher.ask("PUBSUB", "NUMPAT")).isEqualTo(":0\r\n");
+  }
+
+  @Test
+  void aListenerThatDoesNotRead_isCutAtItsLimit_andNobodyWaits(
+      Wire publisher, Wire listener, Wire reader) {
+    publisher.ask("CONFIG", "SET", "client-output-buffer-limit", "pubsub 1mb 1mb 0");
+    listener.ask("SUBSCRIBE", "news");
+    reader.ask("SUBSCRIBE", "news");
+    String payload = "x".repeat(100_000);
+    // The socket's own buffers take some megabytes before anything lies unread here.
+    String sent = ":2\r\n";
+    int messages = 0;
+    while (sent.equals(":2\r\n") && messages < 1000) {
+      sent = publisher.ask("PUBLISH", "news", payload);
+      reader.reply();
+      messages++;
+    }
+    assertThat(sent).as("after %d messages", messages).isEqualTo(":1\r\n");
+    assertThat(publisher.ask("PING")).isEqualTo("+PONG\r\n");
+    assertThat(publisher.ask("PUBLISH", "news", "y")).isEqualTo(":1\r\n");
+  }
+
+  @Test
+  void aPipelineOfMessages_arrivesInOrder(Wire publisher, Wire listener) {
+    listener.ask("SUBSCRIBE", "news");
+    StringBuilder pipeline = new StringBuilder();
+    for (int i = 0; i < 1000; i++) {
+      pipeline.append("PUBLISH news ").append(i).append("\r\n");
+    }
+    publisher.send(pipeline.toString());
+    for (int i = 0; i < 1000; i++) {
+      assertThat(publisher.reply()).isEqualTo(":1\r\n");
+      assertThat(listener.reply()).endsWith("\r\n" + i + "\r\n");
     }
   }
 
   @Test
-  void aPipelineOfMessages_arrivesInOrder() {
-    try (Wire publisher = server.connect();
-        Wire listener = server.connect()) {
-      listener.ask("SUBSCRIBE", "news");
-      StringBuilder pipeline = new StringBuilder();
-      for (int i = 0; i < 1000; i++) {
-        pipeline.append("PUBLISH news ").append(i).append("\r\n");
-      }
-      publisher.send(pipeline.toString());
-      for (int i = 0; i < 1000; i++) {
-        assertThat(publisher.reply()).isEqualTo(":1\r\n");
-        assertThat(listener.reply()).endsWith("\r\n" + i + "\r\n");
-      }
-    }
-  }
-
-  @Test
-  void clientList_tellsWhoListens() {
-    try (Wire wire = server.connect();
-        Wire listener = server.connect()) {
-      listener.ask("SUBSCRIBE", "a", "b");
-      listener.reply();
-      listener.ask("PSUBSCRIBE", "c*");
-      assertThat(wire.ask("CLIENT", "LIST", "TYPE", "pubsub"))
-          .contains(" flags=P ", " sub=2 psub=1 ssub=0 ");
-      assertThat(wire.ask("CLIENT", "KILL", "TYPE", "pubsub")).isEqualTo(":1\r\n");
-      assertThat(listener.readToEnd()).isEmpty();
-    }
+  void clientList_tellsWhoListens(Wire wire, Wire listener) {
+    listener.ask("SUBSCRIBE", "a", "b");
+    listener.reply();
+    listener.ask("PSUBSCRIBE", "c*");
+    assertThat(wire.ask("CLIENT", "LIST", "TYPE", "pubsub"))
+        .contains(" flags=P ", " sub=2 psub=1 ssub=0 ");
+    assertThat(wire.ask("CLIENT", "KILL", "TYPE", "pubsub")).isEqualTo(":1\r\n");
+    assertThat(listener.readToEnd()).isEmpty();
   }
 
   /// An error takes back what a command has answered, but not what it has published.
   @Test
-  void aMessageToWhoPublishedIt_survivesTheErrorOfItsScript() {
-    try (Wire wire = server.connect()) {
-      wire.ask("HELLO", "3");
-      wire.ask("SUBSCRIBE", "news");
-      String script = "redis.call('PUBLISH', 'news', 'mine') return redis.error_reply('ERR no')";
-      assertThat(wire.ask("EVAL", script, "0")).isEqualTo("-ERR no\r\n");
-      assertThat(wire.reply()).endsWith("$4\r\nnews\r\n$4\r\nmine\r\n");
-      assertThat(wire.ask("PING")).isEqualTo("+PONG\r\n");
-    }
+  void aMessageToWhoPublishedIt_survivesTheErrorOfItsScript(Wire wire) {
+    wire.ask("HELLO", "3");
+    wire.ask("SUBSCRIBE", "news");
+    String script = "redis.call('PUBLISH', 'news', 'mine') return redis.error_reply('ERR no')";
+    assertThat(wire.ask("EVAL", script, "0")).isEqualTo("-ERR no\r\n");
+    assertThat(wire.reply()).endsWith("$4\r\nnews\r\n$4\r\nmine\r\n");
+    assertThat(wire.ask("PING")).isEqualTo("+PONG\r\n");
   }
 }

@@ -44,10 +44,6 @@ final class LuaMemoryLimitTest {
     return wire.ask("EVAL", script, "0");
   }
 
-  private static long info(String name) {
-    return Long.parseLong(SERVER.info(name));
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -70,7 +66,7 @@ final class LuaMemoryLimitTest {
     assertThat(eval("pcall(function() " + body + " end) redis.call('SET', 'after', 1)"))
         .startsWith(error);
     assertThat(wire.ask("EXISTS", "after")).isEqualTo(":0\r\n");
-    assertThat(info("used_memory_lua")).isLessThan(1 << 20);
+    assertThat(SERVER.infoNumber("used_memory_lua")).isLessThan(1 << 20);
   }
 
   @ParameterizedTest
@@ -137,7 +133,7 @@ final class LuaMemoryLimitTest {
 
   @Test
   void functionState_countsAsUsedMemory_andIsLimited() {
-    long before = info("used_memory");
+    long before = SERVER.infoNumber("used_memory");
     wire.ask(
         "FUNCTION",
         "LOAD",
@@ -151,9 +147,9 @@ final class LuaMemoryLimitTest {
       assertThat(wire.ask("FCALL", "keep", "0")).isEqualTo("$-1\r\n");
     }
     assertThat(wire.ask("FCALL", "burst", "0")).startsWith(EXCEEDED);
-    assertThat(info("used_memory") - before).isGreaterThan(2 << 20);
+    assertThat(SERVER.infoNumber("used_memory") - before).isGreaterThan(2 << 20);
     wire.ask("FUNCTION", "FLUSH");
-    assertThat(info("used_memory") - before).isLessThan(1 << 20);
+    assertThat(SERVER.infoNumber("used_memory") - before).isLessThan(1 << 20);
   }
 
   @Test

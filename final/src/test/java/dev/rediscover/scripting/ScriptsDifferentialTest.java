@@ -3,10 +3,10 @@ package dev.rediscover.scripting;
 import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.SameReplies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -144,27 +144,15 @@ final class ScriptsDifferentialTest {
   }
 
   private static void compare(String protocol, List<String[]> commands) {
-    List<String> differences = new ArrayList<>();
     List<String[]> hello = List.<String[]>of(new String[] {"HELLO", protocol});
     try (Replies ours = new Replies(OURS.port());
         Replies theirs = new Replies(REDIS.port())) {
       ours.ask(hello);
       theirs.ask(hello);
-      List<String> got = ours.ask(commands);
-      List<String> expected = theirs.ask(commands);
-      for (int i = 0; i < commands.size(); i++) {
-        if (!got.get(i).equals(expected.get(i))) {
-          differences.add(
-              Show.show(String.join(" ", commands.get(i)))
-                  + "\n  Redis: "
-                  + Show.show(expected.get(i))
-                  + "\n  ours:  "
-                  + Show.show(got.get(i)));
-        }
-      }
+      List<String> differences = SameReplies.differences(ours, theirs, commands, reply -> reply);
+      assertThat(differences.stream().limit(SHOWN))
+          .as("replies that differ from the real Redis")
+          .isEmpty();
     }
-    assertThat(differences.stream().limit(SHOWN))
-        .as("replies that differ from the real Redis")
-        .isEmpty();
   }
 }

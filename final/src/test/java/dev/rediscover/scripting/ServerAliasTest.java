@@ -44,20 +44,16 @@ final class ServerAliasTest {
   }
 
   @Test
-  void alias_isReadOnly() {
-    try (Wire wire = ours.connect()) {
-      assertThat(wire.ask("EVAL", "server.call = nil", "0")).contains("readonly table");
-      assertThat(wire.ask("EVAL", "server = 1", "0")).contains("readonly table");
-      assertThat(wire.ask("FUNCTION", "LOAD", "#!lua name=a\nserver.log = nil"))
-          .contains("readonly table");
-    }
+  void alias_isReadOnly(Wire wire) {
+    assertThat(wire.ask("EVAL", "server.call = nil", "0")).contains("readonly table");
+    assertThat(wire.ask("EVAL", "server = 1", "0")).contains("readonly table");
+    assertThat(wire.ask("FUNCTION", "LOAD", "#!lua name=a\nserver.log = nil"))
+        .contains("readonly table");
   }
 
   @Test
-  void topLevelCodeOfALibrary_cannotRunCommands() {
-    try (Wire wire = ours.connect()) {
-      assertThat(wire.ask("FUNCTION", "LOAD", "#!lua name=a\nserver.call('SET', 'k', 'v')"))
-          .contains("nonexistent global variable 'call'");
-    }
+  void topLevelCodeOfALibrary_cannotRunCommands(Wire wire) {
+    assertThat(wire.ask("FUNCTION", "LOAD", "#!lua name=a\nserver.call('SET', 'k', 'v')"))
+        .contains("nonexistent global variable 'call'");
   }
 }

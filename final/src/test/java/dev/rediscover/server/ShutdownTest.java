@@ -1,6 +1,6 @@
 package dev.rediscover.server;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
+import static dev.rediscover.server.testing.ConfiguredServer.concat;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,15 +28,7 @@ final class ShutdownTest {
   @TempDir private Path folder;
 
   private RunningServer start(String... more) {
-    String[] settings = new String[more.length + 2];
-    settings[0] = "dir";
-    settings[1] = folder.toString();
-    System.arraycopy(more, 0, settings, 2, more.length);
-    return RunningServer.started(settings);
-  }
-
-  private static void awaitExit(RunningServer server) {
-    server.await("the server ends", () -> "exit".equals(server.death()));
+    return RunningServer.started(concat(new String[] {"dir", folder.toString()}, more));
   }
 
   @Test
@@ -45,7 +37,7 @@ final class ShutdownTest {
         Wire wire = server.connect()) {
       wire.ask("SET", "a", "1");
       wire.sendCommand("SHUTDOWN", "NOSAVE");
-      awaitExit(server);
+      server.awaitExit();
       assertThat(folder).isEmptyDirectory();
     }
     try (RunningServer server = start();
@@ -53,7 +45,7 @@ final class ShutdownTest {
       assertThat(wire.ask("DBSIZE")).isEqualTo(":0\r\n");
       wire.ask("SET", "a", "1");
       wire.sendCommand("SHUTDOWN", "save", "now");
-      awaitExit(server);
+      server.awaitExit();
       assertThat(folder.resolve("dump.rdb")).exists();
     }
     assertRecovers(serverOn(folder), Map.of("a", "1"));
@@ -62,7 +54,7 @@ final class ShutdownTest {
   @Test
   void sigterm_endsTheServer_althoughAPeriodicTaskKeepsFailing() {
     try (RunningServer server = start("appendonly", "yes")) {
-      ask(server, "SET", "a", "1");
+      server.ask("SET", "a", "1");
       // The engine's periodic task reads this figure.
       LongSupplier failing =
           () -> {
@@ -70,7 +62,7 @@ final class ShutdownTest {
           };
       server.runOnEngine(() -> server.node().engine.memory().countMigrations(failing));
       server.terminate();
-      awaitExit(server);
+      server.awaitExit();
     }
     assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }
@@ -78,7 +70,7 @@ final class ShutdownTest {
   @Test
   void periodicTaskThatRunsOutOfMemory_stopsTheServer() {
     try (RunningServer server = start("appendonly", "yes")) {
-      ask(server, "SET", "a", "1");
+      server.ask("SET", "a", "1");
       LongSupplier failing =
           () -> {
             throw new OutOfMemoryError("injected");
@@ -98,11 +90,10 @@ final class ShutdownTest {
       wire.ask("SET", "a", "1");
       wire.ask("SAVE");
       wire.send("FLUSHALL\r\nSHUTDOWN NOSAVE\r\n");
-      awaitExit(server);
+      server.awaitExit();
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("DBSIZE")).isEqualTo(":0\r\n");
+    try (RunningServer server = start()) {
+      assertThat(server.ask("DBSIZE")).isEqualTo(":0\r\n");
     }
   }
 
@@ -112,7 +103,7 @@ final class ShutdownTest {
         Wire wire = server.connect();
         Wire other = server.connect()) {
       wire.sendCommand("SHUTDOWN");
-      awaitExit(server);
+      server.awaitExit();
       long before = server.onEngine(() -> server.node().traffic.receivedBytes());
       other.sendCommand("SET", "a", "1");
       server.await("it comes", () -> server.node().traffic.receivedBytes() > before);
@@ -136,7 +127,7 @@ final class ShutdownTest {
       assertThat(server.death()).isNull();
       assertThat(wire.ask("GET", "a")).isEqualTo("$1\r\n1\r\n");
       wire.sendCommand("SHUTDOWN", "FORCE");
-      awaitExit(server);
+      server.awaitExit();
     }
     assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }
@@ -166,7 +157,7 @@ final class ShutdownTest {
       wire.sendCommand("SHUTDOWN");
       server.await("it waits", () -> isEnding(server));
       server.clock().advance(101_000);
-      awaitExit(server);
+      server.awaitExit();
     }
   }
 
@@ -175,10 +166,9 @@ final class ShutdownTest {
   @ValueSource(booleans = {true, false})
   void forcedShutdown_prevailsOverASignal(boolean isSignalFirst) {
     try (RunningServer server = start("save", "3600 1", "repl-diskless-sync-delay", "0");
-        Wire replica = server.connect();
-        Wire wire = server.connect()) {
+        Wire replica = server.connect()) {
       replica.sendCommand("PSYNC", "?", "-1").readUntil("FULLRESYNC");
-      wire.ask("SET", "a", "1");
+      server.ask("SET", "a", "1");
       Shutdown shutdown = server.node().shutdown();
       var signal = new ShutdownMode(false, false, false, false);
 
@@ -196,9 +186,8 @@ final class ShutdownTest {
 
       assertThat(server.death()).isEqualTo("exit");
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("GET", "a")).isEqualTo("$1\r\n1\r\n");
+    try (RunningServer server = start()) {
+      assertThat(server.ask("GET", "a")).isEqualTo("$1\r\n1\r\n");
     }
   }
 
@@ -222,7 +211,7 @@ final class ShutdownTest {
       assertThat(server.death()).isNull();
 
       wire.sendCommand("SHUTDOWN");
-      awaitExit(server);
+      server.awaitExit();
     }
   }
 
@@ -248,7 +237,7 @@ final class ShutdownTest {
       wire.sendCommand("SHUTDOWN");
       server.await("the log has begun", () -> !server.node().log.isBeginning());
       wire.sendCommand("SHUTDOWN");
-      awaitExit(server);
+      server.awaitExit();
     }
     assertRecovers(serverOn(folder, "appendonly", "yes").on(disk), Map.of("a", "1"));
   }

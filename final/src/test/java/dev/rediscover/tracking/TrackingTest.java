@@ -95,41 +95,38 @@ final class TrackingTest {
 
   /// The client forgets what it's told to, and nothing else.
   @Test
-  void whatAClientStillKeeps_isWhatTheServerHas() {
-    try (Wire reader = OURS.connect();
-        Wire other = OURS.connect()) {
-      reader.ask("HELLO", "3");
-      other.ask("HELLO", "3");
-      reader.ask("CLIENT", "TRACKING", "ON");
-      Map<String, String> kept = new HashMap<>();
-      int hits = 0;
-      for (int i = 0; i < 3_000; i++) {
-        if (random.nextInt(3) == 0) {
-          String key = key();
-          kept.put(key, reader.ask("GET", key));
+  void whatAClientStillKeeps_isWhatTheServerHas(Wire reader, Wire other) {
+    reader.ask("HELLO", "3");
+    other.ask("HELLO", "3");
+    reader.ask("CLIENT", "TRACKING", "ON");
+    Map<String, String> kept = new HashMap<>();
+    int hits = 0;
+    for (int i = 0; i < 3_000; i++) {
+      if (random.nextInt(3) == 0) {
+        String key = key();
+        kept.put(key, reader.ask("GET", key));
+      } else {
+        String[] command = write();
+        if (random.nextInt(8) == 0) {
+          // Its own changes are told behind the reply.
+          reader.ask(command);
         } else {
-          String[] command = write();
-          if (random.nextInt(8) == 0) {
-            // Its own changes are told behind the reply.
-            reader.ask(command);
-          } else {
-            other.ask(command);
-          }
+          other.ask(command);
         }
-        for (String message : news(reader)) {
-          assertThat(message).startsWith(">2\r\n$10\r\ninvalidate\r\n");
-          if (message.endsWith("_\r\n")) {
-            kept.clear();
-          } else {
-            kept.remove(message.split("\r\n")[5]);
-          }
-        }
-        kept.forEach((key, value) ->
-            assertThat(value).as("what is kept of %s", key).isEqualTo(other.ask("GET", key)));
-        hits += kept.size();
       }
-      assertThat(hits).as("how often something was kept").isGreaterThan(1_000);
+      for (String message : news(reader)) {
+        assertThat(message).startsWith(">2\r\n$10\r\ninvalidate\r\n");
+        if (message.endsWith("_\r\n")) {
+          kept.clear();
+        } else {
+          kept.remove(message.split("\r\n")[5]);
+        }
+      }
+      kept.forEach((key, value) ->
+          assertThat(value).as("what is kept of %s", key).isEqualTo(other.ask("GET", key)));
+      hits += kept.size();
     }
+    assertThat(hits).as("how often something was kept").isGreaterThan(1_000);
   }
 
   /// What had to go is told before the reply, and must not go with that when it becomes an error.

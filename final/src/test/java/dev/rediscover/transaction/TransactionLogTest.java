@@ -3,7 +3,7 @@ package dev.rediscover.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.command.WriteLog;
+import dev.rediscover.server.testing.ActiveLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,18 +17,7 @@ final class TransactionLogTest {
 
   @BeforeEach
   void plugIn() {
-    log.passTo(
-        new WriteLog() {
-          @Override
-          public boolean isOn() {
-            return true;
-          }
-
-          @Override
-          public void append(int database, Slice resp) {
-            written.add(database + " " + resp);
-          }
-        });
+    log.passTo((ActiveLog) (database, resp) -> written.add(database + " " + resp));
   }
 
   @Test

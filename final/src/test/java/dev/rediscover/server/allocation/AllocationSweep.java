@@ -4,11 +4,10 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.admission.RequestAdmission;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.allocation.AllocationPoints.Point;
 import dev.rediscover.server.allocation.Cases.Case;
 import dev.rediscover.server.allocation.TrialServer.Run;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,11 +143,7 @@ public final class AllocationSweep implements Function<String, List<String>> {
   }
 
   private Path newFolder() {
-    try {
-      return Files.createTempDirectory(folder, "node");
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return Unchecked.get(() -> Files.createTempDirectory(folder, "node"));
   }
 
   private void discardServer() {

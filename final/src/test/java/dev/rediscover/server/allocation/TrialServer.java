@@ -3,7 +3,6 @@ package dev.rediscover.server.allocation;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.command.WriteLog;
 import dev.rediscover.connection.Client;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.resp.RespWriter;
@@ -11,6 +10,7 @@ import dev.rediscover.resp.Words;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.allocation.AllocationPoints.Point;
 import dev.rediscover.server.allocation.Cases.Case;
+import dev.rediscover.server.testing.ActiveLog;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import java.nio.file.Path;
@@ -46,21 +46,12 @@ final class TrialServer implements AutoCloseable {
     wire = server.connect();
     wire.ask("DEBUG", "PAUSE-CRON", "1");
     client = server.onEngine(() -> node.clients.all().iterator().next());
-    WriteLog log =
-        new WriteLog() {
-          @Override
-          public boolean isOn() {
-            return true;
-          }
-
-          @Override
-          public void append(int database, Slice resp) {
+    ActiveLog log =
+        (database, resp) ->
             logged.add(
                 database
                     + " "
                     + new String(resp.array(), resp.offset(), resp.length(), ISO_8859_1));
-          }
-        };
     server.runOnEngine(() -> node.writeLogs.add(log));
   }
 

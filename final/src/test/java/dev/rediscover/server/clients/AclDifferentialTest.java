@@ -3,10 +3,10 @@ package dev.rediscover.server.clients;
 import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.SameReplies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -33,19 +33,12 @@ final class AclDifferentialTest {
         Replies theirs = new Replies(REDIS.port())) {
       for (int round = 0; round < ROUNDS && differences.isEmpty(); round++) {
         List<String[]> sent = new RandomUsers(new Random(SEED + round)).commands();
-        List<String> expected = theirs.ask(sent);
-        List<String> got = ours.ask(sent);
         // HELLO tells the connection's number, which is its own on each server.
-        for (int i = 1; i < sent.size(); i++) {
-          if (!withoutSanitizeFlag(got.get(i)).equals(withoutSanitizeFlag(expected.get(i)))) {
-            differences.add(
-                Show.show(String.join(" ", sent.get(i)))
-                    + "\n  Redis: "
-                    + Show.show(withoutSanitizeFlag(expected.get(i)))
-                    + "\n  ours:  "
-                    + Show.show(withoutSanitizeFlag(got.get(i))));
-          }
-        }
+        theirs.ask(sent.subList(0, 1));
+        ours.ask(sent.subList(0, 1));
+        List<String[]> rest = sent.subList(1, sent.size());
+        differences.addAll(
+            SameReplies.differences(ours, theirs, rest, AclDifferentialTest::withoutSanitizeFlag));
       }
     }
     assertThat(differences).as("replies that differ from the real Redis, seed " + SEED).isEmpty();

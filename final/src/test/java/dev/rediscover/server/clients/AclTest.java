@@ -1,5 +1,6 @@
 package dev.rediscover.server.clients;
 
+import static dev.rediscover.server.testing.ConfiguredServer.concat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,12 +23,8 @@ final class AclTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
   private Wire alice(String... rules) {
-    try (Wire boss = server.connect()) {
-      String[] command = new String[rules.length + 5];
-      System.arraycopy(new String[] {"ACL", "SETUSER", "alice", "on", "nopass"}, 0, command, 0, 5);
-      System.arraycopy(rules, 0, command, 5, rules.length);
-      assertThat(boss.ask(command)).isEqualTo(OK);
-    }
+    String[] setUser = {"ACL", "SETUSER", "alice", "on", "nopass"};
+    assertThat(server.ask(concat(setUser, rules))).isEqualTo(OK);
     Wire wire = server.connect();
     assertThat(wire.ask("AUTH", "alice", "any")).isEqualTo(OK);
     return wire;
@@ -223,13 +220,11 @@ final class AclTest {
   }
 
   @Test
-  void passwords_areInNoSlowLog() {
-    try (Wire boss = server.connect()) {
-      boss.ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
-      boss.ask("ACL", "SETUSER", "alice", ">secret");
-      boss.ask("CONFIG", "SET", "masterauth", "secret");
-      assertThat(boss.ask("SLOWLOG", "GET")).contains("SETUSER").doesNotContain("secret");
-    }
+  void passwords_areInNoSlowLog(Wire boss) {
+    boss.ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
+    boss.ask("ACL", "SETUSER", "alice", ">secret");
+    boss.ask("CONFIG", "SET", "masterauth", "secret");
+    assertThat(boss.ask("SLOWLOG", "GET")).contains("SETUSER").doesNotContain("secret");
   }
 
   @Test

@@ -55,14 +55,11 @@ final class ClientReplyTest {
   }
 
   @Test
-  void message_whileRepliesAreOff_arrives() {
-    try (Wire wire = OURS.connect()) {
-      wire.ask("HELLO", "3");
-      wire.ask("SUBSCRIBE", "ch");
-      wire.send(
-          "MULTI\r\nCLIENT REPLY OFF\r\nPUBLISH ch hi\r\nCLIENT REPLY ON\r\nEXEC\r\nQUIT\r\n");
-      assertThat(wire.readToEnd())
-          .endsWith("*3\r\n+OK\r\n>3\r\n$7\r\nmessage\r\n$2\r\nch\r\n$2\r\nhi\r\n+OK\r\n");
-    }
+  void message_whileRepliesAreOff_arrives(Wire wire) {
+    wire.ask("HELLO", "3");
+    wire.ask("SUBSCRIBE", "ch");
+    wire.send("MULTI\r\nCLIENT REPLY OFF\r\nPUBLISH ch hi\r\nCLIENT REPLY ON\r\nEXEC\r\nQUIT\r\n");
+    assertThat(wire.readToEnd())
+        .endsWith("*3\r\n+OK\r\n>3\r\n$7\r\nmessage\r\n$2\r\nch\r\n$2\r\nhi\r\n+OK\r\n");
   }
 }

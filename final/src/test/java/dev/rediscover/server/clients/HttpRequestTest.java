@@ -26,22 +26,17 @@ final class HttpRequestTest {
         "*1\r\n$4\r\nPOST\r\n",
         "*2\r\n$5\r\nHost:\r\n$1\r\nx\r\n",
       })
-  void aLineThatOnlyABrowserSends_endsTheConnection(String head) {
-    try (Wire browser = OURS.connect();
-        Wire client = OURS.connect()) {
-      client.ask("DEL", "pwned");
-      browser.send(head + "SET pwned 1\r\nEXEC\r\n");
-      assertThat(browser.readToEnd()).doesNotContain("-ERR").doesNotContain("*");
-      assertThat(client.ask("EXISTS", "pwned")).isEqualTo(":0\r\n");
-    }
+  void aLineThatOnlyABrowserSends_endsTheConnection(String head, Wire browser, Wire client) {
+    client.ask("DEL", "pwned");
+    browser.send(head + "SET pwned 1\r\nEXEC\r\n");
+    assertThat(browser.readToEnd()).doesNotContain("-ERR").doesNotContain("*");
+    assertThat(client.ask("EXISTS", "pwned")).isEqualTo(":0\r\n");
   }
 
   @Test
-  void whatOnlyLooksLikeIt_isACommandLikeAnyOther() {
-    try (Wire client = OURS.connect()) {
-      assertThat(client.ask("POSTS", "x")).startsWith("-ERR unknown command 'POSTS'");
-      assertThat(client.ask("HOST", "x")).startsWith("-ERR unknown command 'HOST'");
-      assertThat(client.ask("ECHO", "POST")).isEqualTo("$4\r\nPOST\r\n");
-    }
+  void whatOnlyLooksLikeIt_isACommandLikeAnyOther(Wire client) {
+    assertThat(client.ask("POSTS", "x")).startsWith("-ERR unknown command 'POSTS'");
+    assertThat(client.ask("HOST", "x")).startsWith("-ERR unknown command 'HOST'");
+    assertThat(client.ask("ECHO", "POST")).isEqualTo("$4\r\nPOST\r\n");
   }
 }

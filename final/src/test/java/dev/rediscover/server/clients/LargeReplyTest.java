@@ -1,8 +1,9 @@
 package dev.rediscover.server.clients;
 
+import static dev.rediscover.server.testing.WireText.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.connection.Client;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.server.testing.RunningServer;
@@ -10,7 +11,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,20 +30,11 @@ final class LargeReplyTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
   private final Random random = new Random(SEED);
-  private Wire wire;
+  @AutoClose private Wire wire;
 
   @BeforeEach
   void connect() {
     wire = server.connect();
-  }
-
-  @AfterEach
-  void close() {
-    wire.close();
-  }
-
-  private static String bulk(String value) {
-    return "$" + value.length() + "\r\n" + value + "\r\n";
   }
 
   private String value() {
@@ -160,14 +152,12 @@ final class LargeReplyTest {
   }
 
   @Test
-  void aClientThatWaited_getsAllOfALargeElement() {
-    try (Wire waiting = server.connect()) {
-      waiting.sendCommand("BLPOP", "list", "0");
-      server.await("it waits", this::waits);
-      String large = "v".repeat(3 * MEBI);
-      wire.ask("RPUSH", "list", large);
-      assertSame("BLPOP", waiting.reply(), "*2\r\n" + bulk("list") + bulk(large));
-    }
+  void aClientThatWaited_getsAllOfALargeElement(Wire waiting) {
+    waiting.sendCommand("BLPOP", "list", "0");
+    server.await("it waits", this::waits);
+    String large = "v".repeat(3 * MEBI);
+    wire.ask("RPUSH", "list", large);
+    assertSame("BLPOP", waiting.reply(), "*2\r\n" + bulk("list") + bulk(large));
   }
 
   @Test
@@ -184,43 +174,34 @@ final class LargeReplyTest {
 
   /// Both in one turn of the event loop: the message lies on the page when the reply is made.
   @Test
-  void aMessageOnThePage_isNotOvertaken() {
+  void aMessageOnThePage_isNotOvertaken(Wire listener, Wire publisher) {
     // Large enough for a chunk of its own, but not to be sent before the iteration ends.
     String value = "v".repeat(70_000);
     wire.ask("SET", "large", value);
-    try (Wire listener = server.connect();
-        Wire publisher = server.connect()) {
-      publisher.ask("PING");
-      listener.ask("HELLO", "3");
-      listener.ask("SUBSCRIBE", "channel");
-      server.runOnEngine(() -> {
-        wire.send("PUBLISH channel message\r\n");
-        listener.send("GET large\r\n");
-        // This makes the server hand the first message to Netty, if the reply has not done so.
-        publisher.send("PUBLISH channel later\r\n");
-      });
-      assertThat(listener.reply())
-          .isEqualTo(">3\r\n" + bulk("message") + bulk("channel") + bulk("message"));
-      assertSame("GET", listener.reply(), bulk(value));
-    }
+    publisher.ask("PING");
+    listener.ask("HELLO", "3");
+    listener.ask("SUBSCRIBE", "channel");
+    server.runOnEngine(() -> {
+      wire.send("PUBLISH channel message\r\n");
+      listener.send("GET large\r\n");
+      // This makes the server hand the first message to Netty, if the reply has not done so.
+      publisher.send("PUBLISH channel later\r\n");
+    });
+    assertThat(listener.reply())
+        .isEqualTo(">3\r\n" + bulk("message") + bulk("channel") + bulk("message"));
+    assertSame("GET", listener.reply(), bulk(value));
   }
 
   @Test
-  void aLongMessage_thatIsReadSlowly_isUnreadInPart() {
+  void aLongMessage_thatIsReadSlowly_isUnreadInPart(Wire listener) {
     wire.ask("CONFIG", "SET", "client-output-buffer-limit", "pubsub 0 0 0");
-    try (Wire listener = server.connect()) {
-      listener.ask("SUBSCRIBE", "channel");
-      wire.ask("PUBLISH", "channel", "m".repeat(16 * MEBI));
-      long before = server.onEngine(this::unread);
-      while (server.onEngine(this::unread) == before) {
-        listener.read(MEBI);
-      }
-      assertThat(server.onEngine(this::unread)).as("a part is still unread").isPositive();
+    listener.ask("SUBSCRIBE", "channel");
+    wire.ask("PUBLISH", "channel", "m".repeat(16 * MEBI));
+    long before = server.unreadBytes();
+    while (server.unreadBytes() == before) {
+      listener.read(MEBI);
     }
-  }
-
-  private long unread() {
-    return server.node().clients.all().stream().mapToLong(Client::unreadBytes).sum();
+    assertThat(server.unreadBytes()).as("a part is still unread").isPositive();
   }
 
   private boolean waits() {
@@ -256,9 +237,7 @@ final class LargeReplyTest {
     assertThat(reserved() - before)
         .as("bytes outside the heap after 24 MiB of replies")
         .isLessThanOrEqualTo(12 * MEBI);
-    server.await(
-        "all is free",
-        () -> server.node().clients.all().stream().allMatch(client -> client.unreadBytes() == 0));
+    Poll.soon("all is free", () -> server.unreadBytes() == 0);
   }
 
   private static long reserved() {

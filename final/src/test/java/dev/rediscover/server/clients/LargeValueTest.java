@@ -1,5 +1,7 @@
 package dev.rediscover.server.clients;
 
+import static dev.rediscover.server.testing.WireText.array;
+import static dev.rediscover.server.testing.WireText.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,7 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,19 +34,13 @@ final class LargeValueTest {
   @RegisterExtension final RunningServer server = new RunningServer("io-threads", "1");
 
   private final Random random = new Random(29);
-  private Wire wire;
-  private Wire other;
+  @AutoClose private Wire wire;
+  @AutoClose private Wire other;
 
   @BeforeEach
   void connect() {
     wire = server.connect();
     other = server.connect();
-  }
-
-  @AfterEach
-  void close() {
-    wire.close();
-    other.close();
   }
 
   /// The period is a prime, so that bytes at a wrong offset differ.
@@ -54,26 +50,12 @@ final class LargeValueTest {
     return period.toString().repeat(length / 1009 + 1).substring(0, length);
   }
 
-  private static String bulk(String value) {
-    return "$" + value.length() + "\r\n" + value + "\r\n";
-  }
-
-  private static String request(String... words) {
-    StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
-    for (String word : words) {
-      request.append(bulk(word));
-    }
-    return request.toString();
-  }
-
   private static void assertBulk(String reply, String value) {
     assertThat(reply.equals(bulk(value))).as("the value, byte for byte").isTrue();
   }
 
   private void awaitUnsentReply() {
-    server.await(
-        "a reply is unsent",
-        () -> server.node().clients.all().stream().anyMatch(client -> client.unreadBytes() > 0));
+    Poll.soon("a reply is unsent", () -> server.unreadBytes() > 0);
   }
 
   @ParameterizedTest
@@ -146,9 +128,7 @@ final class LargeValueTest {
     }
     other.ask("DEL", "key");
     expected.forEach(value -> assertBulk(wire.reply(), value));
-    server.await(
-        "no output is counted",
-        () -> server.node().clients.all().stream().allMatch(client -> client.unreadBytes() == 0));
+    Poll.soon("no output is counted", () -> server.unreadBytes() == 0);
   }
 
   @Test
@@ -167,7 +147,7 @@ final class LargeValueTest {
     other.ask("SET", "key", value(3 * VALUE_BYTES));
     other.ask("CONFIG", "SET", "busy-reply-threshold", "1");
     String echoed = value(500);
-    wire.send(request("EVAL", "while true do end", "0") + request("ECHO", echoed));
+    wire.send(array("EVAL", "while true do end", "0") + array("ECHO", echoed));
     Poll.until("the script is busy", () -> other.ask("ECHO", value(1000)).startsWith("-BUSY"));
     other.ask("SCRIPT", "KILL");
     assertThat(wire.reply()).contains("killed");
@@ -237,7 +217,7 @@ final class LargeValueTest {
       String first = value(random.nextInt(300_000)) + "$90000";
       String second = (round % 3 == 0 ? "$" : "") + value(random.nextInt(300_000));
       String requests =
-          request("PING") + request("MSET", "a", first, "b", second) + request("SET", "c", first);
+          array("PING") + array("MSET", "a", first, "b", second) + array("SET", "c", first);
       for (int at = 0; at < requests.length(); ) {
         int end = Math.min(requests.length(), at + 1 + random.nextInt(1 << random.nextInt(19)));
         wire.send(requests.substring(at, end));
@@ -253,7 +233,7 @@ final class LargeValueTest {
 
   @Test
   void partialRequest_countsAsClientMemory() {
-    wire.send(request("SET", "key", value(VALUE_BYTES)).substring(0, VALUE_BYTES / 2));
+    wire.send(array("SET", "key", value(VALUE_BYTES)).substring(0, VALUE_BYTES / 2));
     server.await(
         "the first half has arrived",
         () ->

@@ -18,7 +18,7 @@ import dev.rediscover.sharding.Slots;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +31,7 @@ class ClusterToolsTest {
 
   @TempDir Path folder;
 
-  private ClusterFolder cluster;
+  @AutoClose private ClusterFolder cluster;
   private int ours;
   private int second;
   private int theirs;
@@ -45,11 +45,6 @@ class ClusterToolsTest {
     assertThat(tool("create", at(ours), at(theirs), at(second), "--cluster-yes"))
         .contains("All 16384 slots covered");
     awaitOk(ours, second, theirs);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
   }
 
   private int owner(String key) {

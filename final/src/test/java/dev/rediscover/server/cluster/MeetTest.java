@@ -1,6 +1,7 @@
 package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
+import static dev.rediscover.server.testing.ClusterFolder.meet;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ClusterFolder;
@@ -19,23 +20,19 @@ class MeetTest {
   /// Each node meets the next one, while that is being met: the rest they hear from each other.
   @Test
   void nodesOfAChain_allKnowEachOther() throws Exception {
-    ClusterFolder cluster = new ClusterFolder(folder, 3000);
-    int[] ports = new int[NODES];
-    try {
+    try (ClusterFolder cluster = new ClusterFolder(folder, 3000)) {
+      int[] ports = new int[NODES];
       for (int i = 0; i < NODES; i++) {
         ports[i] = cluster.ours().port();
       }
       for (int i = 0; i + 1 < NODES; i++) {
-        String[] at = ask(ports[i + 1], "CLUSTER", "NODES").split("[ :@]");
-        ask(ports[i], "CLUSTER", "MEET", "127.0.0.1", "" + ports[i + 1], at[3]);
+        meet(ports[i], ports[i + 1]);
       }
       for (int port : ports) {
         Poll.until(
             "all know all",
             () -> ask(port, "CLUSTER", "INFO").contains("cluster_known_nodes:" + NODES));
       }
-    } finally {
-      cluster.close();
     }
   }
 }

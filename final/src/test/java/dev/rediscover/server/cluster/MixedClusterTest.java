@@ -3,6 +3,7 @@ package dev.rediscover.server.cluster;
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.at;
 import static dev.rediscover.server.testing.ClusterFolder.id;
+import static dev.rediscover.server.testing.ClusterFolder.replicate;
 import static dev.rediscover.server.testing.ClusterFolder.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +13,7 @@ import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,16 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 class MixedClusterTest {
   @TempDir Path folder;
 
-  private ClusterFolder cluster;
+  @AutoClose private ClusterFolder cluster;
 
   @BeforeEach
   void begin() {
     cluster = new ClusterFolder(folder, 2000);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
   }
 
   /// A node that has just joined takes a moment to learn who owns what.
@@ -54,15 +50,6 @@ class MixedClusterTest {
 
   private static boolean isInSync(int port) {
     return ask(port, "INFO", "replication").contains("master_link_status:up");
-  }
-
-  private static void replicate(int replica, int primary) throws InterruptedException {
-    String id = id(primary);
-    Poll.until("the primary is known", () -> ask(replica, "CLUSTER", "NODES").contains(id));
-    assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
-    Poll.until("the replica is in sync", () -> isInSync(replica));
-    String own = id(replica);
-    Poll.until("its primary knows it", () -> ask(primary, "CLUSTER", "REPLICAS", id).contains(own));
   }
 
   @Test

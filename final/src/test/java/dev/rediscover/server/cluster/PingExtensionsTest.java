@@ -3,6 +3,7 @@ package dev.rediscover.server.cluster;
 import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.id;
+import static dev.rediscover.server.testing.ClusterFolder.meet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -11,7 +12,7 @@ import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class PingExtensionsTest {
   @TempDir Path folder;
 
-  private ClusterFolder cluster;
+  @AutoClose private ClusterFolder cluster;
 
   @BeforeEach
   void createCluster() {
     cluster = new ClusterFolder(folder, 2000);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
   }
 
   private static String shardId(int port) {
@@ -41,10 +37,8 @@ final class PingExtensionsTest {
   }
 
   private static void join(int... ports) throws InterruptedException {
-    String busPort = ask(ports[0], "CLUSTER", "NODES").replaceAll("(?s).*@(\\d+).*", "$1");
     for (int i = 1; i < ports.length; i++) {
-      assertThat(ask(ports[i], "CLUSTER", "MEET", "127.0.0.1", "" + ports[0], busPort))
-          .isEqualTo("OK");
+      meet(ports[i], ports[0]);
     }
     for (int port : ports) {
       for (int other : ports) {

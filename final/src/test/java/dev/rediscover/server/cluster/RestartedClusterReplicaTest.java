@@ -1,7 +1,6 @@
 package dev.rediscover.server.cluster;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
-import static dev.rediscover.server.testing.ClusterFolder.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -24,19 +23,13 @@ class RestartedClusterReplicaTest {
   /// A key whose deadline is past is its primary's to delete: until then commands may come that mean it.
   @Test
   void replica_keepsDeadKeys_andNeedsNoSnapshot() throws Exception {
-    ClusterFolder cluster = new ClusterFolder(folder, 15_000);
-    try {
+    try (ClusterFolder cluster = new ClusterFolder(folder, 15_000)) {
       RunningServer primary = cluster.ours("primary");
       RunningServer replica = cluster.ours("replica");
       int port = primary.port();
       ask(port, "CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-      String busPort = ask(port, "CLUSTER", "NODES").split("[ :@]")[3];
-      ask(replica.port(), "CLUSTER", "MEET", "127.0.0.1", "" + port, busPort);
-      String id = id(port);
-      Poll.until(
-          "it knows its primary", () -> ask(replica.port(), "CLUSTER", "NODES").contains(id));
-      assertThat(ask(replica.port(), "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
-      awaitLink(replica);
+      ClusterFolder.meet(replica.port(), port);
+      ClusterFolder.replicate(replica.port(), port);
       Poll.until("the primary serves", () -> ask(port, "SET", "k", "v").equals("OK"));
       ask(port, "DEBUG", "SET-ACTIVE-EXPIRE", "0");
       ask(port, "SET", "mortal", "v", "PX", "1");
@@ -51,8 +44,6 @@ class RestartedClusterReplicaTest {
       assertThat(primary.info("sync_full")).as("snapshots that the primary sent").isEqualTo(sent);
       ask(port, "DEBUG", "SET-ACTIVE-EXPIRE", "1");
       Poll.until("the primary deletes it", () -> ask(again.port(), "DBSIZE").equals("1"));
-    } finally {
-      cluster.close();
     }
   }
 }

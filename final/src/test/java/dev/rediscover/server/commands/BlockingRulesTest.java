@@ -57,17 +57,15 @@ final class BlockingRulesTest {
   }
 
   @Test
-  void whoIsGone_takesNothing() {
-    try (Wire pusher = server.connect()) {
-      pusher.ask("PING");
-      try (Wire gone = server.connect()) {
-        gone.sendCommand("BLPOP", "k", "0");
-        server.await("it waits", () -> server.node().engine.waiters().size() == 1);
-      }
-      server.await("it is gone", () -> server.node().clients.size() == 1);
-      assertThat(pusher.ask("RPUSH", "k", "v")).isEqualTo(":1\r\n");
-      assertThat(pusher.ask("LRANGE", "k", "0", "-1")).isEqualTo("*1\r\n$1\r\nv\r\n");
+  void whoIsGone_takesNothing(Wire pusher) {
+    pusher.ask("PING");
+    try (Wire gone = server.connect()) {
+      gone.sendCommand("BLPOP", "k", "0");
+      server.await("it waits", () -> server.node().engine.waiters().size() == 1);
     }
+    server.await("it is gone", () -> server.node().clients.size() == 1);
+    assertThat(pusher.ask("RPUSH", "k", "v")).isEqualTo(":1\r\n");
+    assertThat(pusher.ask("LRANGE", "k", "0", "-1")).isEqualTo("*1\r\n$1\r\nv\r\n");
   }
 
   @Test

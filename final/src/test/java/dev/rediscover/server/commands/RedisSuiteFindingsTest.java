@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,19 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RedisSuiteFindingsTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
-  private Wire admin;
-  private Wire client;
+  @AutoClose private Wire admin;
+  @AutoClose private Wire client;
 
   @BeforeEach
   void connect() {
     admin = server.connect();
     client = server.connect();
-  }
-
-  @AfterEach
-  void disconnect() {
-    admin.close();
-    client.close();
   }
 
   private static String ask(Wire wire, String command) {
@@ -98,9 +92,9 @@ final class RedisSuiteFindingsTest {
     ask(client, "XGROUP CREATECONSUMER s g c");
     ask(client, "XADD s 1 f v");
     ask(client, "XADD s 2 f v");
-    long before = Long.parseLong(server.info("rdb_changes_since_last_save"));
+    long before = server.infoNumber("rdb_changes_since_last_save");
     ask(client, "XREADGROUP GROUP g c STREAMS s >");
-    assertThat(Long.parseLong(server.info("rdb_changes_since_last_save"))).isEqualTo(before + 1);
+    assertThat(server.infoNumber("rdb_changes_since_last_save")).isEqualTo(before + 1);
   }
 
   @Test

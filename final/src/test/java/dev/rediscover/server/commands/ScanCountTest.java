@@ -14,12 +14,10 @@ final class ScanCountTest {
 
   @ParameterizedTest
   @CsvSource({"HSET, HSCAN", "ZADD, ZSCAN"})
-  void scanOfPairs_returnsAtLeastCountElements(String add, String scan) {
-    try (Wire wire = SERVER.connect()) {
-      wire.ask("EVAL", "for i = 1, 1000 do redis.call(ARGV[1], KEYS[1], i, i) end", "1", add, add);
-      String pairs = "return #redis.call(ARGV[1], KEYS[1], 0, 'COUNT', 100)[2] / 2";
-      String reply = wire.ask("EVAL", pairs, "1", add, scan);
-      assertThat(Integer.parseInt(reply.substring(1).strip())).isBetween(100, 150);
-    }
+  void scanOfPairs_returnsAtLeastCountElements(String add, String scan, Wire wire) {
+    wire.ask("EVAL", "for i = 1, 1000 do redis.call(ARGV[1], KEYS[1], i, i) end", "1", add, add);
+    String pairs = "return #redis.call(ARGV[1], KEYS[1], 0, 'COUNT', 100)[2] / 2";
+    String reply = wire.ask("EVAL", pairs, "1", add, scan);
+    assertThat(Integer.parseInt(reply.substring(1).strip())).isBetween(100, 150);
   }
 }

@@ -3,7 +3,6 @@ package dev.rediscover.server.commands;
 import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Replies;
@@ -142,18 +141,8 @@ final class ServerDifferentialTest {
         for (int i = 0; i < BATCH; i++) {
           sent.add(commands.next());
         }
-        List<String> expected = their.ask(sent);
-        List<String> got = our.ask(sent);
-        for (int i = 0; i < BATCH; i++) {
-          if (!withoutId(got.get(i)).equals(withoutId(expected.get(i)))) {
-            differences.add(
-                Show.show(String.join(" ", sent.get(i)))
-                    + "\n  Redis: "
-                    + Show.show(expected.get(i))
-                    + "\n  ours:  "
-                    + Show.show(got.get(i)));
-          }
-        }
+        differences.addAll(
+            SameReplies.differences(our, their, sent, ServerDifferentialTest::withoutId));
       }
     }
     assertThat(differences.stream().limit(SHOWN))

@@ -32,16 +32,14 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void watch_ofAKeyThatDiesUnseen_callsExecOff() {
-    try (Wire wire = OURS.connect()) {
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-      wire.ask("SET", "dies", "v", "PX", "100");
-      wire.ask("WATCH", "dies");
-      wire.ask("MULTI");
-      OURS.clock().advance(101);
-      assertThat(wire.ask("EXEC")).isEqualTo("*-1\r\n");
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "1");
-    }
+  void watch_ofAKeyThatDiesUnseen_callsExecOff(Wire wire) {
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    wire.ask("SET", "dies", "v", "PX", "100");
+    wire.ask("WATCH", "dies");
+    wire.ask("MULTI");
+    OURS.clock().advance(101);
+    assertThat(wire.ask("EXEC")).isEqualTo("*-1\r\n");
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "1");
   }
 
   @Test

@@ -6,7 +6,7 @@ import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.store.Keyspace;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +21,7 @@ final class AsyncFlushTest {
 
   @RegisterExtension final RunningServer server = new RunningServer();
 
-  private Wire wire;
+  @AutoClose private Wire wire;
 
   @BeforeEach
   void fill() {
@@ -30,37 +30,28 @@ final class AsyncFlushTest {
     populate();
   }
 
-  @AfterEach
-  void disconnect() {
-    wire.close();
-  }
-
   private void populate() {
     String script = "for i=1,ARGV[1] do redis.call('SET','k'..i,i,'EX',999) end return 1";
     assertThat(wire.ask("EVAL", script, "0", String.valueOf(KEYS))).isEqualTo(":1\r\n");
-  }
-
-  private long info(String field) {
-    return Long.parseLong(server.info(field));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"FLUSHALL", "FLUSHDB"})
   void async_freesNoKeyDuringTheCommand_andAllOfThemLater(String flush) {
     Keyspace old = server.onEngine(() -> server.node().engine.databases().get(0));
-    long full = info("used_memory");
+    long full = server.infoNumber("used_memory");
     assertThat(wire.ask(flush, "async")).isEqualTo("+OK\r\n");
     assertThat(server.onEngine(old::size)).isEqualTo(KEYS);
     assertThat(wire.ask("DBSIZE")).isEqualTo(":0\r\n");
     assertThat(wire.ask("GET", "k1")).isEqualTo("$-1\r\n");
-    assertThat(info("lazyfree_pending_objects")).isEqualTo(KEYS);
+    assertThat(server.infoNumber("lazyfree_pending_objects")).isEqualTo(KEYS);
 
     wire.ask("SET", "k1", "new");
     wire.ask("DEBUG", "PAUSE-CRON", "0");
     server.awaitIdle();
     assertThat(server.onEngine(old::size)).isZero();
-    assertThat(info("lazyfreed_objects")).isEqualTo(KEYS);
-    assertThat(info("used_memory")).isLessThan(full / 4);
+    assertThat(server.infoNumber("lazyfreed_objects")).isEqualTo(KEYS);
+    assertThat(server.infoNumber("used_memory")).isLessThan(full / 4);
     assertThat(wire.ask("GET", "k1")).isEqualTo("$3\r\nnew\r\n");
   }
 
@@ -68,7 +59,7 @@ final class AsyncFlushTest {
   void sync_alsoFreesWhatAnEarlierAsyncLeft() {
     wire.ask("FLUSHALL", "ASYNC");
     wire.ask("FLUSHALL");
-    assertThat(info("lazyfree_pending_objects")).isZero();
+    assertThat(server.infoNumber("lazyfree_pending_objects")).isZero();
   }
 
   @Test
@@ -81,13 +72,12 @@ final class AsyncFlushTest {
 
   @Test
   void flushedKeys_makeRoomForNewOnes() {
-    long ceiling = info("used_memory") * 3 / 2;
-    server.runOnEngine(
-        () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, 1 << 20)));
+    long ceiling = server.infoNumber("used_memory") * 3 / 2;
+    server.setCeiling(MemoryCeiling.fixed(ceiling, 1 << 20));
     for (int round = 0; round < 4; round++) {
       wire.ask("FLUSHALL", "ASYNC");
       populate();
-      assertThat(info("used_memory")).isLessThan(ceiling);
+      assertThat(server.infoNumber("used_memory")).isLessThan(ceiling);
     }
   }
 }

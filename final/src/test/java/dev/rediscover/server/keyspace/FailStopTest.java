@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.FieldExpiry;
-import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ActiveLog;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.SlotSet;
 import dev.rediscover.sharding.Slots;
@@ -88,20 +88,12 @@ final class FailStopTest {
   }
 
   private void addLog(RunningServer of, boolean fails) {
-    WriteLog log =
-        new WriteLog() {
-          @Override
-          public boolean isOn() {
-            return true;
+    ActiveLog log =
+        (_, resp) -> {
+          if (fails) {
+            fault.raise();
           }
-
-          @Override
-          public void append(int database, Slice resp) {
-            if (fails) {
-              fault.raise();
-            }
-            logged.add(resp.toString());
-          }
+          logged.add(resp.toString());
         };
     of.runOnEngine(() -> of.node().writeLogs.add(log));
   }
@@ -154,10 +146,8 @@ final class FailStopTest {
   @Test
   void writeThatCannotBeLogged_stopsTheServer() {
     addLog(server, true);
-    try (Wire wire = server.connect()) {
-      wire.ask("SET", "a", "1");
-      assertFailStop(server);
-    }
+    server.ask("SET", "a", "1");
+    assertFailStop(server);
   }
 
   @Test
@@ -174,36 +164,31 @@ final class FailStopTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lazy", "active", "clock jump", "eviction"})
-  void removalThatCannotBeLogged_stopsTheServer(String cause) {
-    try (Wire wire = server.connect()) {
-      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-      wire.ask("DEBUG", "PAUSE-CRON", "1");
-      wire.ask("SET", "a", "1", "PX", "10");
-      addLog(server, true);
-      server.clock().advance(60_000);
-      wire.ask("PING");
-      switch (cause) {
-        case "lazy" -> wire.ask("GET", "a");
-        case "active" -> wire.ask("DEBUG", "PAUSE-CRON", "0");
-        case "clock jump" -> runFailing(server, engine -> engine.housekeeping().expireAllDue());
-        default -> runFailing(server, engine -> engine.housekeeping().evict(1));
-      }
-      awaitFailStop(server);
+  void removalThatCannotBeLogged_stopsTheServer(String cause, Wire wire) {
+    wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+    wire.ask("DEBUG", "PAUSE-CRON", "1");
+    wire.ask("SET", "a", "1", "PX", "10");
+    addLog(server, true);
+    server.clock().advance(60_000);
+    wire.ask("PING");
+    switch (cause) {
+      case "lazy" -> wire.ask("GET", "a");
+      case "active" -> wire.ask("DEBUG", "PAUSE-CRON", "0");
+      case "clock jump" -> runFailing(server, engine -> engine.housekeeping().expireAllDue());
+      default -> runFailing(server, engine -> engine.housekeeping().evict(1));
     }
+    awaitFailStop(server);
   }
 
   @Test
-  void fieldExpiryThatFailsDuringARead_stopsTheServer() {
-    try (Wire wire = server.connect()) {
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-      wire.ask("HSET", "h", "a", "1", "b", "2");
-      wire.ask("HPEXPIRE", "h", "10", "FIELDS", "1", "a");
-      onKeyspace(
-          server, keyspace -> FieldExpiry.of(keyspace).plugIn((_, _, _, _) -> fault.raise()));
-      server.clock().advance(60_000);
-      wire.ask("HGET", "h", "a");
-      assertFailStop(server);
-    }
+  void fieldExpiryThatFailsDuringARead_stopsTheServer(Wire wire) {
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    wire.ask("HSET", "h", "a", "1", "b", "2");
+    wire.ask("HPEXPIRE", "h", "10", "FIELDS", "1", "a");
+    onKeyspace(server, keyspace -> FieldExpiry.of(keyspace).plugIn((_, _, _, _) -> fault.raise()));
+    server.clock().advance(60_000);
+    wire.ask("HGET", "h", "a");
+    assertFailStop(server);
   }
 
   @Test
@@ -285,10 +270,8 @@ final class FailStopTest {
         () -> {
           throw new UnsupportedOperationException("exercise 1.4: store the string");
         });
-    try (Wire wire = server.connect()) {
-      assertThat(wire.ask("MSET", "a", "1", "b", "2"))
-          .isEqualTo("-ERR exercise 1.4 is not done yet\r\n");
-    }
+    assertThat(server.ask("MSET", "a", "1", "b", "2"))
+        .isEqualTo("-ERR exercise 1.4 is not done yet\r\n");
     assertThat(server.death()).isNull();
   }
 }

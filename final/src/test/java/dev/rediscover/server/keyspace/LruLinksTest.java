@@ -24,39 +24,35 @@ class LruLinksTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
   @Test
-  void changeToAllKeysLru_addsEightBytesPerKey_andEvictsTheOldest() {
-    try (Wire wire = server.connect()) {
-      wire.ask("SET", "oldest", "v");
-      server.clock().advance(10_000);
-      fill(wire);
-      long before = integer(wire.ask("MEMORY", "USAGE", "key1"));
+  void changeToAllKeysLru_addsEightBytesPerKey_andEvictsTheOldest(Wire wire) {
+    wire.ask("SET", "oldest", "v");
+    server.clock().advance(10_000);
+    fill(wire);
+    long before = integer(wire.ask("MEMORY", "USAGE", "key1"));
 
-      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-      assertThat(integer(wire.ask("MEMORY", "USAGE", "key1"))).isEqualTo(before + 8);
-      assertThat(integer(wire.ask("OBJECT", "IDLETIME", "oldest"))).isEqualTo(10);
-      assertThat(wire.ask("GET", "key9999")).isEqualTo("$4\r\n9999\r\n");
+    wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+    assertThat(integer(wire.ask("MEMORY", "USAGE", "key1"))).isEqualTo(before + 8);
+    assertThat(integer(wire.ask("OBJECT", "IDLETIME", "oldest"))).isEqualTo(10);
+    assertThat(wire.ask("GET", "key9999")).isEqualTo("$4\r\n9999\r\n");
 
-      wire.ask("CONFIG", "SET", "maxmemory", String.valueOf(used() - 10_000));
-      assertThat(integer(wire.ask("EXISTS", "oldest"))).isZero();
-      assertThat(integer(wire.ask("DBSIZE"))).isBetween(KEYS / 2L, KEYS - 1L);
-    }
+    wire.ask("CONFIG", "SET", "maxmemory", String.valueOf(used() - 10_000));
+    assertThat(integer(wire.ask("EXISTS", "oldest"))).isZero();
+    assertThat(integer(wire.ask("DBSIZE"))).isBetween(KEYS / 2L, KEYS - 1L);
   }
 
   @Test
-  void changeToAllKeysLru_ordersTheKeysByIdleTime() {
+  void changeToAllKeysLru_ordersTheKeysByIdleTime(Wire wire) {
     Random random = new Random(7);
-    try (Wire wire = server.connect()) {
-      // Intervals from a tenth of a second to days make every digit of the idle time matter.
-      List<String> keys = IntStream.range(0, 300).mapToObj(i -> "key" + i).collect(toList());
-      keys.forEach(key -> wire.ask("SET", key, "v"));
-      Collections.shuffle(keys, random);
-      for (String key : keys) {
-        server.clock().advance(100L << random.nextInt(23));
-        wire.ask("GET", key);
-      }
-      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-      assertThat(server.onEngine(this::newestFirst)).isEqualTo(keys.reversed());
+    // Intervals from a tenth of a second to days make every digit of the idle time matter.
+    List<String> keys = IntStream.range(0, 300).mapToObj(i -> "key" + i).collect(toList());
+    keys.forEach(key -> wire.ask("SET", key, "v"));
+    Collections.shuffle(keys, random);
+    for (String key : keys) {
+      server.clock().advance(100L << random.nextInt(23));
+      wire.ask("GET", key);
     }
+    wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+    assertThat(server.onEngine(this::newestFirst)).isEqualTo(keys.reversed());
   }
 
   private List<String> newestFirst() {
@@ -69,25 +65,23 @@ class LruLinksTest {
   }
 
   @Test
-  void ceiling_keepsRoomForTheLinks() {
-    try (Wire wire = server.connect()) {
-      fill(wire);
-      // A rehash holds two bucket arrays, and the cron could finish it between the measurements.
-      server.runOnEngine(() -> {
-        while (server.node().engine.databases().get(0).rehash(KEYS)) {}
-      });
-      long withoutLinks = smallestCeilingForAWrite(wire);
-      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-      wire.ask("CONFIG", "SET", "maxmemory-policy", "noeviction");
-      assertThat(smallestCeilingForAWrite(wire)).isEqualTo(withoutLinks);
-    }
+  void ceiling_keepsRoomForTheLinks(Wire wire) {
+    fill(wire);
+    // A rehash holds two bucket arrays, and the cron could finish it between the measurements.
+    server.runOnEngine(() -> {
+      while (server.node().engine.databases().get(0).rehash(KEYS)) {}
+    });
+    long withoutLinks = smallestCeilingForAWrite(wire);
+    wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+    wire.ask("CONFIG", "SET", "maxmemory-policy", "noeviction");
+    assertThat(smallestCeilingForAWrite(wire)).isEqualTo(withoutLinks);
   }
 
   /// Returns the ceiling in steps of 8 KiB.
   private long smallestCeilingForAWrite(Wire wire) {
     for (long steps = 1; ; steps++) {
       MemoryCeiling ceiling = MemoryCeiling.fixed(steps << 13, 0);
-      server.runOnEngine(() -> server.node().engine.budget().setCeiling(ceiling));
+      server.setCeiling(ceiling);
       if (wire.ask("SET", "key1", "1").equals("+OK\r\n")) {
         return steps;
       }

@@ -2,12 +2,11 @@ package dev.rediscover.server.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.command.CommandTable;
-import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.admission.JvmMemoryLimits;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ActiveLog;
 import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
@@ -106,27 +105,23 @@ final class MemoryCeilingTest {
     server.close();
   }
 
-  private static void setCeiling(RunningServer of, MemoryCeiling ceiling) {
-    of.runOnEngine(() -> of.node().engine.budget().setCeiling(ceiling));
-  }
-
   private long used() {
     return server.onEngine(() -> server.node().engine.memory().usedBytes());
   }
 
   private long leaveRoom(long bytes, long reserve) {
     long ceiling = used() + bytes;
-    setCeiling(server, MemoryCeiling.fixed(ceiling, reserve));
+    server.setCeiling(MemoryCeiling.fixed(ceiling, reserve));
     return ceiling;
   }
 
   /// Leaves no room below the ceiling or in the overdraft, but enough in the rest of the reserve.
   private void exhaustMemory() {
-    setCeiling(server, MemoryCeiling.fixed(-MB, 4 * MB));
+    server.setCeiling(MemoryCeiling.fixed(-MB, 4 * MB));
   }
 
   private void liftCeiling() {
-    setCeiling(server, MemoryCeiling.fixed(1L << 40, 0));
+    server.setCeiling(MemoryCeiling.fixed(1L << 40, 0));
   }
 
   private String[] arguments(String command) {
@@ -257,7 +252,7 @@ final class MemoryCeilingTest {
       String[] arguments = arguments(command);
       long changes = changes();
       // The reserve is large enough to save the largest value.
-      setCeiling(server, MemoryCeiling.fixed(used() + 200 * KB - overdraft(command), 16 * MB));
+      server.setCeiling(MemoryCeiling.fixed(used() + 200 * KB - overdraft(command), 16 * MB));
       assertThat(wire.ask(arguments)).as(command).startsWith("-OOM ");
       assertThat(changes()).as(command).isEqualTo(changes);
       liftCeiling();
@@ -388,18 +383,7 @@ final class MemoryCeilingTest {
     String value = "v".repeat(500 * KB);
     assertThat(wire.ask("SET", "a", value)).isEqualTo(OK);
     List<Integer> logged = new ArrayList<>();
-    WriteLog log =
-        new WriteLog() {
-          @Override
-          public boolean isOn() {
-            return true;
-          }
-
-          @Override
-          public void append(int database, Slice resp) {
-            logged.add(resp.length());
-          }
-        };
+    ActiveLog log = (_, resp) -> logged.add(resp.length());
     server.runOnEngine(() -> server.node().writeLogs.add(log, 6, () -> 0));
     assertThat(wire.ask("SET", "b", value)).startsWith("-OOM ");
     assertThat(ask("SET b small")).isEqualTo(OK);
@@ -409,10 +393,10 @@ final class MemoryCeilingTest {
   @Test
   void serversInOneJvm_shareTheCeiling() {
     MemoryCeiling shared = MemoryCeiling.fixed(2 * MB, MB);
-    setCeiling(server, shared);
+    server.setCeiling(shared);
     try (RunningServer other = RunningServer.started();
         Wire client = other.connect()) {
-      setCeiling(other, shared);
+      other.setCeiling(shared);
       assertThat(fill(client, "k", 4000, 400)).isEqualTo(400);
       assertThat(fill(wire, "k", 4000, 400)).isLessThan(120);
     }
@@ -422,7 +406,7 @@ final class MemoryCeilingTest {
 
   @Test
   void requestThatDoesNotFitInMemory_isRefusedWhileItArrives() {
-    setCeiling(server, MemoryCeiling.fixed(100 * KB, 100 * KB));
+    server.setCeiling(MemoryCeiling.fixed(100 * KB, 100 * KB));
     wire.flood("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$9000000\r\n" + "v".repeat(MB));
     assertThat(wire.reply()).isEqualTo("-OOM not enough memory to receive the request\r\n");
     assertThat(server.death()).isNull();
@@ -456,7 +440,7 @@ final class MemoryCeilingTest {
     assertThat(wire.ask("EVAL", script, "0")).doesNotStartWith("-");
     run("CONFIG SET rdb-key-save-delay 0");
     server.awaitIdle();
-    assertThat(Long.parseLong(server.info("rdb_last_cow_size"))).isLessThan(4 * MB);
+    assertThat(server.infoNumber("rdb_last_cow_size")).isLessThan(4 * MB);
     run("DEBUG RELOAD NOSAVE");
     assertThat(ask("DEBUG DIGEST")).isEqualTo(digest);
   }

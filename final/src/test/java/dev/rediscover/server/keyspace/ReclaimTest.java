@@ -62,8 +62,7 @@ final class ReclaimTest {
   void startServer() {
     server = start("server");
     wire = connect(server);
-    server.runOnEngine(
-        () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(CEILING, RESERVE)));
+    server.setCeiling(MemoryCeiling.fixed(CEILING, RESERVE));
   }
 
   @AfterEach

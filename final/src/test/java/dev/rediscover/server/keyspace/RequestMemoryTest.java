@@ -47,8 +47,7 @@ final class RequestMemoryTest {
   }
 
   private void setCeiling(long bytes) {
-    server.runOnEngine(
-        () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(bytes, 64 * KB)));
+    server.setCeiling(MemoryCeiling.fixed(bytes, 64 * KB));
   }
 
   private long clientBytes() {
@@ -82,8 +81,7 @@ final class RequestMemoryTest {
     wire.sendCommand("DEL", "k");
     Poll.eventually("the client is paused", () -> other.ask("CLIENT", "LIST").contains("flags=b"));
     wire.sendCommand("EXISTS", "k".repeat(1000 * KB));
-    Poll.eventually(
-        "all is read", () -> Long.parseLong(server.info("total_net_input_bytes")) > 1000 * KB);
+    Poll.eventually("all is read", () -> server.infoNumber("total_net_input_bytes") > 1000 * KB);
     other.ask("CLIENT", "UNPAUSE");
     assertThat(wire.readToEnd()).isEqualTo(":0\r\n" + NOT_RECEIVED);
   }

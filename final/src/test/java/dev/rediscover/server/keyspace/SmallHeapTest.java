@@ -1,5 +1,6 @@
 package dev.rediscover.server.keyspace;
 
+import static dev.rediscover.server.testing.WireText.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -44,10 +45,6 @@ final class SmallHeapTest {
 
   private static String repeating(String command, String argument, int count) {
     return "*" + (count + 1) + "\r\n" + bulk(command) + bulk(argument).repeat(count);
-  }
-
-  private static String bulk(String text) {
-    return "$" + text.length() + "\r\n" + text + "\r\n";
   }
 
   private static void sendLargeRequests(ServerProcess server, Wire wire) {

@@ -1,5 +1,6 @@
 package dev.rediscover.server.management;
 
+import static dev.rediscover.server.testing.WireText.array;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.config.Config;
@@ -7,6 +8,7 @@ import dev.rediscover.config.ConfigRewrite;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.process.CommandLineFlags;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.Settings;
 import dev.rediscover.server.testing.WireText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,12 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// CONFIG: every setting that Redis has, by all its names; all changes or none.
 @Timeout(30)
 final class ConfigCommandsTest {
+  @RegisterExtension final RunningServer server = new RunningServer();
+
   private static String failed(String name, String why) {
     return "-ERR CONFIG SET failed (possibly related to argument '" + name + "') - " + why + "\r\n";
   }
@@ -45,83 +49,54 @@ final class ConfigCommandsTest {
     "repl-ping-replica-period, repl-ping-slave-period, 3600",
     "busy-reply-threshold, lua-time-limit, 10",
   })
-  void setting_ofTwoNames_isOne(String name, String older, String value) {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", older, value)).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("CONFIG", "GET", name)).isEqualTo(pair(name, value));
-      assertThat(wire.ask("CONFIG", "GET", older)).isEqualTo(pair(older, value));
-      assertThat(wire.ask("CONFIG", "SET", name, value, name, value))
-          .isEqualTo(failed(name, "duplicate parameter"));
-    }
-  }
-
-  private static String pair(String name, String value) {
-    return String.format(
-        Locale.ROOT,
-        "*2\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n",
-        name.length(),
-        name,
-        value.length(),
-        value);
+  void setting_ofTwoNames_isOne(String name, String older, String value, Wire wire) {
+    assertThat(wire.ask("CONFIG", "SET", older, value)).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("CONFIG", "GET", name)).isEqualTo(array(name, value));
+    assertThat(wire.ask("CONFIG", "GET", older)).isEqualTo(array(older, value));
+    assertThat(wire.ask("CONFIG", "SET", name, value, name, value))
+        .isEqualTo(failed(name, "duplicate parameter"));
   }
 
   @Test
-  void get_ofAPattern_showsAllNames_butNotTheHiddenOnes() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "GET", "*of")).contains("replicaof", "slaveof");
-      assertThat(wire.ask("CONFIG", "GET", "*")).contains("maxmemory").doesNotContain("load-delay");
-      assertThat(wire.ask("CONFIG", "GET", "key-load-delay"))
-          .isEqualTo(pair("key-load-delay", "0"));
-      assertThat(wire.ask("CONFIG", "GET", "maxmemory", "MAXMEMORY*"))
-          .containsOnlyOnce("memory\r\n");
-    }
+  void get_ofAPattern_showsAllNames_butNotTheHiddenOnes(Wire wire) {
+    assertThat(wire.ask("CONFIG", "GET", "*of")).contains("replicaof", "slaveof");
+    assertThat(wire.ask("CONFIG", "GET", "*")).contains("maxmemory").doesNotContain("load-delay");
+    assertThat(wire.ask("CONFIG", "GET", "key-load-delay")).isEqualTo(array("key-load-delay", "0"));
+    assertThat(wire.ask("CONFIG", "GET", "maxmemory", "MAXMEMORY*")).containsOnlyOnce("memory\r\n");
   }
 
   @Test
-  void set_everySettingToWhatItIs_isTaken() {
+  void set_everySettingToWhatItIs_isTaken(Wire wire) {
     Config config = new Config();
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      config
-          .byName()
-          .forEach((name, setting) -> {
-            String[] lines = wire.ask("CONFIG", "GET", name).split("\r\n", -1);
-            String said = wire.ask("CONFIG", "SET", name, lines[4]);
-            switch (setting.change()) {
-              case ANY_TIME -> assertThat(said).as(name).isEqualTo("+OK\r\n");
-              case AT_START ->
-                  assertThat(said).isEqualTo(failed(name, "can't set immutable config"));
-              case PROTECTED ->
-                  assertThat(said).isEqualTo(failed(name, "can't set protected config"));
-            }
-          });
-    }
+    config
+        .byName()
+        .forEach((name, setting) -> {
+          String[] lines = wire.ask("CONFIG", "GET", name).split("\r\n", -1);
+          String said = wire.ask("CONFIG", "SET", name, lines[4]);
+          switch (setting.change()) {
+            case ANY_TIME -> assertThat(said).as(name).isEqualTo("+OK\r\n");
+            case AT_START -> assertThat(said).isEqualTo(failed(name, "can't set immutable config"));
+            case PROTECTED ->
+                assertThat(said).isEqualTo(failed(name, "can't set protected config"));
+          }
+        });
   }
 
   @Test
-  void set_oneThatCannotBe_leavesAllAsTheyWere() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(
-              wire.ask("CONFIG", "SET", "maxmemory", "1mb", "maxmemory-clients", "200%", "hz", "x"))
-          .isEqualTo(
-              failed("maxmemory-clients", "percentage argument must be less or equal to 100"));
-      assertThat(wire.ask("CONFIG", "GET", "maxmemory")).isEqualTo(pair("maxmemory", "0"));
-      assertThat(wire.ask("CONFIG", "SET", "maxmemory-clients", "5%")).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("CONFIG", "GET", "maxmemory-clients"))
-          .isEqualTo(pair("maxmemory-clients", "5%"));
-    }
+  void set_oneThatCannotBe_leavesAllAsTheyWere(Wire wire) {
+    assertThat(
+            wire.ask("CONFIG", "SET", "maxmemory", "1mb", "maxmemory-clients", "200%", "hz", "x"))
+        .isEqualTo(failed("maxmemory-clients", "percentage argument must be less or equal to 100"));
+    assertThat(wire.ask("CONFIG", "GET", "maxmemory")).isEqualTo(array("maxmemory", "0"));
+    assertThat(wire.ask("CONFIG", "SET", "maxmemory-clients", "5%")).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("CONFIG", "GET", "maxmemory-clients"))
+        .isEqualTo(array("maxmemory-clients", "5%"));
   }
 
   @Test
-  void get_inTwoSpellings_showsItOnce_inTheFirst() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "GET", "HZ", "hz", "h?")).isEqualTo(pair("HZ", "10"));
-      assertThat(wire.ask("CONFIG", "GET", "h?", "HZ")).isEqualTo(pair("hz", "10"));
-    }
+  void get_inTwoSpellings_showsItOnce_inTheFirst(Wire wire) {
+    assertThat(wire.ask("CONFIG", "GET", "HZ", "hz", "h?")).isEqualTo(array("HZ", "10"));
+    assertThat(wire.ask("CONFIG", "GET", "h?", "HZ")).isEqualTo(array("hz", "10"));
   }
 
   @ParameterizedTest
@@ -136,58 +111,47 @@ final class ConfigCommandsTest {
     "client-output-buffer-limit, '',"
         + " normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60",
   })
-  void set_valueAtTheEdge_isKeptAsRedisKeepsIt(String name, String value, String kept) {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", name, value)).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("CONFIG", "GET", name)).isEqualTo(pair(name, kept));
-    }
+  void set_valueAtTheEdge_isKeptAsRedisKeepsIt(String name, String value, String kept, Wire wire) {
+    assertThat(wire.ask("CONFIG", "SET", name, value)).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("CONFIG", "GET", name)).isEqualTo(array(name, kept));
   }
 
   @Test
-  void maxmemory_beyondALong_isNoLimit() {
-    try (RunningServer server = RunningServer.started("maxmemory", "18446744073709551615");
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
-      assertThat(server.info("maxmemory")).isEqualTo("18446744073709551615");
-    }
+  @Settings({"maxmemory", "18446744073709551615"})
+  void maxmemory_beyondALong_isNoLimit(Wire wire) {
+    assertThat(wire.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
+    assertThat(server.info("maxmemory")).isEqualTo("18446744073709551615");
   }
 
   @Test
-  void dir_isTheFolderOfTheProcess_untilItIsSet(@TempDir Path temporary) {
+  void dir_isTheFolderOfTheProcess_untilItIsSet(@TempDir Path temporary, Wire refused) {
     String here = WireText.of(Path.of("").toAbsolutePath().toString());
     String folder = WireText.of(temporary.toString());
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", here));
-      assertThat(wire.ask("CONFIG", "SET", "dir", "."))
-          .isEqualTo(failed("dir", "can't set protected config"));
-    }
-    try (RunningServer server = RunningServer.started("enable-protected-configs", "yes");
-        Wire wire = server.connect()) {
+    assertThat(refused.ask("CONFIG", "GET", "dir")).isEqualTo(array("dir", here));
+    assertThat(refused.ask("CONFIG", "SET", "dir", "."))
+        .isEqualTo(failed("dir", "can't set protected config"));
+    try (RunningServer open = RunningServer.started("enable-protected-configs", "yes");
+        Wire wire = open.connect()) {
       assertThat(wire.ask("CONFIG", "SET", "dir", ".")).isEqualTo("+OK\r\n");
       assertThat(wire.ask("CONFIG", "SET", "dir", here)).isEqualTo("+OK\r\n");
       assertThat(wire.ask("CONFIG", "SET", "dir", folder + "/nosuch"))
           .isEqualTo(failed("dir", "No such file or directory"));
-      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", here));
+      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(array("dir", here));
       assertThat(wire.ask("CONFIG", "SET", "dir", folder)).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(pair("dir", folder));
+      assertThat(wire.ask("CONFIG", "GET", "dir")).isEqualTo(array("dir", folder));
       assertThat(wire.ask("CONFIG", "SET", "dbfilename", "a/b"))
           .isEqualTo(failed("dbfilename", "dbfilename can't be a path, just a filename"));
     }
   }
 
   @Test
-  void set_bindToNothing_listensNowhere_untilItIsSetAgain() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", "bind", "")).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("CONFIG", "GET", "bind")).isEqualTo(pair("bind", ""));
-      assertThat(isOpen(server.port())).as("the port is open").isFalse();
-      assertThat(wire.ask("CONFIG", "SET", "bind", "127.0.0.1")).isEqualTo("+OK\r\n");
-      try (Wire other = server.connect()) {
-        assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
-      }
+  void set_bindToNothing_listensNowhere_untilItIsSetAgain(Wire wire) {
+    assertThat(wire.ask("CONFIG", "SET", "bind", "")).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("CONFIG", "GET", "bind")).isEqualTo(array("bind", ""));
+    assertThat(isOpen(server.port())).as("the port is open").isFalse();
+    assertThat(wire.ask("CONFIG", "SET", "bind", "127.0.0.1")).isEqualTo("+OK\r\n");
+    try (Wire other = server.connect()) {
+      assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
     }
   }
 
@@ -201,56 +165,44 @@ final class ConfigCommandsTest {
   }
 
   @Test
-  void set_whatWouldBePromisedInVain_isRefused() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", "rdma-port", "6379"))
-          .isEqualTo(failed("rdma-port", "RDMA is not supported, so the value must be '0'"));
-      assertThat(wire.ask("CONFIG", "SET", "rdma-port", "0")).isEqualTo("+OK\r\n");
+  void set_whatWouldBePromisedInVain_isRefused(Wire wire) {
+    assertThat(wire.ask("CONFIG", "SET", "rdma-port", "6379"))
+        .isEqualTo(failed("rdma-port", "RDMA is not supported, so the value must be '0'"));
+    assertThat(wire.ask("CONFIG", "SET", "rdma-port", "0")).isEqualTo("+OK\r\n");
+  }
+
+  @Test
+  void set_port_movesTheServer_andOneInUseDoesNot(Wire wire) throws IOException {
+    String used;
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      used = Integer.toString(taken.getLocalPort());
+      int before = server.port();
+      assertThat(wire.ask("CONFIG", "SET", "maxmemory", "1mb", "port", used))
+          .isEqualTo(failed("port", "Unable to listen on this port. Check server logs."));
+      assertThat(server.port()).isEqualTo(before);
+      assertThat(wire.ask("CONFIG", "GET", "maxmemory")).isEqualTo(array("maxmemory", "0"));
+    }
+    assertThat(wire.ask("CONFIG", "SET", "port", used)).isEqualTo("+OK\r\n");
+    try (Wire moved = Wire.to(Integer.parseInt(used))) {
+      assertThat(moved.ask("PING")).isEqualTo("+PONG\r\n");
+    }
+    assertThat(wire.ask("PING")).isEqualTo("+PONG\r\n");
+  }
+
+  @Test
+  void set_bind_listensThere_andNowhereElse(Wire wire) {
+    assertThat(wire.ask("CONFIG", "SET", "bind", "127.0.0.1 300.1.1.1"))
+        .isEqualTo(failed("bind", "Failed to bind to specified addresses."));
+    assertThat(wire.ask("CONFIG", "SET", "bind", "0.0.0.0")).isEqualTo("+OK\r\n");
+    try (Wire other = server.connect()) {
+      assertThat(other.ask("CONFIG", "GET", "bind")).isEqualTo(array("bind", "0.0.0.0"));
     }
   }
 
   @Test
-  void set_port_movesTheServer_andOneInUseDoesNot() throws IOException {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      String used;
-      try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-        used = Integer.toString(taken.getLocalPort());
-        int before = server.port();
-        assertThat(wire.ask("CONFIG", "SET", "maxmemory", "1mb", "port", used))
-            .isEqualTo(failed("port", "Unable to listen on this port. Check server logs."));
-        assertThat(server.port()).isEqualTo(before);
-        assertThat(wire.ask("CONFIG", "GET", "maxmemory")).isEqualTo(pair("maxmemory", "0"));
-      }
-      assertThat(wire.ask("CONFIG", "SET", "port", used)).isEqualTo("+OK\r\n");
-      try (Wire moved = Wire.to(Integer.parseInt(used))) {
-        assertThat(moved.ask("PING")).isEqualTo("+PONG\r\n");
-      }
-      assertThat(wire.ask("PING")).isEqualTo("+PONG\r\n");
-    }
-  }
-
-  @Test
-  void set_bind_listensThere_andNowhereElse() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", "bind", "127.0.0.1 300.1.1.1"))
-          .isEqualTo(failed("bind", "Failed to bind to specified addresses."));
-      assertThat(wire.ask("CONFIG", "SET", "bind", "0.0.0.0")).isEqualTo("+OK\r\n");
-      try (Wire other = server.connect()) {
-        assertThat(other.ask("CONFIG", "GET", "bind")).isEqualTo(pair("bind", "0.0.0.0"));
-      }
-    }
-  }
-
-  @Test
-  void rewrite_withoutAFile_isRefused() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "REWRITE"))
-          .isEqualTo("-ERR The server is running without a config file\r\n");
-    }
+  void rewrite_withoutAFile_isRefused(Wire wire) {
+    assertThat(wire.ask("CONFIG", "REWRITE"))
+        .isEqualTo("-ERR The server is running without a config file\r\n");
   }
 
   @Test

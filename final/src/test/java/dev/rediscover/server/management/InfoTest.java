@@ -20,7 +20,7 @@ final class InfoTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
   private long number(String name) {
-    return Long.parseLong(server.info(name));
+    return server.infoNumber(name);
   }
 
   private double seconds(String name) {
@@ -28,45 +28,41 @@ final class InfoTest {
   }
 
   @Test
-  void avgTtl_isTheMeanOfWhatIsLeft() {
-    try (Wire wire = server.connect()) {
-      wire.ask("SET", "forever", "v");
-      assertThat(server.info("db0")).isEqualTo("keys=1,expires=0,avg_ttl=0,subexpiry=0");
-      wire.ask("SET", "a", "v", "PX", "10000");
-      wire.ask("SET", "b", "v", "PX", "30000");
-      assertThat(server.info("db0")).isEqualTo("keys=3,expires=2,avg_ttl=20000,subexpiry=0");
-      server.clock().advance(4_000);
-      assertThat(server.info("db0")).isEqualTo("keys=3,expires=2,avg_ttl=16000,subexpiry=0");
-      wire.ask("PERSIST", "b");
-      assertThat(server.info("db0")).isEqualTo("keys=3,expires=1,avg_ttl=6000,subexpiry=0");
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-      wire.ask("SET", "c", "v", "PX", "500000");
-      server.clock().advance(7_000);
-      assertThat(server.info("db0"))
-          .as("the dead, which nobody has removed, are not part of the mean")
-          .isEqualTo("keys=4,expires=2,avg_ttl=493000,subexpiry=0");
-    }
+  void avgTtl_isTheMeanOfWhatIsLeft(Wire wire) {
+    wire.ask("SET", "forever", "v");
+    assertThat(server.info("db0")).isEqualTo("keys=1,expires=0,avg_ttl=0,subexpiry=0");
+    wire.ask("SET", "a", "v", "PX", "10000");
+    wire.ask("SET", "b", "v", "PX", "30000");
+    assertThat(server.info("db0")).isEqualTo("keys=3,expires=2,avg_ttl=20000,subexpiry=0");
+    server.clock().advance(4_000);
+    assertThat(server.info("db0")).isEqualTo("keys=3,expires=2,avg_ttl=16000,subexpiry=0");
+    wire.ask("PERSIST", "b");
+    assertThat(server.info("db0")).isEqualTo("keys=3,expires=1,avg_ttl=6000,subexpiry=0");
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    wire.ask("SET", "c", "v", "PX", "500000");
+    server.clock().advance(7_000);
+    assertThat(server.info("db0"))
+        .as("the dead, which nobody has removed, are not part of the mean")
+        .isEqualTo("keys=4,expires=2,avg_ttl=493000,subexpiry=0");
   }
 
   @Test
-  void readsAndWrites_areCounted_andResetWithTheRest() {
-    try (Wire wire = server.connect()) {
-      wire.ask("CONFIG", "RESETSTAT");
-      for (int i = 0; i < 50; i++) {
-        wire.ask("PING");
-      }
-      wire.send("PING\r\n".repeat(1_000));
-      for (int i = 0; i < 1_000; i++) {
-        wire.reply();
-      }
-      long reads = number("total_reads_processed");
-      long writes = number("total_writes_processed");
-      assertThat(reads).as("reads of 50 one by one, 1000 together, INFO").isBetween(52L, 200L);
-      assertThat(writes).as("writes of the same, and of RESETSTAT").isBetween(52L, 200L);
-      wire.ask("CONFIG", "RESETSTAT");
-      assertThat(number("total_reads_processed")).isLessThan(5);
-      assertThat(number("total_writes_processed")).isLessThan(5);
+  void readsAndWrites_areCounted_andResetWithTheRest(Wire wire) {
+    wire.ask("CONFIG", "RESETSTAT");
+    for (int i = 0; i < 50; i++) {
+      wire.ask("PING");
     }
+    wire.send("PING\r\n".repeat(1_000));
+    for (int i = 0; i < 1_000; i++) {
+      wire.reply();
+    }
+    long reads = number("total_reads_processed");
+    long writes = number("total_writes_processed");
+    assertThat(reads).as("reads of 50 one by one, 1000 together, INFO").isBetween(52L, 200L);
+    assertThat(writes).as("writes of the same, and of RESETSTAT").isBetween(52L, 200L);
+    wire.ask("CONFIG", "RESETSTAT");
+    assertThat(number("total_reads_processed")).isLessThan(5);
+    assertThat(number("total_writes_processed")).isLessThan(5);
   }
 
   @Test
@@ -97,19 +93,17 @@ final class InfoTest {
   }
 
   @Test
-  void recentMaxima_areOfTheLargestBuffers_andForgottenAfterSeconds() {
-    try (Wire wire = server.connect()) {
-      wire.send("*2\r\n$3\r\nGET\r\n$100000\r\n" + "x".repeat(90_000));
-      server.await(
-          "the unfinished command is seen",
-          () -> server.node().clientPeaks.input().max(server.clock().getAsLong()) >= 90_000);
-      assertThat(number("client_recent_max_input_buffer")).isBetween(90_000L, 90_100L);
-      wire.send("x".repeat(10_000) + "\r\n");
-      wire.reply();
-      assertThat(number("client_recent_max_input_buffer")).isGreaterThanOrEqualTo(90_000);
-      server.clock().advance(9_000);
-      assertThat(number("client_recent_max_input_buffer")).isLessThan(90_000);
-    }
+  void recentMaxima_areOfTheLargestBuffers_andForgottenAfterSeconds(Wire wire) {
+    wire.send("*2\r\n$3\r\nGET\r\n$100000\r\n" + "x".repeat(90_000));
+    server.await(
+        "the unfinished command is seen",
+        () -> server.node().clientPeaks.input().max(server.clock().getAsLong()) >= 90_000);
+    assertThat(number("client_recent_max_input_buffer")).isBetween(90_000L, 90_100L);
+    wire.send("x".repeat(10_000) + "\r\n");
+    wire.reply();
+    assertThat(number("client_recent_max_input_buffer")).isGreaterThanOrEqualTo(90_000);
+    server.clock().advance(9_000);
+    assertThat(number("client_recent_max_input_buffer")).isLessThan(90_000);
   }
 
   @Test
@@ -149,100 +143,88 @@ final class InfoTest {
   }
 
   @Test
-  void expiryAndEviction_areTimed() {
-    try (Wire wire = server.connect()) {
-      wire.ask("CONFIG", "RESETSTAT");
-      server.await(
-          "a cycle was timed",
-          () -> server.node().engine.housekeeping().expiryClock().totalNanos() > 0);
-      wire.ask("DEBUG", "POPULATE", "5000", "key", "100");
-      assertThat(number("current_eviction_exceeded_time")).isZero();
-      wire.ask("CONFIG", "SET", "maxmemory", "1");
-      assertThat(wire.ask("SET", "k", "v")).startsWith("-OOM");
-      server.await(
-          "time above the limit",
-          () -> server.node().engine.housekeeping().timeOverLimit().totalNanos() > 2_000_000);
-      assertThat(number("total_eviction_exceeded_time")).isPositive();
-      wire.ask("CONFIG", "SET", "maxmemory", "0");
-      wire.ask("SET", "k", "v");
-      server.await(
-          "below the limit",
-          () -> server.node().engine.housekeeping().timeOverLimit().currentNanos() == 0);
-      assertThat(number("total_eviction_exceeded_time")).isPositive();
-    }
+  void expiryAndEviction_areTimed(Wire wire) {
+    wire.ask("CONFIG", "RESETSTAT");
+    server.await(
+        "a cycle was timed",
+        () -> server.node().engine.housekeeping().expiryClock().totalNanos() > 0);
+    wire.ask("DEBUG", "POPULATE", "5000", "key", "100");
+    assertThat(number("current_eviction_exceeded_time")).isZero();
+    wire.ask("CONFIG", "SET", "maxmemory", "1");
+    assertThat(wire.ask("SET", "k", "v")).startsWith("-OOM");
+    server.await(
+        "time above the limit",
+        () -> server.node().engine.housekeeping().timeOverLimit().totalNanos() > 2_000_000);
+    assertThat(number("total_eviction_exceeded_time")).isPositive();
+    wire.ask("CONFIG", "SET", "maxmemory", "0");
+    wire.ask("SET", "k", "v");
+    server.await(
+        "below the limit",
+        () -> server.node().engine.housekeeping().timeOverLimit().currentNanos() == 0);
+    assertThat(number("total_eviction_exceeded_time")).isPositive();
   }
 
   @Test
-  void resetStat_setsBackTheCyclesThatRanOutOfTime() {
-    try (Wire wire = server.connect()) {
-      // Half a millisecond for each cycle, and much to do.
-      wire.ask("CONFIG", "SET", "hz", "500");
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-      wire.ask("DEBUG", "POPULATE", "100000");
-      server.runOnEngine(() -> {
-        var keyspace = server.node().engine.databases().get(0);
-        long now = server.clock().getAsLong();
-        for (int i = 0; i < 100_000; i++) {
-          keyspace.setDeadlineMillis(keyspace.find(Slice.of("key:" + i)), now + 1);
-        }
-      });
-      server.clock().advance(10_000);
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "1");
-      server.await("all are gone", () -> server.node().engine.expiredKeys() == 100_000);
-      assertThat(number("expired_time_cap_reached_count")).isPositive();
-      // On a busy machine, even an idle cycle can run out of time.
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-      wire.ask("CONFIG", "RESETSTAT");
-      assertThat(number("expired_time_cap_reached_count")).isZero();
-      assertThat(number("expired_keys")).isZero();
-    }
-  }
-
-  @Test
-  void clientList_tellsWhatTheBuffersHold() {
-    try (Wire wire = server.connect();
-        Wire waits = server.connect();
-        Wire sends = server.connect();
-        Wire sleeps = server.connect()) {
-      waits.sendCommand("BLPOP", "list", "0");
-      sends.send("*2\r\n$3\r\nGET\r\n$5000\r\n" + "x".repeat(3_000));
-      wire.ask("SET", "k", "v".repeat(8 << 20));
-      for (int i = 0; i < 4; i++) {
-        sleeps.sendCommand("GET", "k");
+  void resetStat_setsBackTheCyclesThatRanOutOfTime(Wire wire) {
+    // Half a millisecond for each cycle, and much to do.
+    wire.ask("CONFIG", "SET", "hz", "500");
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    wire.ask("DEBUG", "POPULATE", "100000");
+    server.runOnEngine(() -> {
+      var keyspace = server.node().engine.databases().get(0);
+      long now = server.clock().getAsLong();
+      for (int i = 0; i < 100_000; i++) {
+        keyspace.setDeadlineMillis(keyspace.find(Slice.of("key:" + i)), now + 1);
       }
-      server.await(
-          "all have been read",
-          () ->
-              server.node().clients.held() == 1
-                  && server.node().clients.all().stream()
-                          .filter(client -> client.input().reader().pendingBytes() > 3_000)
-                          .count()
-                      == 1
-                  && server.node().clients.all().stream()
-                      .anyMatch(client -> client.activity().lastCommand().equals("get")));
-      String list = wire.ask("CLIENT", "LIST");
-      assertThat(line(list, "cmd=client|list")).contains(" qbuf=26 ", " argv-mem=10 ", " oll=0 ");
-      assertThat(line(list, "cmd=blpop")).contains(" argv-mem=10 ", " qbuf=0 ", " omem=0 ");
-      assertThat(line(list, "qbuf=3000")).contains(" argv-mem=3 ");
-      String sleeper = line(list, "cmd=get");
-      assertThat(sleeper).doesNotContain(" oll=0 ", " omem=0 ");
-      assertThat(list.lines().filter(line -> line.startsWith("id=")))
-          .hasSize(4)
-          .allMatch(line -> line.matches(".* fd=-?\\d+ .*"));
-    }
+    });
+    server.clock().advance(10_000);
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "1");
+    server.await("all are gone", () -> server.node().engine.expiredKeys() == 100_000);
+    assertThat(number("expired_time_cap_reached_count")).isPositive();
+    // On a busy machine, even an idle cycle can run out of time.
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    wire.ask("CONFIG", "RESETSTAT");
+    assertThat(number("expired_time_cap_reached_count")).isZero();
+    assertThat(number("expired_keys")).isZero();
   }
 
   @Test
-  void clientList_hasTheNumberOfTheSocket() {
-    assumeTrue(Transport.best() != Transport.NIO, "the NIO transport hides file descriptors");
-    try (Wire one = server.connect();
-        Wire other = server.connect()) {
-      other.ask("PING");
-      assertThat(one.ask("CLIENT", "LIST").lines().filter(line -> line.startsWith("id=")))
-          .extracting(line -> line.replaceAll(".* fd=(-?\\d+) .*", "$1"))
-          .doesNotContain("-1")
-          .doesNotHaveDuplicates();
+  void clientList_tellsWhatTheBuffersHold(Wire wire, Wire waits, Wire sends, Wire sleeps) {
+    waits.sendCommand("BLPOP", "list", "0");
+    sends.send("*2\r\n$3\r\nGET\r\n$5000\r\n" + "x".repeat(3_000));
+    wire.ask("SET", "k", "v".repeat(8 << 20));
+    for (int i = 0; i < 4; i++) {
+      sleeps.sendCommand("GET", "k");
     }
+    server.await(
+        "all have been read",
+        () ->
+            server.node().clients.held() == 1
+                && server.node().clients.all().stream()
+                        .filter(client -> client.input().reader().pendingBytes() > 3_000)
+                        .count()
+                    == 1
+                && server.node().clients.all().stream()
+                    .anyMatch(client -> client.activity().lastCommand().equals("get")));
+    String list = wire.ask("CLIENT", "LIST");
+    assertThat(line(list, "cmd=client|list")).contains(" qbuf=26 ", " argv-mem=10 ", " oll=0 ");
+    assertThat(line(list, "cmd=blpop")).contains(" argv-mem=10 ", " qbuf=0 ", " omem=0 ");
+    assertThat(line(list, "qbuf=3000")).contains(" argv-mem=3 ");
+    String sleeper = line(list, "cmd=get");
+    assertThat(sleeper).doesNotContain(" oll=0 ", " omem=0 ");
+    assertThat(list.lines().filter(line -> line.startsWith("id=")))
+        .hasSize(4)
+        .allMatch(line -> line.matches(".* fd=-?\\d+ .*"));
+  }
+
+  @Test
+  void clientList_hasTheNumberOfTheSocket(Wire one, Wire other) {
+    assumeTrue(Transport.best() != Transport.NIO, "the NIO transport hides file descriptors");
+    other.ask("PING");
+    assertThat(one.ask("CLIENT", "LIST").lines().filter(line -> line.startsWith("id=")))
+        .extracting(line -> line.replaceAll(".* fd=(-?\\d+) .*", "$1"))
+        .doesNotContain("-1")
+        .doesNotHaveDuplicates();
   }
 
   private static String line(String list, String part) {

@@ -17,16 +17,14 @@ final class LatencyTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
   @Test
-  void withoutAThreshold_nothingIsNoted() {
-    try (Wire wire = server.connect()) {
-      wire.ask("DEBUG", "SLEEP", "0.01");
-      assertThat(wire.ask("LATENCY", "LATEST")).isEqualTo("*0\r\n");
-      assertThat(wire.ask("LATENCY", "DOCTOR")).contains("Latency monitoring is disabled");
-      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1000000");
-      wire.ask("DEBUG", "SLEEP", "0.01");
-      assertThat(wire.ask("LATENCY", "LATEST")).isEqualTo("*0\r\n");
-      assertThat(wire.ask("LATENCY", "DOCTOR")).contains("No event has reached");
-    }
+  void withoutAThreshold_nothingIsNoted(Wire wire) {
+    wire.ask("DEBUG", "SLEEP", "0.01");
+    assertThat(wire.ask("LATENCY", "LATEST")).isEqualTo("*0\r\n");
+    assertThat(wire.ask("LATENCY", "DOCTOR")).contains("Latency monitoring is disabled");
+    wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1000000");
+    wire.ask("DEBUG", "SLEEP", "0.01");
+    assertThat(wire.ask("LATENCY", "LATEST")).isEqualTo("*0\r\n");
+    assertThat(wire.ask("LATENCY", "DOCTOR")).contains("No event has reached");
   }
 
   @Test
@@ -65,52 +63,46 @@ final class LatencyTest {
   }
 
   @Test
-  void commandThatShouldBeFast_isAnEventOfItsOwn() {
-    try (Wire wire = server.connect()) {
-      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1");
-      String[] words = new String[200_000];
-      Arrays.setAll(words, i -> i == 0 ? "SADD" : "member" + i);
-      assertThat(wire.ask(words)).isEqualTo(":199998\r\n");
-      assertThat(wire.ask("LATENCY", "LATEST")).contains("\r\nfast-command\r\n");
-    }
+  void commandThatShouldBeFast_isAnEventOfItsOwn(Wire wire) {
+    wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1");
+    String[] words = new String[200_000];
+    Arrays.setAll(words, i -> i == 0 ? "SADD" : "member" + i);
+    assertThat(wire.ask(words)).isEqualTo(":199998\r\n");
+    assertThat(wire.ask("LATENCY", "LATEST")).contains("\r\nfast-command\r\n");
   }
 
   @Test
-  void searchForTheDead_thatTakesLong_isAnEvent() {
-    try (Wire wire = server.connect()) {
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-      wire.ask("DEBUG", "POPULATE", "200000");
-      StringBuilder all = new StringBuilder();
-      for (int i = 0; i < 200_000; i++) {
-        all.append("PEXPIRE key:").append(i).append(" 1\r\n");
-      }
-      Thread.ofVirtual().start(() -> wire.send(all.toString()));
-      for (int i = 0; i < 200_000; i++) {
-        wire.readLine();
-      }
-      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1");
-      server.clock().advance(10_000);
-      wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "1");
-      server.await("all are gone", () -> server.node().engine.expiredKeys() == 200_000);
-      assertThat(wire.ask("LATENCY", "LATEST")).contains("\r\nexpire-cycle\r\n");
-      assertThat(wire.ask("LATENCY", "DOCTOR"))
-          .contains("- expire-cycle: Many keys, or large ones, expire");
+  void searchForTheDead_thatTakesLong_isAnEvent(Wire wire) {
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    wire.ask("DEBUG", "POPULATE", "200000");
+    StringBuilder all = new StringBuilder();
+    for (int i = 0; i < 200_000; i++) {
+      all.append("PEXPIRE key:").append(i).append(" 1\r\n");
     }
+    Thread.ofVirtual().start(() -> wire.send(all.toString()));
+    for (int i = 0; i < 200_000; i++) {
+      wire.readLine();
+    }
+    wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1");
+    server.clock().advance(10_000);
+    wire.ask("DEBUG", "SET-ACTIVE-EXPIRE", "1");
+    server.await("all are gone", () -> server.node().engine.expiredKeys() == 200_000);
+    assertThat(wire.ask("LATENCY", "LATEST")).contains("\r\nexpire-cycle\r\n");
+    assertThat(wire.ask("LATENCY", "DOCTOR"))
+        .contains("- expire-cycle: Many keys, or large ones, expire");
   }
 
   @Test
-  void evictingMuch_isAnEvent() {
-    try (Wire wire = server.connect()) {
-      wire.ask("DEBUG", "POPULATE", "50000");
-      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1");
-      // Each victim is the best of ten thousand candidates, of which none is kept in order: five
-      // million are looked at in one cycle.
-      wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu", "maxmemory-samples", "10000");
-      wire.ask("CONFIG", "SET", "maxmemory", "1mb");
-      // The first cycle may be a short one; more follow.
-      String event = "\r\neviction-cycle\r\n";
-      Poll.within(Poll.limit(1), () -> wire.ask("LATENCY", "LATEST").contains(event));
-      assertThat(wire.ask("LATENCY", "LATEST")).contains(event);
-    }
+  void evictingMuch_isAnEvent(Wire wire) {
+    wire.ask("DEBUG", "POPULATE", "50000");
+    wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1");
+    // Each victim is the best of ten thousand candidates, of which none is kept in order: five
+    // million are looked at in one cycle.
+    wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu", "maxmemory-samples", "10000");
+    wire.ask("CONFIG", "SET", "maxmemory", "1mb");
+    // The first cycle may be a short one; more follow.
+    String event = "\r\neviction-cycle\r\n";
+    Poll.within(Poll.limit(1), () -> wire.ask("LATENCY", "LATEST").contains(event));
+    assertThat(wire.ask("LATENCY", "LATEST")).contains(event);
   }
 }

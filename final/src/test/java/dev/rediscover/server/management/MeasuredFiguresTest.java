@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,16 +29,11 @@ final class MeasuredFiguresTest {
 
   @RegisterExtension final RunningServer server = new RunningServer();
 
-  private Wire wire;
+  @AutoClose private Wire wire;
 
   @BeforeEach
   void connect() {
     wire = server.connect();
-  }
-
-  @AfterEach
-  void disconnect() {
-    wire.close();
   }
 
   /// Finds a number in the format of DEBUG OBJECT, INFO or MEMORY STATS.
@@ -166,13 +161,11 @@ final class MeasuredFiguresTest {
   }
 
   @Test
-  void clientThatDoesNotRead_awaitsTheWriteEvent() {
+  void clientThatDoesNotRead_awaitsTheWriteEvent(Wire stalled) {
     wire.ask("SETRANGE", "k", "" + (16 << 20), "x");
     assertThat(wire.ask("CLIENT", "INFO")).contains(" events=r ");
-    try (Wire stalled = server.connect()) {
-      stalled.sendCommand("GET", "k").readLine();
+    stalled.sendCommand("GET", "k").readLine();
 
-      assertThat(wire.ask("CLIENT", "LIST")).containsPattern(" events=r?w cmd=get ");
-    }
+    assertThat(wire.ask("CLIENT", "LIST")).containsPattern(" events=r?w cmd=get ");
   }
 }

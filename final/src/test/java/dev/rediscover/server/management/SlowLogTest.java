@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,8 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// When a command enters the slow log, and which of its arguments are redacted.
 final class SlowLogTest {
-  @RegisterExtension
-  static final RunningServer SERVER = new RunningServer("slowlog-log-slower-than", "0");
+  @RegisterExtension final RunningServer server = new RunningServer("slowlog-log-slower-than", "0");
 
   @ParameterizedTest
   @CsvSource({
@@ -23,42 +23,35 @@ final class SlowLogTest {
     "WAIT 1 0, CLIENT UNBLOCK ID",
     "WAIT 1 0, CLIENT UNBLOCK ID ERROR"
   })
-  void blockedCommand_isLoggedOnce_whenItIsAnswered(String blocking, String release) {
-    try (Wire blocked = SERVER.connect();
-        Wire other = SERVER.connect()) {
-      String id = blocked.ask("CLIENT", "ID").substring(1).strip();
-      String[] words = blocking.split(" ");
-      other.ask("SLOWLOG", "RESET");
-      blocked.sendCommand(words);
-      Poll.eventually("the client blocks", () -> other.ask("INFO").contains("blocked_clients:1"));
-      assertThat(other.ask("SLOWLOG", "GET", "-1")).doesNotContain(words[0]);
+  void blockedCommand_isLoggedOnce_whenItIsAnswered(
+      String blocking, String release, Wire blocked, Wire other) {
+    String id = blocked.ask("CLIENT", "ID").substring(1).strip();
+    String[] words = blocking.split(" ");
+    other.ask("SLOWLOG", "RESET");
+    blocked.sendCommand(words);
+    Poll.eventually("the client blocks", () -> other.ask("INFO").contains("blocked_clients:1"));
+    assertThat(other.ask("SLOWLOG", "GET", "-1")).doesNotContain(words[0]);
 
-      other.ask(release.replace("ID", id).split(" "));
-      blocked.reply();
-      assertThat(other.ask("SLOWLOG", "GET", "-1")).containsOnlyOnce(words[0]);
-    }
+    other.ask(release.replace("ID", id).split(" "));
+    blocked.reply();
+    assertThat(other.ask("SLOWLOG", "GET", "-1")).containsOnlyOnce(words[0]);
   }
 
   @Test
-  void logOfLengthZero_usesNoIds() {
-    try (RunningServer server =
-            RunningServer.started("slowlog-log-slower-than", "0", "slowlog-max-len", "0");
-        Wire wire = server.connect()) {
-      wire.ask("PING");
-      wire.ask("CONFIG", "SET", "slowlog-max-len", "10");
-      assertThat(wire.ask("SLOWLOG", "GET")).startsWith("*1\r\n*6\r\n:0\r\n");
-    }
+  @Settings({"slowlog-log-slower-than", "0", "slowlog-max-len", "0"})
+  void logOfLengthZero_usesNoIds(Wire wire) {
+    wire.ask("PING");
+    wire.ask("CONFIG", "SET", "slowlog-max-len", "10");
+    assertThat(wire.ask("SLOWLOG", "GET")).startsWith("*1\r\n*6\r\n:0\r\n");
   }
 
   @Test
-  void userNames_areRedacted() {
-    try (Wire wire = SERVER.connect()) {
-      wire.ask("ACL", "SETUSER", "alice");
-      wire.ask("ACL", "GETUSER", "alice");
-      wire.ask("ACL", "DELUSER", "bob", "alice");
-      assertThat(wire.ask("SLOWLOG", "GET", "3"))
-          .contains("SETUSER", "GETUSER", "DELUSER", "(redacted)")
-          .doesNotContain("alice", "bob");
-    }
+  void userNames_areRedacted(Wire wire) {
+    wire.ask("ACL", "SETUSER", "alice");
+    wire.ask("ACL", "GETUSER", "alice");
+    wire.ask("ACL", "DELUSER", "bob", "alice");
+    assertThat(wire.ask("SLOWLOG", "GET", "3"))
+        .contains("SETUSER", "GETUSER", "DELUSER", "(redacted)")
+        .doesNotContain("alice", "bob");
   }
 }

@@ -3,6 +3,7 @@ package dev.rediscover.server.migration;
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
 import static dev.rediscover.server.testing.ClusterFolder.id;
+import static dev.rediscover.server.testing.ClusterFolder.meet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -10,7 +11,7 @@ import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +29,7 @@ final class ComingSlotsTest {
 
   @TempDir private Path folder;
 
-  private ClusterFolder cluster;
+  @AutoClose private ClusterFolder cluster;
   private RunningServer sourceNode;
   private int source;
   private int target;
@@ -42,18 +43,8 @@ final class ComingSlotsTest {
     ask(source, "CLUSTER", "ADDSLOTSRANGE", "10000", "16383");
     ask(target, "CLUSTER", "ADDSLOTSRANGE", "0", "9999");
     ask(target, "CLUSTER", "SET-CONFIG-EPOCH", "2");
-    meet(target);
+    meet(source, target);
     awaitOk(source, target);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
-  }
-
-  private void meet(int port) {
-    String bus = ask(port, "CONFIG", "GET", "cluster-port").replaceAll("(?s).*\r\n", "");
-    ask(source, "CLUSTER", "MEET", "127.0.0.1", "" + port, bus);
   }
 
   /// The connection by which the slots of the source come; one key is there.
@@ -110,7 +101,7 @@ final class ComingSlotsTest {
     int third = cluster.ours().port();
     ask(third, "CLUSTER", "ADDSLOTS", "0");
     ask(third, "CLUSTER", "SET-CONFIG-EPOCH", "5");
-    meet(third);
+    meet(source, third);
     awaitOk(third);
     String owner = "(?s).*" + id(third) + "[^\n]*connected 0\\b.*";
     Poll.until("the target knows the third", () -> ask(target, "CLUSTER", "NODES").matches(owner));
@@ -151,7 +142,7 @@ final class ComingSlotsTest {
 
   private int replicaOf(int port) throws InterruptedException {
     int replica = cluster.ours().port();
-    meet(replica);
+    meet(source, replica);
     String primary = id(port);
     Poll.until("they know each other", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
     ask(replica, "CLUSTER", "REPLICATE", primary);

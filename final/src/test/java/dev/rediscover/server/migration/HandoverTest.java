@@ -13,7 +13,7 @@ import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,17 +29,12 @@ final class HandoverTest {
 
   @TempDir private Path folder;
 
-  private MigrationCluster cluster;
+  @AutoClose private MigrationCluster cluster;
 
   @BeforeEach
   void start() throws IOException {
     cluster = new MigrationCluster(folder);
     cluster.ask(SOURCE, "SET", MOVING, "1");
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   private void migrateUntil(String subcommand) {

@@ -47,8 +47,7 @@ final class ImportReclaimTest {
     cluster.stop(MigrationCluster.partner(TARGET));
     target = cluster.node(TARGET);
     wire = target.connect();
-    target.runOnEngine(
-        () -> target.node().engine.budget().setCeiling(MemoryCeiling.fixed(CEILING, RESERVE)));
+    target.setCeiling(MemoryCeiling.fixed(CEILING, RESERVE));
     pipeline("DEBUG PAUSE-CRON 1");
   }
 

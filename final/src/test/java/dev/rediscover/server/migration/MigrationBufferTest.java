@@ -1,18 +1,20 @@
 package dev.rediscover.server.migration;
 
+import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
+import static dev.rediscover.server.testing.ClusterFolder.meet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
-import dev.rediscover.command.WriteLog;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.ActiveLog;
+import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,137 +24,101 @@ import org.junit.jupiter.api.io.TempDir;
 final class MigrationBufferTest {
   private static final long CEILING = 64 << 20;
 
-  @TempDir private Path folder;
+  private final CompletableFuture<Void> thaw = new CompletableFuture<>();
+  @AutoClose private ClusterFolder cluster;
+  private RunningServer source;
+  private RunningServer target;
+  @AutoClose private Wire wire;
+  private String id;
 
-  private RunningServer node(String name, int busPort) throws IOException {
-    return RunningServer.startedNow(
-        "dir",
-        Files.createDirectories(folder.resolve(name)).toString(),
-        "cluster-enabled",
-        "yes",
-        "cluster-port",
-        String.valueOf(busPort),
-        "cluster-node-timeout",
-        "180000");
-  }
-
-  /// Gives the source all slots, and returns the ID of the target.
-  private static String meet(RunningServer source, int sourceBus, Wire wire, Wire toTarget) {
+  /// The source has all slots.
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    cluster = new ClusterFolder(folder, 180_000);
+    source = cluster.ours();
+    target = cluster.ours();
+    wire = source.connect();
+    id = ClusterFolder.id(target.port());
     wire.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-    toTarget.ask("CLUSTER", "MEET", "127.0.0.1", "" + source.port(), "" + sourceBus);
-    String id = toTarget.ask("CLUSTER", "MYID").lines().toList().get(1);
+    meet(target.port(), source.port());
     Poll.soon("the nodes meet", () -> wire.ask("CLUSTER", "NODES").contains(id));
-    Poll.soon("the source serves", () -> wire.ask("CLUSTER", "INFO").contains("state:ok"));
-    Poll.soon("the target serves", () -> toTarget.ask("CLUSTER", "INFO").contains("state:ok"));
-    return id;
+    awaitOk(source.port(), target.port());
   }
 
   @Test
-  void frozenTarget_bufferIsCountedAndBounded_andTheSlotsStay() throws IOException {
-    int sourceBus = FreePorts.next();
-    CompletableFuture<Void> thaw = new CompletableFuture<>();
-    try (RunningServer source = node("source", sourceBus);
-        RunningServer target = node("target", FreePorts.next());
-        Wire wire = source.connect();
-        Wire toTarget = target.connect()) {
-      String id = meet(source, sourceBus, wire, toTarget);
-      String value = "v".repeat(200_000);
-      for (int i = 0; i < 100; i++) {
-        wire.ask("SET", "k" + i, value);
-      }
-      source.runOnEngine(() ->
-          source.node().engine.budget().setCeiling(MemoryCeiling.fixed(CEILING, CEILING / 4)));
-      // The target freezes when it has received its first key.
-      target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
-      try {
-        assertThat(wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id))
-            .isEqualTo("+OK\r\n");
-        Poll.soon(
-            "the snapshot begins",
-            () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
-        long before = Long.parseLong(RunningServer.value(wire.ask("INFO"), "used_memory"));
-        long peak = 0;
-        for (int i = 0; i < 150; i++) {
-          assertThat(wire.ask("SET", "k0", value)).isEqualTo("+OK\r\n");
-          peak = Math.max(peak, source.onEngine(() -> source.node().engine.memory().usedBytes()));
-        }
-        assertThat(peak - before).isBetween(CEILING / 16, CEILING / 4 + (1 << 20));
-        assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("failed");
-        assertThat(source.info("mem_slot_migration_buffers")).isEqualTo("0");
-        assertThat(wire.ask("DBSIZE")).isEqualTo(":100\r\n");
-      } finally {
-        thaw.complete(null);
-      }
+  void frozenTarget_bufferIsCountedAndBounded_andTheSlotsStay() {
+    String value = "v".repeat(200_000);
+    for (int i = 0; i < 100; i++) {
+      wire.ask("SET", "k" + i, value);
     }
-  }
-
-  @Test
-  void scriptLargerThanTheBuffer_reachesTheTarget() throws IOException {
-    int sourceBus = FreePorts.next();
-    CompletableFuture<Void> thaw = new CompletableFuture<>();
-    try (RunningServer source = node("source", sourceBus);
-        RunningServer target = node("target", FreePorts.next());
-        Wire wire = source.connect();
-        Wire toTarget = target.connect()) {
-      String id = meet(source, sourceBus, wire, toTarget);
-      wire.ask("SET", "k", "v".repeat(200_000));
-      source.runOnEngine(() ->
-          source.node().engine.budget().setCeiling(MemoryCeiling.fixed(CEILING / 8, CEILING / 8)));
-      target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
-      try {
-        wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
-        Poll.soon(
-            "the source forwards writes",
-            () -> source.onEngine(() -> source.node().writeLogs.isOn()));
-        String script =
-            "for i = 1, 80 do redis.call('SET', KEYS[1], string.rep('v', 50000 + i)) end";
-        assertThat(wire.ask("EVAL", script, "1", "k")).isEqualTo("$-1\r\n");
-      } finally {
-        thaw.complete(null);
-      }
-      Poll.eventually(
-          "the migration ends",
-          () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
-      assertThat(toTarget.ask("STRLEN", "k")).isEqualTo(":50080\r\n");
-    }
-  }
-
-  @Test
-  void loadDuringTheSnapshot_failsTheExport_andHoldsOneDataSet() throws IOException {
-    int sourceBus = FreePorts.next();
-    CompletableFuture<Void> thaw = new CompletableFuture<>();
-    try (RunningServer source = node("source", sourceBus);
-        RunningServer target = node("target", FreePorts.next());
-        Wire wire = source.connect();
-        Wire toTarget = target.connect()) {
-      String id = meet(source, sourceBus, wire, toTarget);
+    source.setCeiling(MemoryCeiling.fixed(CEILING, CEILING / 4));
+    // The target freezes when it has received its first key.
+    target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
+    try {
+      assertThat(wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id))
+          .isEqualTo("+OK\r\n");
+      Poll.soon(
+          "the snapshot begins",
+          () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
+      long before = Long.parseLong(RunningServer.value(wire.ask("INFO"), "used_memory"));
+      long peak = 0;
       for (int i = 0; i < 150; i++) {
-        wire.ask("SETRANGE", "k" + i, "200000", "v");
+        assertThat(wire.ask("SET", "k0", value)).isEqualTo("+OK\r\n");
+        peak = Math.max(peak, source.onEngine(() -> source.node().engine.memory().usedBytes()));
       }
-      long before = source.onEngine(() -> source.node().engine.memory().arena().usedBytes());
-      target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
-      try {
-        wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
-        Poll.soon(
-            "the snapshot begins",
-            () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
-        assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
-        assertThat(source.onEngine(() -> source.node().engine.memory().arena().usedBytes()))
-            .isLessThan(before * 5 / 4);
-        assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("the dataset was flushed");
-        assertThat(wire.ask("DBSIZE")).isEqualTo(":150\r\n");
-      } finally {
-        thaw.complete(null);
-      }
+      assertThat(peak - before).isBetween(CEILING / 16, CEILING / 4 + (1 << 20));
+      assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("failed");
+      assertThat(source.info("mem_slot_migration_buffers")).isEqualTo("0");
+      assertThat(wire.ask("DBSIZE")).isEqualTo(":100\r\n");
+    } finally {
+      thaw.complete(null);
     }
   }
 
-  private record FreezingLog(CompletableFuture<Void> thaw) implements WriteLog {
-    @Override
-    public boolean isOn() {
-      return true;
+  @Test
+  void scriptLargerThanTheBuffer_reachesTheTarget() {
+    wire.ask("SET", "k", "v".repeat(200_000));
+    source.setCeiling(MemoryCeiling.fixed(CEILING / 8, CEILING / 8));
+    target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
+    try {
+      wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
+      Poll.soon(
+          "the source forwards writes",
+          () -> source.onEngine(() -> source.node().writeLogs.isOn()));
+      String script = "for i = 1, 80 do redis.call('SET', KEYS[1], string.rep('v', 50000 + i)) end";
+      assertThat(wire.ask("EVAL", script, "1", "k")).isEqualTo("$-1\r\n");
+    } finally {
+      thaw.complete(null);
     }
+    Poll.eventually(
+        "the migration ends",
+        () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
+    assertThat(target.ask("STRLEN", "k")).isEqualTo(":50080\r\n");
+  }
 
+  @Test
+  void loadDuringTheSnapshot_failsTheExport_andHoldsOneDataSet() {
+    for (int i = 0; i < 150; i++) {
+      wire.ask("SETRANGE", "k" + i, "200000", "v");
+    }
+    long before = source.onEngine(() -> source.node().engine.memory().arena().usedBytes());
+    target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
+    try {
+      wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
+      Poll.soon(
+          "the snapshot begins",
+          () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
+      assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
+      assertThat(source.onEngine(() -> source.node().engine.memory().arena().usedBytes()))
+          .isLessThan(before * 5 / 4);
+      assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("the dataset was flushed");
+      assertThat(wire.ask("DBSIZE")).isEqualTo(":150\r\n");
+    } finally {
+      thaw.complete(null);
+    }
+  }
+
+  private record FreezingLog(CompletableFuture<Void> thaw) implements ActiveLog {
     @Override
     public void append(int database, Slice resp) {
       if (resp.length() > 100_000) {

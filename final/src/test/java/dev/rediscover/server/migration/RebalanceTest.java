@@ -2,13 +2,15 @@ package dev.rediscover.server.migration;
 
 import static dev.rediscover.server.testing.ClusterFolder.ask;
 import static dev.rediscover.server.testing.ClusterFolder.id;
+import static dev.rediscover.server.testing.ClusterFolder.meet;
+import static dev.rediscover.server.testing.ConfiguredServer.concat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
+import dev.rediscover.server.testing.Replies;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +24,7 @@ final class RebalanceTest {
 
   @TempDir private Path folder;
 
-  private ClusterFolder cluster;
+  @AutoClose private ClusterFolder cluster;
   private final int[] ports = new int[3];
 
   @BeforeEach
@@ -34,8 +36,7 @@ final class RebalanceTest {
     }
     ask(ports[0], "CLUSTER", "ADDSLOTSRANGE", "0", "" + (SLOTS - 1));
     for (int node = 1; node < ports.length; node++) {
-      String bus = ask(ports[node], "CONFIG", "GET", "cluster-port").replaceAll("(?s).*\r\n", "");
-      ask(ports[0], "CLUSTER", "MEET", "127.0.0.1", "" + ports[node], bus);
+      meet(ports[0], ports[node]);
     }
     for (int port : ports) {
       Poll.until(
@@ -43,23 +44,12 @@ final class RebalanceTest {
     }
   }
 
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
-  }
-
   private static boolean knows(int port, String fact) {
     return ask(port, "CLUSTER", "INFO").contains("cluster_" + fact);
   }
 
   private static String rebalance(int port, String... options) {
-    String[] words = new String[2 + options.length];
-    words[0] = "CLUSTER";
-    words[1] = "REBALANCE";
-    System.arraycopy(options, 0, words, 2, options.length);
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(words);
-    }
+    return Replies.ask(port, concat(new String[] {"CLUSTER", "REBALANCE"}, options));
   }
 
   /// How many slots a node has, as it says itself.

@@ -1,14 +1,14 @@
 package dev.rediscover.server.migration;
 
-import static dev.rediscover.lessons.fixture.RealRedis.freePort;
+import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
+import static dev.rediscover.server.testing.ClusterFolder.id;
+import static dev.rediscover.server.testing.ClusterFolder.meet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,74 +33,37 @@ final class SlotMovesTest {
 
   @TempDir private Path folder;
 
+  @AutoClose private ClusterFolder cluster;
   private RunningServer first;
   private RunningServer second;
 
   @BeforeEach
   void start() throws Exception {
-    first = node("first");
-    second = node("second");
-    ask(first, "CLUSTER", "ADDSLOTSRANGE", "0", "9999");
-    ask(second, "CLUSTER", "ADDSLOTSRANGE", "10000", "16383");
-    ask(second, "CLUSTER", "SET-CONFIG-EPOCH", "2");
-    ask(first, "CLUSTER", "MEET", "127.0.0.1", "" + second.port(), busPort(second));
-    Poll.soon("both serve", () -> isOk(first) && isOk(second));
-  }
-
-  @AfterEach
-  void stop() {
-    first.close();
-    second.close();
-  }
-
-  private RunningServer node(String name) throws IOException {
-    return RunningServer.startedNow(
-        "dir",
-        Files.createDirectories(folder.resolve(name)).toString(),
-        "cluster-enabled",
-        "yes",
-        "cluster-port",
-        "" + freePort(),
-        "repl-diskless-sync-delay",
-        "0",
-        "cluster-node-timeout",
-        "10000");
-  }
-
-  private static String ask(RunningServer node, String... words) {
-    try (Wire wire = node.connect()) {
-      return wire.ask(words);
-    }
-  }
-
-  private static String busPort(RunningServer node) {
-    return ask(node, "CONFIG", "GET", "cluster-port").strip().replaceAll("(?s).*\r\n", "");
-  }
-
-  private static String id(RunningServer node) {
-    return ask(node, "CLUSTER", "MYID").replaceAll("(?s)^\\$40\r\n|\r\n$", "");
-  }
-
-  private static boolean isOk(RunningServer node) {
-    return ask(node, "CLUSTER", "INFO").contains("cluster_state:ok");
+    cluster = new ClusterFolder(folder, 10_000);
+    first = cluster.ours("first");
+    second = cluster.ours("second");
+    first.ask("CLUSTER", "ADDSLOTSRANGE", "0", "9999");
+    second.ask("CLUSTER", "ADDSLOTSRANGE", "10000", "16383");
+    second.ask("CLUSTER", "SET-CONFIG-EPOCH", "2");
+    meet(first.port(), second.port());
+    awaitOk(first.port(), second.port());
   }
 
   /// How many moves a node knows of that are in a state.
   private static int moves(RunningServer node, String state) {
-    return ask(node, "CLUSTER", "GETSLOTMIGRATIONS").split("\r\n" + state + "\r\n", -1).length - 1;
+    return node.ask("CLUSTER", "GETSLOTMIGRATIONS").split("\r\n" + state + "\r\n", -1).length - 1;
   }
 
   private void migrate(RunningServer from, RunningServer to, int firstSlot, int lastSlot) {
     assertThat(
-            ask(
-                from,
+            from.ask(
                 "CLUSTER",
                 "MIGRATESLOTS",
                 "SLOTSRANGE",
                 "" + firstSlot,
                 "" + lastSlot,
                 "NODE",
-                id(to)))
+                id(to.port())))
         .isEqualTo("+OK\r\n");
   }
 
@@ -152,7 +115,7 @@ final class SlotMovesTest {
         assertThat(client.get()).isNotEmpty();
       }
     }
-    assertThat(ask(first, "CLUSTER", "NODES")).contains(" 0-9999");
+    assertThat(first.ask("CLUSTER", "NODES")).contains(" 0-9999");
   }
 
   private static final String[][] VALUES = {
@@ -168,56 +131,56 @@ final class SlotMovesTest {
   @Test
   void valuesOfAllTypes_andDeadlines_arriveAsTheyWere() throws Exception {
     for (String[] command : VALUES) {
-      ask(first, command);
+      first.ask(command);
     }
-    String slot = ask(first, "CLUSTER", "KEYSLOT", "{v}").strip().substring(1);
+    String slot = first.ask("CLUSTER", "KEYSLOT", "{v}").strip().substring(1);
     String[] digests = digests(first);
     String[] expireTime = {"PEXPIRETIME", "{v}mortal"};
-    String deadline = ask(first, expireTime);
+    String deadline = first.ask(expireTime);
     migrate(first, second, Integer.parseInt(slot), Integer.parseInt(slot));
     Poll.soon("the slot moves", () -> moves(first, "success") == 1);
     assertThat(digests(second)).isEqualTo(digests);
-    assertThat(ask(second, expireTime)).isEqualTo(deadline);
-    assertThat(ask(first, "DBSIZE")).isEqualTo(":0\r\n");
-    assertThat(ask(first, "GET", "{v}number"))
+    assertThat(second.ask(expireTime)).isEqualTo(deadline);
+    assertThat(first.ask("DBSIZE")).isEqualTo(":0\r\n");
+    assertThat(first.ask("GET", "{v}number"))
         .isEqualTo("-MOVED " + slot + " 127.0.0.1:" + second.port() + "\r\n");
   }
 
   private static String[] digests(RunningServer node) {
     String[] digests = new String[VALUES.length];
     for (int i = 0; i < digests.length; i++) {
-      digests[i] = ask(node, "DEBUG", "DIGEST-VALUE", VALUES[i][1]);
+      digests[i] = node.ask("DEBUG", "DIGEST-VALUE", VALUES[i][1]);
     }
     return digests;
   }
 
   private String populate() {
-    ask(first, "DEBUG", "POPULATE", "2000");
-    return ask(first, "DEBUG", "DIGEST");
+    first.ask("DEBUG", "POPULATE", "2000");
+    return first.ask("DEBUG", "DIGEST");
   }
 
   /// Begins a move that stays in the middle until `CLIENT UNPAUSE`: the target agrees, and lets all that comes wait.
   private void migrateHalf() throws InterruptedException {
-    ask(second, "CLIENT", "PAUSE", "60000", "WRITE");
+    second.ask("CLIENT", "PAUSE", "60000", "WRITE");
     migrate(first, second, 0, 9000);
     Poll.soon("the snapshot is on its way", () -> moves(first, "stream") == 1);
   }
 
   private void expectNothingHasChanged(String digest) throws InterruptedException {
     Poll.soon("the target has nothing of it", () -> keysIn(second) == 0);
-    assertThat(ask(first, "DEBUG", "DIGEST")).isEqualTo(digest);
-    assertThat(ask(first, "CLUSTER", "NODES")).contains(" 0-9999");
-    assertThat(ask(first, "SET", "a", "1")).startsWith("-MOVED");
-    assertThat(ask(first, "SET", "b", "1")).isEqualTo("+OK\r\n");
+    assertThat(first.ask("DEBUG", "DIGEST")).isEqualTo(digest);
+    assertThat(first.ask("CLUSTER", "NODES")).contains(" 0-9999");
+    assertThat(first.ask("SET", "a", "1")).startsWith("-MOVED");
+    assertThat(first.ask("SET", "b", "1")).isEqualTo("+OK\r\n");
   }
 
   @Test
   void cancelledInTheMiddle_everythingIsAsBefore() throws Exception {
     String digest = populate();
     migrateHalf();
-    assertThat(ask(first, "CLUSTER", "CANCELSLOTMIGRATIONS")).isEqualTo("+OK\r\n");
+    assertThat(first.ask("CLUSTER", "CANCELSLOTMIGRATIONS")).isEqualTo("+OK\r\n");
     assertThat(moves(first, "cancelled")).isEqualTo(1);
-    ask(second, "CLIENT", "UNPAUSE");
+    second.ask("CLIENT", "UNPAUSE");
     Poll.soon("the target knows it", () -> moves(second, "failed") == 1);
     expectNothingHasChanged(digest);
   }
@@ -226,44 +189,44 @@ final class SlotMovesTest {
   void cutInTheMiddle_everythingIsAsBefore() throws Exception {
     String digest = populate();
     migrateHalf();
-    ask(second, "CLIENT", "KILL", "TYPE", "normal");
+    second.ask("CLIENT", "KILL", "TYPE", "normal");
     Poll.soon("the source knows it", () -> moves(first, "failed") == 1);
-    ask(second, "CLIENT", "UNPAUSE");
+    second.ask("CLIENT", "UNPAUSE");
     expectNothingHasChanged(digest);
   }
 
   @Test
   void replicaOfTheSourceTakesOverInTheMiddle_itHasAllSlots() throws Exception {
     String digest = populate();
-    try (RunningServer replica = node("replica")) {
-      ask(first, "CLUSTER", "MEET", "127.0.0.1", "" + replica.port(), busPort(replica));
-      String primary = id(first);
-      Poll.soon("they meet", () -> ask(replica, "CLUSTER", "NODES").contains(primary));
-      ask(replica, "CLUSTER", "REPLICATE", primary);
-      Poll.soon("it has all keys", () -> ask(replica, "DBSIZE").equals(":2000\r\n"));
+    try (RunningServer replica = cluster.ours("replica")) {
+      meet(first.port(), replica.port());
+      String primary = id(first.port());
+      Poll.soon("they meet", () -> replica.ask("CLUSTER", "NODES").contains(primary));
+      replica.ask("CLUSTER", "REPLICATE", primary);
+      Poll.soon("it has all keys", () -> replica.ask("DBSIZE").equals(":2000\r\n"));
       ClusterFolder.awaitElectable(replica.port(), first.port(), second.port());
       migrateHalf();
-      ask(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
+      replica.ask("CLUSTER", "FAILOVER", "TAKEOVER");
       Poll.soon("the source gives up", () -> moves(first, "failed") == 1);
-      ask(second, "CLIENT", "UNPAUSE");
+      second.ask("CLIENT", "UNPAUSE");
       Poll.soon("the target has nothing of it", () -> keysIn(second) == 0);
-      assertThat(ask(replica, "DEBUG", "DIGEST")).isEqualTo(digest);
-      assertThat(ask(replica, "CLUSTER", "NODES")).containsPattern("myself,master[^\n]* 0-9999");
+      assertThat(replica.ask("DEBUG", "DIGEST")).isEqualTo(digest);
+      assertThat(replica.ask("CLUSTER", "NODES")).containsPattern("myself,master[^\n]* 0-9999");
     }
   }
 
   /// Those that are hidden, too.
   private static int keysIn(RunningServer node) {
     return Integer.parseInt(
-        ask(node, "DEBUG", "HTSTATS", "0").replaceAll("(?s).*?(\\d+) keys in .*", "$1"));
+        node.ask("DEBUG", "HTSTATS", "0").replaceAll("(?s).*?(\\d+) keys in .*", "$1"));
   }
 
   @Test
   void whatCanNotBe_isRefused_andNothingBegins() {
-    String to = id(second);
+    String to = id(second.port());
     String[][] refused = {
       {"SLOTSRANGE", "0", "9", "NODE", "0".repeat(40), "-ERR Unknown node " + "0".repeat(40)},
-      {"SLOTSRANGE", "0", "9", "NODE", id(first), "-ERR The target is this node"},
+      {"SLOTSRANGE", "0", "9", "NODE", id(first.port()), "-ERR The target is this node"},
       {"SLOTSRANGE", "9999", "10000", "NODE", to, "-ERR I'm not the owner of hash slot 10000"},
       {"SLOTSRANGE", "9", "8", "NODE", to, "-ERR start slot number 9 is greater"},
       {"SLOTSRANGE", "9", "NODE", to, "x", "-ERR syntax error"},
@@ -273,12 +236,11 @@ final class SlotMovesTest {
     for (String[] words : refused) {
       List<String> command = new ArrayList<>(List.of("CLUSTER", "MIGRATESLOTS"));
       command.addAll(List.of(words).subList(0, 5));
-      assertThat(ask(first, command.toArray(String[]::new))).startsWith(words[5]);
+      assertThat(first.ask(command.toArray(String[]::new))).startsWith(words[5]);
     }
     String two = "-ERR Slot 5 specified multiple times\r\n";
     assertThat(
-            ask(
-                first,
+            first.ask(
                 "CLUSTER",
                 "MIGRATESLOTS",
                 "SLOTSRANGE",
@@ -292,6 +254,6 @@ final class SlotMovesTest {
                 "NODE",
                 to))
         .isEqualTo(two);
-    assertThat(ask(first, "CLUSTER", "GETSLOTMIGRATIONS")).isEqualTo("*0\r\n");
+    assertThat(first.ask("CLUSTER", "GETSLOTMIGRATIONS")).isEqualTo("*0\r\n");
   }
 }

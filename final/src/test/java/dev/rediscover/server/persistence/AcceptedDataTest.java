@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.awaitSameOffset;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
 import static dev.rediscover.server.testing.DataDirectories.start;
@@ -54,10 +53,6 @@ final class AcceptedDataTest {
     }
   }
 
-  private static String digest(RunningServer server) {
-    return ask(server, "DEBUG", "DIGEST");
-  }
-
   @Test
   void aofAndRdb_loadInFull() {
     String digest;
@@ -65,12 +60,12 @@ final class AcceptedDataTest {
       fill(server, "base");
       rewrite(server);
       fill(server, "incr");
-      ask(server, "SAVE");
-      digest = digest(server);
+      server.ask("SAVE");
+      digest = server.digest();
     }
     for (String appendonly : new String[] {"yes", "no"}) {
       try (RunningServer server = strict(dir, "appendonly", appendonly)) {
-        assertThat(digest(server)).isEqualTo(digest);
+        assertThat(server.digest()).isEqualTo(digest);
       }
     }
   }
@@ -78,13 +73,13 @@ final class AcceptedDataTest {
   @Test
   void aof_loadsInFull_whateverTheAclAllows() {
     try (RunningServer server = startWithAof(dir)) {
-      ask(server, "RPUSH", "list", "1");
-      ask(server, "SET", "w1", "found");
-      ask(server, "SORT", "list", "GET", "w*", "STORE", "sorted");
+      server.ask("RPUSH", "list", "1");
+      server.ask("SET", "w1", "found");
+      server.ask("SORT", "list", "GET", "w*", "STORE", "sorted");
     }
     try (RunningServer server =
         start(dir, "appendonly", "yes", "user", "default on nopass ~sorted +lpop")) {
-      assertThat(ask(server, "LPOP", "sorted")).contains("found");
+      assertThat(server.ask("LPOP", "sorted")).contains("found");
     }
   }
 
@@ -93,19 +88,19 @@ final class AcceptedDataTest {
   void replica_takesSnapshotAndStream_butStillLimitsItsClients(String disklessLoad) {
     try (RunningServer primary = start(dir, "repl-diskless-sync-delay", "0");
         RunningServer replica = strict(otherDir, "repl-diskless-load", disklessLoad)) {
-      ask(replica, "ACL", "SETUSER", "default", "resetkeys", "~{a}*");
+      replica.ask("ACL", "SETUSER", "default", "resetkeys", "~{a}*");
       fill(primary, "snapshot");
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       awaitSameOffset(primary, replica);
       fill(primary, "stream");
-      ask(primary, "RPUSH", "list", "1");
-      ask(primary, "SORT", "list", "GET", "w*", "STORE", "sorted");
+      primary.ask("RPUSH", "list", "1");
+      primary.ask("SORT", "list", "GET", "w*", "STORE", "sorted");
       awaitSameOffset(primary, replica);
-      assertThat(digest(replica)).isEqualTo(digest(primary));
+      assertThat(replica.digest()).isEqualTo(primary.digest());
 
-      ask(replica, "REPLICAOF", "NO", "ONE");
-      ask(replica, "CONFIG", "SET", "maxmemory", "0");
-      assertThat(ask(replica, "SETRANGE", "{a}new", "1100000", "x")).contains("exceeds maximum");
+      replica.ask("REPLICAOF", "NO", "ONE");
+      replica.ask("CONFIG", "SET", "maxmemory", "0");
+      assertThat(replica.ask("SETRANGE", "{a}new", "1100000", "x")).contains("exceeds maximum");
     }
   }
 
@@ -133,21 +128,21 @@ final class AcceptedDataTest {
     try (RunningServer target = start(otherDir, "cluster-enabled", "yes", "cluster-port", bus);
         RunningServer source =
             start(dir, "cluster-enabled", "yes", "cluster-port", "" + FreePorts.next())) {
-      ask(target, "CONFIG", "SET", STRICT[0], STRICT[1], STRICT[2], STRICT[3]);
-      ask(source, "CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-      ask(source, "CLUSTER", "MEET", "127.0.0.1", "" + target.port(), bus);
+      target.ask("CONFIG", "SET", STRICT[0], STRICT[1], STRICT[2], STRICT[3]);
+      source.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+      source.ask("CLUSTER", "MEET", "127.0.0.1", "" + target.port(), bus);
       String id = ClusterFolder.id(target.port());
       ClusterFolder.awaitOk(source.port(), target.port());
-      Poll.until("they meet", () -> ask(source, "CLUSTER", "NODES").contains(id));
+      Poll.until("they meet", () -> source.ask("CLUSTER", "NODES").contains(id));
       fill(source, "");
-      String digest = digest(source);
-      String slot = ask(source, "CLUSTER", "KEYSLOT", "a").substring(1).strip();
-      assertThat(ask(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", slot, slot, "NODE", id))
+      String digest = source.digest();
+      String slot = source.ask("CLUSTER", "KEYSLOT", "a").substring(1).strip();
+      assertThat(source.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", slot, slot, "NODE", id))
           .isEqualTo(OK);
       Poll.until(
           "the migration ends",
-          () -> ask(source, "CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
-      assertThat(digest(target)).isEqualTo(digest);
+          () -> source.ask("CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
+      assertThat(target.digest()).isEqualTo(digest);
     }
   }
 
@@ -169,13 +164,13 @@ final class AcceptedDataTest {
     try (RunningServer primary = start(dir, "repl-diskless-sync-delay", "0");
         RunningServer replica = start(otherDir, "databases", "4");
         Wire wire = primary.connect()) {
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       awaitSameOffset(primary, replica);
-      long before = replica.onEngine(() -> replica.replication().stream().offset());
+      long before = replica.offset();
       wire.send("INCR n\r\nSELECT 9\r\nSET n wrong\r\n");
       replica.await("INCR counts", () -> replica.replication().stream().offset() > before);
       Poll.until("link down", () -> replica.info("master_link_status").equals("down"));
-      assertThat(ask(replica, "GET", "n")).isEqualTo("$1\r\n1\r\n");
+      assertThat(replica.ask("GET", "n")).isEqualTo("$1\r\n1\r\n");
     }
   }
 }

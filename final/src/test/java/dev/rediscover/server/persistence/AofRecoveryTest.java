@@ -1,5 +1,7 @@
 package dev.rediscover.server.persistence;
 
+import static dev.rediscover.server.testing.WireText.array;
+import static dev.rediscover.server.testing.WireText.bulk;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,22 +30,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class AofRecoveryTest {
   private static final String FILE = "appendonly.aof.1.incr.aof";
   private static final String MANIFEST = "appendonly.aof.manifest";
-  private static final String SUMMED = withChecksum(set("first", "v"));
+  private static final String SUMMED = withChecksum(array("SET", "first", "v"));
   private static final String SIDE_FILE = FILE + ".removed-" + SUMMED.length();
-  private static final String COMMAND = set("key", "v".repeat(100));
+  private static final String COMMAND = array("SET", "key", "v".repeat(100));
   private static final String LATER = COMMAND.repeat(12);
 
   @TempDir private Path folder;
   private final ShakyDisk disk = new ShakyDisk();
   private SimulatedDisk files;
-
-  private static String set(String key, String value) {
-    return "*3\r\n$3\r\nSET\r\n" + bulk(key) + bulk(value);
-  }
-
-  private static String bulk(String text) {
-    return "$" + text.length() + "\r\n" + text + "\r\n";
-  }
 
   private static String withChecksum(String text) {
     CRC32C crc = new CRC32C();
@@ -84,9 +78,8 @@ final class AofRecoveryTest {
   }
 
   private void assertStartsWithout(String tail, String policy) throws IOException {
-    try (RunningServer server = start(policy);
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("KEYS", "*")).isEqualTo("*1\r\n" + bulk("first"));
+    try (RunningServer server = start(policy)) {
+      assertThat(server.ask("KEYS", "*")).isEqualTo("*1\r\n" + bulk("first"));
     }
     // The loader skips a damaged annotation, so that may stay.
     String kept = read(FILE);
@@ -99,11 +92,13 @@ final class AofRecoveryTest {
         Arguments.of("type byte", "+" + LATER.substring(1)),
         Arguments.of("zero byte", "\0" + LATER.substring(1)),
         Arguments.of("zero terminator", COMMAND.replace("v\r\n", "v\r\0") + LATER),
-        Arguments.of("last byte of a sector", hole(set("k", "v".repeat(436)) + LATER, 462, 512)),
+        Arguments.of(
+            "last byte of a sector", hole(array("SET", "k", "v".repeat(436)) + LATER, 462, 512)),
         Arguments.of("argument count", COMMAND.replace("*3", "*7") + LATER),
         Arguments.of("length", COMMAND.replace("$100", "$101") + LATER),
         Arguments.of("length beyond the file", COMMAND.replace("$100", "$900") + COMMAND),
-        Arguments.of("zeros in a value", set("k", "\0".repeat(2_000)).replace("$1", "%1") + LATER),
+        Arguments.of(
+            "zeros in a value", array("SET", "k", "\0".repeat(2_000)).replace("$1", "%1") + LATER),
         Arguments.of("transaction", "*1\r\n$5\r\nMULTI\r\n" + COMMAND + "?" + LATER),
         Arguments.of("torn end too", "?" + LATER + "*3\r\n$"));
   }
@@ -127,12 +122,12 @@ final class AofRecoveryTest {
         COMMAND.substring(0, 50),
         COMMAND.substring(0, 50) + "\0".repeat(5_000),
         "*1\r\n$5\r\nMULTI\r\n" + LATER,
-        set("resp", LATER).substring(0, 700),
+        array("SET", "resp", LATER).substring(0, 700),
         COMMAND.replace("$3", "?3"),
         hole(LATER, 0, 512),
         hole(LATER, 50, 1_024),
         hole(LATER, COMMAND.length() - 1, 512),
-        hole(checksum + set("lines", "v\n".repeat(400)) + LATER, 9, 512),
+        hole(checksum + array("SET", "lines", "v\n".repeat(400)) + LATER, 9, 512),
         hole(checksum + LATER, 0, SUMMED.length() + checksum.length()),
         hole(checksum + LATER, checksum.length() - 1, SUMMED.length() + checksum.length()));
   }

@@ -26,10 +26,6 @@ final class AppendOnlyFileTest {
             .toArray(String[]::new));
   }
 
-  private static String digest(Wire wire) {
-    return wire.ask("DEBUG", "DIGEST");
-  }
-
   private static void fill(Wire wire) {
     wire.ask("SET", "string", "value");
     wire.ask("INCR", "number");
@@ -69,11 +65,10 @@ final class AppendOnlyFileTest {
     try (RunningServer server = start("appendfsync", policy);
         Wire wire = server.connect()) {
       fill(wire);
-      before = digest(wire);
+      before = server.digest();
     }
-    try (RunningServer server = start("appendfsync", policy);
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start("appendfsync", policy)) {
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
@@ -89,15 +84,14 @@ final class AppendOnlyFileTest {
       }
       server.awaitIdle();
       wire.ask("INCR", "number");
-      before = digest(wire);
+      before = server.digest();
       assertThat(files())
           .containsExactly(
               "appendonly.aof.2.base.rdb", "appendonly.aof.2.incr.aof", "appendonly.aof.manifest");
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
-      assertThat(wire.ask("GET", "number")).isEqualTo("$1\r\n3\r\n");
+    try (RunningServer server = start()) {
+      assertThat(server.digest()).isEqualTo(before);
+      assertThat(server.ask("GET", "number")).isEqualTo("$1\r\n3\r\n");
     }
   }
 
@@ -109,7 +103,7 @@ final class AppendOnlyFileTest {
       fill(wire);
       wire.ask("CONFIG", "SET", "aof-timestamp-enabled", "yes");
       rewrite(server, wire);
-      before = digest(wire);
+      before = server.digest();
     }
     assertThat(files())
         .containsExactly(
@@ -119,9 +113,8 @@ final class AppendOnlyFileTest {
         .contains("\r\nRPUSH\r\n$4\r\nlist\r\n$1\r\nb\r\n$1\r\nc\r\n")
         .contains("\r\nPEXPIREAT\r\n$6\r\nmortal\r\n")
         .contains("\r\nZADD\r\n$6\r\nscores\r\n");
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start()) {
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
@@ -135,11 +128,10 @@ final class AppendOnlyFileTest {
       wire.ask("INCR", "number");
       server.awaitIdle();
       wire.ask("INCR", "number");
-      before = digest(wire);
+      before = server.digest();
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start()) {
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
@@ -156,10 +148,9 @@ final class AppendOnlyFileTest {
       wire.ask("SET", "d", "1");
       assertThat(server.info("aof_enabled")).isEqualTo("0");
     }
-    try (RunningServer server = start("aof-load-truncated", "no");
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("EXISTS", "a", "b", "c")).isEqualTo(":3\r\n");
-      assertThat(wire.ask("EXISTS", "d")).isEqualTo(":0\r\n");
+    try (RunningServer server = start("aof-load-truncated", "no")) {
+      assertThat(server.ask("EXISTS", "a", "b", "c")).isEqualTo(":3\r\n");
+      assertThat(server.ask("EXISTS", "d")).isEqualTo(":0\r\n");
     }
   }
 
@@ -177,9 +168,8 @@ final class AppendOnlyFileTest {
       server.awaitIdle();
       wire.ask("SET", "b", "1");
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("EXISTS", "a", "b")).isEqualTo(":2\r\n");
+    try (RunningServer server = start()) {
+      assertThat(server.ask("EXISTS", "a", "b")).isEqualTo(":2\r\n");
     }
   }
 
@@ -196,9 +186,8 @@ final class AppendOnlyFileTest {
       server.awaitIdle();
       wire.ask("SET", "b", "1");
     }
-    try (RunningServer server = start("dir", other.toString());
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("EXISTS", "a", "b")).isEqualTo(":2\r\n");
+    try (RunningServer server = start("dir", other.toString())) {
+      assertThat(server.ask("EXISTS", "a", "b")).isEqualTo(":2\r\n");
     }
   }
 
@@ -207,14 +196,14 @@ final class AppendOnlyFileTest {
     try (RunningServer server = start();
         Wire wire = server.connect()) {
       fill(wire);
-      String before = digest(wire);
+      String before = server.digest();
       assertThat(wire.ask("DEBUG", "LOADAOF")).isEqualTo("+OK\r\n");
-      assertThat(digest(wire)).isEqualTo(before);
+      assertThat(server.digest()).isEqualTo(before);
       rewrite(server, wire);
       wire.ask("INCR", "number");
-      before = digest(wire);
+      before = server.digest();
       assertThat(wire.ask("DEBUG", "LOADAOF")).isEqualTo("+OK\r\n");
-      assertThat(digest(wire)).isEqualTo(before);
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
@@ -225,15 +214,13 @@ final class AppendOnlyFileTest {
         Wire wire = server.connect()) {
       fill(wire);
       wire.ask("SAVE");
-      before = digest(wire);
+      before = server.digest();
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start()) {
+      assertThat(server.digest()).isEqualTo(before);
     }
-    try (RunningServer server = start("dbfilename", "none.rdb");
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start("dbfilename", "none.rdb")) {
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 }

@@ -4,7 +4,6 @@ import static dev.rediscover.server.testing.DataDirectories.OK;
 import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.awaitRewrite;
 import static dev.rediscover.server.testing.DataDirectories.awaitSameOffset;
-import static dev.rediscover.server.testing.DataDirectories.deleteTree;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static dev.rediscover.server.testing.DataDirectories.start;
@@ -12,6 +11,7 @@ import static dev.rediscover.server.testing.DataDirectories.startWithAof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
@@ -150,7 +150,7 @@ final class ChangedDirectoryTest {
     try (RunningServer server = startWithAof(old);
         Wire wire = server.connect()) {
       wire.ask("INCR", "n");
-      deleteTree(old.resolve(deleted));
+      FileTrees.delete(old.resolve(deleted));
       assertThat(wire.ask("SHUTDOWN")).startsWith("-ERR Errors trying to SHUTDOWN");
       assertThat(rewrite(server)).isEqualTo("ok");
       wire.ask("INCR", "n");

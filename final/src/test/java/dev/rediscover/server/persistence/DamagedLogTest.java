@@ -57,12 +57,6 @@ final class DamagedLogTest {
     return new RunningServer("dir", folder.toString(), "appendonly", "yes").on(disk).begun();
   }
 
-  private static String digest(RunningServer server) {
-    try (Wire wire = server.connect()) {
-      return wire.ask("DEBUG", "DIGEST");
-    }
-  }
-
   @BeforeEach
   void write() throws IOException {
     ShakyDisk disk = new ShakyDisk();
@@ -73,10 +67,10 @@ final class DamagedLogTest {
       }
       wire.ask("BGREWRITEAOF");
       server.awaitIdle();
-      states.add(digest(server));
+      states.add(server.digest());
       for (String[] command : BEHIND_IT) {
         wire.ask(command);
-        states.add(digest(server));
+        states.add(server.digest());
       }
     }
     var log = disk.disk(folder.resolve("appendonlydir"));
@@ -103,7 +97,7 @@ final class DamagedLogTest {
       return refused.getCause().getMessage();
     }
     try (server) {
-      return digest(server);
+      return server.digest();
     }
   }
 

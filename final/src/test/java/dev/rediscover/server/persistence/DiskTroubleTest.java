@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,14 +29,22 @@ final class DiskTroubleTest {
   private final ShakyDisk disk = new ShakyDisk();
   private final AtomicLong uptime = new AtomicLong(1);
   private RunningServer server;
+  @AutoClose private Wire wire;
 
-  private Wire begin() {
+  @BeforeEach
+  void start() {
     server =
         new RunningServer("dir", folder.toString(), "appendonly", "yes")
             .on(disk)
             .upFor(uptime::get)
             .begun();
-    return server.connect();
+    wire = server.connect();
+  }
+
+  private void restart() {
+    wire.close();
+    server.close();
+    start();
   }
 
   @AfterEach
@@ -53,10 +63,8 @@ final class DiskTroubleTest {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
     while (!server.info(name).equals(value)) {
       if (System.nanoTime() > end) {
-        try (Wire wire = server.connect()) {
-          throw new AssertionError(
-              name + " is not " + value + ": " + wire.ask("INFO", "persistence"));
-        }
+        throw new AssertionError(
+            name + " is not " + value + ": " + server.ask("INFO", "persistence"));
       }
       LockSupport.parkNanos(1_000_000);
       uptime.addAndGet(200);
@@ -66,7 +74,6 @@ final class DiskTroubleTest {
 
   @Test
   void fullDisk_refusesWrites_servesReads_andGoesOnWhenThereIsRoom() {
-    Wire wire = begin();
     wire.ask("SET", "before", "1");
     awaitStatus("aof_buffer_length", "0");
     disk.room(log(), 10);
@@ -82,33 +89,25 @@ final class DiskTroubleTest {
     disk.room(log(), 1 << 20);
     awaitStatus("aof_last_write_status", "ok");
     assertThat(wire.ask("SET", "behind", "1")).isEqualTo("+OK\r\n");
-    wire.close();
-    server.close();
-    wire = begin();
+    restart();
     assertThat(wire.ask("EXISTS", "before", "meanwhile", "behind")).isEqualTo(":3\r\n");
     assertThat(wire.ask("EXISTS", "refused")).isEqualTo(":0\r\n");
-    wire.close();
   }
 
   @Test
   void writeThatFailsOnce_isMadeGood() {
-    Wire wire = begin();
     for (DiskFault fault : new DiskFault[] {DiskFault.ERROR, DiskFault.SHORT, DiskFault.FULL}) {
       disk.faults(DiskFaults.once(DiskCall.WRITE, 1, fault));
       wire.ask("INCR", "counter");
       awaitStatus("aof_buffer_length", "0");
       awaitStatus("aof_last_write_status", "ok");
     }
-    wire.close();
-    server.close();
-    wire = begin();
+    restart();
     assertThat(wire.ask("GET", "counter")).isEqualTo("$1\r\n3\r\n");
-    wire.close();
   }
 
   @Test
   void syncThatFails_isNotBelievedAgain_butRewritten() {
-    Wire wire = begin();
     wire.ask("SET", "a", "1");
     DiskFaults once = DiskFaults.once(DiskCall.SYNC, 1, DiskFault.ERROR);
     disk.faults(
@@ -120,16 +119,12 @@ final class DiskTroubleTest {
     awaitStatus("aof_last_write_status", "ok");
     assertThat(server.info("aof_rewrites")).isNotEqualTo("0");
     assertThat(wire.ask("SET", "b", "1")).isEqualTo("+OK\r\n");
-    wire.close();
-    server.close();
-    wire = begin();
+    restart();
     assertThat(wire.ask("MGET", "a", "b")).isEqualTo("*2\r\n$1\r\n2\r\n$1\r\n1\r\n");
-    wire.close();
   }
 
   @Test
   void slowDisk_letsWritesWait_afterTwoSeconds() throws InterruptedException {
-    Wire wire = begin();
     Wire other = server.connect();
     disk.holdSyncs(true);
     wire.ask("SET", "a", "1");
@@ -145,12 +140,10 @@ final class DiskTroubleTest {
     disk.holdSyncs(false);
     assertThat(wire.readLine()).isEqualTo("+OK\r\n");
     other.close();
-    wire.close();
   }
 
   @Test
   void rewriteThatFails_leavesTheLog_andIsTold() {
-    Wire wire = begin();
     wire.ask("SET", "a", "1");
     awaitStatus("aof_buffer_length", "0");
     disk.faults((call, file) -> file.startsWith("temp-rewrite") ? DiskFault.FULL : DiskFault.NONE);
@@ -161,16 +154,12 @@ final class DiskTroubleTest {
     disk.faults(DiskFaults.NONE);
     wire.ask("BGREWRITEAOF");
     awaitStatus("aof_last_bgrewrite_status", "ok");
-    wire.close();
-    server.close();
-    wire = begin();
+    restart();
     assertThat(wire.ask("EXISTS", "a", "b")).isEqualTo(":2\r\n");
-    wire.close();
   }
 
   @Test
   void rewritesThatFail_whileTheOldFileWaitsForRoom_doNotStopTheNextOne() {
-    Wire wire = begin();
     wire.ask("SET", "a", "1");
     awaitStatus("aof_buffer_length", "0");
     disk.faults((call, file) ->
@@ -186,16 +175,12 @@ final class DiskTroubleTest {
     disk.faults(DiskFaults.NONE);
     awaitStatus("aof_last_bgrewrite_status", "ok");
     awaitStatus("aof_last_write_status", "ok");
-    wire.close();
-    server.close();
-    wire = begin();
+    restart();
     assertThat(wire.ask("EXISTS", "a", "b")).isEqualTo(":2\r\n");
-    wire.close();
   }
 
   @Test
   void policyBecomesAlways_whileTheDiskIsFull_goesOnWhenThereIsRoom() {
-    Wire wire = begin();
     disk.room(log(), 10);
     wire.ask("SET", "meanwhile", "1");
     awaitStatus("aof_last_write_status", "err");
@@ -205,7 +190,6 @@ final class DiskTroubleTest {
     assertThat(wire.ask("SET", "behind", "1")).isEqualTo("+OK\r\n");
     assertThat(server.node().log.output().isBrief()).isFalse();
     assertThat(server.death()).isNull();
-    wire.close();
     server.close();
     assertRecovers(server, Map.of("meanwhile", "1", "behind", "1"));
   }
@@ -213,7 +197,6 @@ final class DiskTroubleTest {
   /// A base of commands is made of a snapshot that is read again.
   @Test
   void snapshotThatCantBeReadAgain_isAnEndOfTheRewrite() {
-    Wire wire = begin();
     wire.ask("SET", "a", "1");
     wire.ask("CONFIG", "SET", "aof-use-rdb-preamble", "no");
     disk.faults((call, file) ->
@@ -225,7 +208,6 @@ final class DiskTroubleTest {
     disk.faults(DiskFaults.NONE);
     wire.ask("BGREWRITEAOF");
     awaitStatus("aof_last_bgrewrite_status", "ok");
-    wire.close();
     server.close();
     assertRecovers(server, Map.of("a", "1"));
   }

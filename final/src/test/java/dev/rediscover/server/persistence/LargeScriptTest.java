@@ -37,14 +37,12 @@ final class LargeScriptTest {
         Wire wire = server.connect()) {
       Poll.eventually(
           "the AOF has its base", () -> server.info("aof_rewrite_in_progress").equals("0"));
-      server.runOnEngine(
-          () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(CEILING, CEILING)));
+      server.setCeiling(MemoryCeiling.fixed(CEILING, CEILING));
 
       assertThat(wire.ask("EVAL", OVERWRITE, "0", "200")).isEqualTo("$-1\r\n");
     }
-    try (RunningServer restarted = RunningServer.started(settings);
-        Wire wire = restarted.connect()) {
-      assertThat(wire.ask("GETRANGE", "k", "0", "3")).isEqualTo("$4\r\n200v\r\n");
+    try (RunningServer restarted = RunningServer.started(settings)) {
+      assertThat(restarted.ask("GETRANGE", "k", "0", "3")).isEqualTo("$4\r\n200v\r\n");
     }
   }
 

@@ -27,11 +27,10 @@ final class LoadingTest {
     String[] settings = {
       "dir", "" + folder, "appendonly", appendOnly, "aof-use-rdb-preamble", "no"
     };
-    try (RunningServer server = RunningServer.started(settings);
-        Wire wire = server.connect()) {
-      wire.ask("MSET", "a", "1", "b", "2");
-      wire.ask("RPUSH", "c", "3");
-      wire.ask("SAVE");
+    try (RunningServer server = RunningServer.started(settings)) {
+      server.ask("MSET", "a", "1", "b", "2");
+      server.ask("RPUSH", "c", "3");
+      server.ask("SAVE");
     }
     try (ServerProcess server =
             ServerProcess.start(
@@ -60,11 +59,10 @@ final class LoadingTest {
   @Timeout(120)
   void signalDuringLoading_losesNothing(String appendOnly, String signal) {
     RunningServer stopped = serverOn(folder, "appendonly", appendOnly);
-    try (RunningServer server = stopped.begun();
-        Wire wire = server.connect()) {
-      wire.ask("SET", "a", "1");
-      wire.ask("SET", "b", "2");
-      wire.ask("SAVE");
+    try (RunningServer server = stopped.begun()) {
+      server.ask("SET", "a", "1");
+      server.ask("SET", "b", "2");
+      server.ask("SAVE");
     }
     try (ServerProcess server =
             ServerProcess.start(

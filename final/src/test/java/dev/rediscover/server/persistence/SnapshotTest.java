@@ -23,10 +23,6 @@ final class SnapshotTest {
         Stream.concat(Stream.of("dir", folder.toString()), Stream.of(more)).toArray(String[]::new));
   }
 
-  private static String digest(Wire wire) {
-    return wire.ask("DEBUG", "DIGEST");
-  }
-
   private static void fill(Wire wire) {
     wire.ask("SET", "string", "value");
     wire.ask("SET", "number", "12345");
@@ -51,13 +47,13 @@ final class SnapshotTest {
     try (RunningServer server = start();
         Wire wire = server.connect()) {
       fill(wire);
-      before = digest(wire);
+      before = server.digest();
       assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
       wire.ask("SET", "late", "value");
     }
     try (RunningServer server = start();
         Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+      assertThat(server.digest()).isEqualTo(before);
       assertThat(wire.ask("INFO", "persistence")).contains("rdb_last_load_keys_loaded:12\r\n");
     }
   }
@@ -68,7 +64,7 @@ final class SnapshotTest {
     try (RunningServer server = start();
         Wire wire = server.connect()) {
       fill(wire);
-      before = digest(wire);
+      before = server.digest();
       wire.send("MULTI\r\nBGSAVE\r\nEXEC\r\n");
       wire.send(
           "BGSAVE\r\nDEL queue\r\nSET string new\r\nZADD ranks 1 late\r\nSELECT 0\r\nFLUSHDB\r\n");
@@ -81,11 +77,10 @@ final class SnapshotTest {
         wire.readLine();
       }
       server.awaitIdle();
-      assertThat(digest(wire)).isNotEqualTo(before);
+      assertThat(server.digest()).isNotEqualTo(before);
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start()) {
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
@@ -96,7 +91,7 @@ final class SnapshotTest {
         Wire wire = server.connect()) {
       fill(wire);
       wire.ask("DEBUG", "POPULATE", "20000");
-      before = digest(wire);
+      before = server.digest();
       wire.send("BGSAVE\r\nFLUSHDB\r\nDBSIZE\r\nSET late value\r\n");
       assertThat(wire.readLine()).isEqualTo("+Background saving started\r\n");
       assertThat(wire.readLine()).isEqualTo("+OK\r\n");
@@ -105,9 +100,8 @@ final class SnapshotTest {
       server.awaitIdle();
       assertThat(wire.ask("KEYS", "*")).isEqualTo("*1\r\n$4\r\nlate\r\n");
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(digest(wire)).isEqualTo(before);
+    try (RunningServer server = start()) {
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
@@ -124,27 +118,24 @@ final class SnapshotTest {
       server.awaitIdle();
       assertThat(server.node().snapshots.history().count()).as("snapshots").isEqualTo(1);
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("DBSIZE")).isEqualTo(":0\r\n");
+    try (RunningServer server = start()) {
+      assertThat(server.ask("DBSIZE")).isEqualTo(":0\r\n");
     }
   }
 
   @Test
   void fileWithAWrongChecksum_isLoadedIfNobodyLooksAtThat() throws IOException {
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      wire.ask("SET", "k", "v");
-      wire.ask("SAVE");
+    try (RunningServer server = start()) {
+      server.ask("SET", "k", "v");
+      server.ask("SAVE");
     }
     Path file = folder.resolve("dump.rdb");
     byte[] bytes = Files.readAllBytes(file);
     bytes[bytes.length - 1]++;
     Files.write(file, bytes);
     assertThatThrownBy(() -> start().close()).hasMessageContaining("checksum");
-    try (RunningServer server = start("rdbchecksum", "no");
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("GET", "k")).isEqualTo("$1\r\nv\r\n");
+    try (RunningServer server = start("rdbchecksum", "no")) {
+      assertThat(server.ask("GET", "k")).isEqualTo("$1\r\nv\r\n");
     }
   }
 
@@ -157,8 +148,8 @@ final class SnapshotTest {
       wire.ask("BGSAVE");
       server.awaitIdle();
       assertThat(server.info("total_forks")).isEqualTo("1");
-      assertThat(Long.parseLong(server.info("latest_fork_usec"))).isPositive();
-      assertThat(Long.parseLong(server.info("rdb_last_cow_size"))).isPositive();
+      assertThat(server.infoNumber("latest_fork_usec")).isPositive();
+      assertThat(server.infoNumber("rdb_last_cow_size")).isPositive();
       assertThat(server.info("current_cow_size")).isEqualTo("0");
     }
   }
@@ -168,23 +159,23 @@ final class SnapshotTest {
     try (RunningServer server = start();
         Wire wire = server.connect()) {
       fill(wire);
-      String before = digest(wire);
+      String before = server.digest();
       assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
-      assertThat(digest(wire)).isEqualTo(before);
+      assertThat(server.digest()).isEqualTo(before);
     }
   }
 
   @Test
   void keyWhoseDeadlineIsPast_isNotLoaded() {
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      wire.ask("SET", "k", "v", "PXAT", "" + (server.clock().getAsLong() + 1));
-      wire.ask("SET", "l", "v");
-      wire.ask("SAVE");
+    try (RunningServer server = start()) {
+      server.ask("SET", "k", "v", "PXAT", "" + (server.clock().getAsLong() + 1));
+      server.ask("SET", "l", "v");
+      server.ask("SAVE");
     }
-    try (RunningServer server = RunningServer.started("dir", folder.toString()).withMovingClock();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("DBSIZE")).isIn(":1\r\n", ":2\r\n");
+    RunningServer later = new RunningServer("dir", folder.toString());
+    later.clock().advance(2);
+    try (RunningServer server = later.begun()) {
+      assertThat(server.info("rdb_last_load_keys_loaded")).isEqualTo("1");
     }
   }
 
@@ -233,20 +224,18 @@ final class SnapshotTest {
 
   @Test
   void failedSnapshot_leavesTheOneBefore() throws IOException {
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      wire.ask("SET", "a", "1");
-      wire.ask("SAVE");
+    try (RunningServer server = start()) {
+      server.ask("SET", "a", "1");
+      server.ask("SAVE");
       // A folder of that name: the file can't be made.
       Path inTheWay =
           Files.createDirectory(folder.resolve("temp-" + ProcessHandle.current().pid() + ".rdb"));
       Files.createFile(inTheWay.resolve("x"));
-      wire.ask("SET", "b", "2");
-      assertThat(wire.ask("SAVE")).startsWith("-ERR");
+      server.ask("SET", "b", "2");
+      assertThat(server.ask("SAVE")).startsWith("-ERR");
     }
-    try (RunningServer server = start();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("KEYS", "*")).isEqualTo("*1\r\n$1\r\na\r\n");
+    try (RunningServer server = start()) {
+      assertThat(server.ask("KEYS", "*")).isEqualTo("*1\r\n$1\r\na\r\n");
     }
   }
 

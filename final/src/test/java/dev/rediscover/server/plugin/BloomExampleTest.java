@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,16 +24,11 @@ import redis.clients.jedis.bloom.BFReserveParams;
 /// The plugin in `examples/bloom`, as Jedis uses it.
 class BloomExampleTest {
   @TempDir Path folder;
-  private PluginNode node;
+  @AutoClose private PluginNode node;
 
   @BeforeEach
   void start() throws IOException {
     node = new PluginNode(folder, "loadmodule", load(PluginJars.bloom()), "appendonly", "yes");
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private RedisClient connect(RedisProtocol protocol) {

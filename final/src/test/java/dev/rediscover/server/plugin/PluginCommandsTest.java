@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,16 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 /// A plugin's commands and values behave like built-in ones on a single server.
 class PluginCommandsTest {
   @TempDir Path folder;
-  private PluginNode node;
+  @AutoClose private PluginNode node;
 
   @BeforeEach
   void start() throws IOException {
     node = PluginNode.withFixtures(folder);
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private String flat(String line) {

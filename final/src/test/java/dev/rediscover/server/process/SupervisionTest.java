@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.Server;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;
@@ -16,7 +17,6 @@ import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,13 +84,7 @@ final class SupervisionTest {
     ByteBuffer datagram = ByteBuffer.allocateDirect(256);
     Poll.until(
         "a datagram arrives",
-        () -> {
-          try {
-            return datagram.position(socket.read(datagram, 0, 256)).position() > 0;
-          } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-          }
-        });
+        () -> Unchecked.get(() -> datagram.position(socket.read(datagram, 0, 256)).position() > 0));
     return UTF_8.decode(datagram.flip()).toString();
   }
 

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class RaftClientsTest {
   private static final int KEYS = 100;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private static RaftGroup group;
+  @AutoClose private static RaftGroup group;
 
   private final List<Wire> wires = new ArrayList<>();
 
@@ -67,11 +67,6 @@ class RaftClientsTest {
           }
           return leaders.size() == 2;
         });
-  }
-
-  @AfterAll
-  static void stopAll() {
-    group.close();
   }
 
   @AfterEach

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,18 +44,13 @@ class RaftCommandTableTest {
   private static final String REFUSED =
       "(?s)-(CLUSTERDOWN|READONLY|ERR [A-Z -]+ is not allowed in Raft mode).*";
 
-  private static RaftGroup group;
+  @AutoClose private static RaftGroup group;
 
   @BeforeAll
   static void startMinority(@TempDir Path folder) throws IOException {
     group = new RaftGroup(folder, 2, "raft-election-timeout", "200");
     group.stop(1);
     Poll.until("no leader", () -> group.ask(0, "GET", "k").startsWith("-CLUSTERDOWN"));
-  }
-
-  @AfterAll
-  static void stop() {
-    group.close();
   }
 
   private static Wire connect() {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,18 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftCommandsTest {
   private static final String OK = "+OK\r\n";
 
-  private static RaftGroup group;
+  @AutoClose private static RaftGroup group;
 
   @BeforeAll
   @Timeout(120)
   static void startAll(@TempDir Path folder) throws IOException {
     // However busy the machine is, the leader stays.
     group = new RaftGroup(folder, 3, "raft-election-timeout", "10000");
-  }
-
-  @AfterAll
-  static void stopAll() {
-    group.close();
   }
 
   private static Wire leader() {

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,17 +34,12 @@ class RaftDataSafetyTest {
   private static final String OK = "+OK\r\n";
 
   @TempDir private static Path folder;
-  private static RaftGroup group;
+  @AutoClose private static RaftGroup group;
 
   @BeforeAll
   @Timeout(120)
   static void startGroup() throws IOException {
     group = new RaftGroup(folder, 3, "raft-election-timeout", "1000");
-  }
-
-  @AfterAll
-  static void stopGroup() {
-    group.close();
   }
 
   @BeforeEach

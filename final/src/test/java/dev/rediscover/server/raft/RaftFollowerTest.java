@@ -1,5 +1,6 @@
 package dev.rediscover.server.raft;
 
+import static dev.rediscover.server.testing.WireText.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -12,8 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RaftFollowerTest {
   private static final String OK = "+OK\r\n";
 
-  private static RaftGroup group;
+  @AutoClose private static RaftGroup group;
 
   private final List<Wire> wires = new ArrayList<>();
   private int leaderIndex;
@@ -44,11 +45,6 @@ class RaftFollowerTest {
     // Long enough that a busy machine keeps its leader.
     group =
         new RaftGroup(folder, 3, "raft-election-timeout", "10000", "repl-diskless-sync-delay", "0");
-  }
-
-  @AfterAll
-  static void stop() {
-    group.close();
   }
 
   @BeforeEach
@@ -74,10 +70,6 @@ class RaftFollowerTest {
   private Wire connect(int member) {
     wires.add(group.server(member).connect().patience(Duration.ofSeconds(WaitLimit.seconds())));
     return wires.getLast();
-  }
-
-  private static String bulk(String text) {
-    return "$" + text.length() + "\r\n" + text + "\r\n";
   }
 
   private void enableForwarding() {

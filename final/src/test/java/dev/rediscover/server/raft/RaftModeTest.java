@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +25,7 @@ class RaftModeTest {
   private static final String OK = "+OK\r\n";
 
   @TempDir private Path folder;
-  private RaftGroup group;
+  @AutoClose private RaftGroup group;
 
   @BeforeEach
   @Timeout(120)
@@ -40,11 +40,6 @@ class RaftModeTest {
             "500",
             "raft-election-timeout",
             "1000");
-  }
-
-  @AfterEach
-  void stopAll() {
-    group.close();
   }
 
   @Test

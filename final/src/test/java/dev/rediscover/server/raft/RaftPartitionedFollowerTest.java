@@ -9,7 +9,7 @@ import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftPartitionedFollowerTest {
   private static final String LONG_BOUND = "600000";
 
-  private static RaftGroup group;
+  @AutoClose private static RaftGroup group;
 
   private int follower;
 
@@ -31,11 +31,6 @@ class RaftPartitionedFollowerTest {
   static void start(@TempDir Path folder) throws IOException {
     group =
         new RaftGroup(folder, 3, "raft-follower-reads", "stale", "raft-stale-reads", LONG_BOUND);
-  }
-
-  @AfterAll
-  static void stop() {
-    group.close();
   }
 
   @BeforeEach

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.ServerInternals;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -46,10 +46,6 @@ class RaftRestoreTest {
     }
   }
 
-  private static void setCeiling(RunningServer server, MemoryCeiling ceiling) {
-    server.runOnEngine(() -> server.node().engine.budget().setCeiling(ceiling));
-  }
-
   @Test
   void restore_reachesEveryMember_andBadRequestsChangeNothing() throws IOException {
     String digest = saveStandalone(folder);
@@ -69,11 +65,11 @@ class RaftRestoreTest {
         assertThat(group.ask(leader, "RAFT", "RESTORE", bad, "REPLACE"))
             .contains(bad, "Nothing was changed");
       }
-      setCeiling(group.server(leader), MemoryCeiling.fixed(2 << 20, 1 << 20));
+      group.server(leader).setCeiling(MemoryCeiling.fixed(2 << 20, 1 << 20));
       assertThat(group.ask(leader, "RAFT", "RESTORE", "backup.rdb", "REPLACE"))
           .contains("bytes of memory", "Nothing was changed");
       assertThat(group.ask(leader, "SET", "large", "x".repeat(500_000))).startsWith("-OOM");
-      setCeiling(group.server(leader), MemoryCeiling.ofThisJvm());
+      group.server(leader).setCeiling(MemoryCeiling.ofThisJvm());
       assertThat(group.ask(leader, "DEBUG", "DIGEST")).isEqualTo(before);
 
       assertThat(group.ask(leader, "RAFT", "RESTORE", "backup.rdb", "REPLACE"))
@@ -91,11 +87,7 @@ class RaftRestoreTest {
       leader.loop.nextTurn(() -> truncateMidway(leader, file));
       return;
     }
-    try {
-      Files.write(file, new byte[0]);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    Unchecked.run(() -> Files.write(file, new byte[0]));
   }
 
   private static int awaitLeader(RaftGroup group) {

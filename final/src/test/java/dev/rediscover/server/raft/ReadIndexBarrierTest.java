@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,7 +36,7 @@ class ReadIndexBarrierTest {
   private final List<CompletableFuture<Void>> requests = new CopyOnWriteArrayList<>();
   private final AtomicLong now = new AtomicLong();
   private final AtomicBoolean isWithinBound = new AtomicBoolean(true);
-  private Wire wire;
+  @AutoClose private Wire wire;
   private RaftGate gate;
 
   private static final class NoForwarding implements Forwarder {
@@ -71,11 +71,6 @@ class ReadIndexBarrierTest {
     setLeader(LEADER);
   }
 
-  @AfterEach
-  void disconnect() {
-    wire.close();
-  }
-
   private CompletableFuture<Void> request() {
     requests.add(new CompletableFuture<>());
     return requests.getLast();
@@ -99,10 +94,6 @@ class ReadIndexBarrierTest {
     return requests.get(number - 1);
   }
 
-  private void awaitHeld(int clients) {
-    server.await(clients + " held clients", () -> server.node().clients.held() == clients);
-  }
-
   @Test
   void pipeline_sharesOneRequest_andKeepsItsOrder() {
     wire.send("GET k\r\nECHO a\r\nDBSIZE\r\n".repeat(100));
@@ -116,24 +107,21 @@ class ReadIndexBarrierTest {
   }
 
   @Test
-  void readsThatArriveDuringARequest_needTheNextOne_andShareIt() {
-    try (Wire second = server.connect();
-        Wire third = server.connect()) {
-      wire.sendCommand("GET", "k");
-      CompletableFuture<Void> first = awaitRequest(1);
-      wire.sendCommand("GET", "k");
-      second.sendCommand("DBSIZE");
-      third.sendCommand("DBSIZE");
-      awaitHeld(3);
-      first.complete(null);
-      assertThat(wire.reply()).isEqualTo(VALUE);
-      awaitHeld(3);
-      assertThat(List.of(wire, second, third)).allMatch(Wire::isSilent);
-      awaitRequest(2).complete(null);
-      assertThat(second.reply() + third.reply()).isEqualTo(":1\r\n:1\r\n");
-      awaitRequest(3).complete(null);
-      assertThat(wire.reply()).isEqualTo(VALUE);
-    }
+  void readsThatArriveDuringARequest_needTheNextOne_andShareIt(Wire second, Wire third) {
+    wire.sendCommand("GET", "k");
+    CompletableFuture<Void> first = awaitRequest(1);
+    wire.sendCommand("GET", "k");
+    second.sendCommand("DBSIZE");
+    third.sendCommand("DBSIZE");
+    server.awaitHeld(3);
+    first.complete(null);
+    assertThat(wire.reply()).isEqualTo(VALUE);
+    server.awaitHeld(3);
+    assertThat(List.of(wire, second, third)).allMatch(Wire::isSilent);
+    awaitRequest(2).complete(null);
+    assertThat(second.reply() + third.reply()).isEqualTo(":1\r\n:1\r\n");
+    awaitRequest(3).complete(null);
+    assertThat(wire.reply()).isEqualTo(VALUE);
   }
 
   @Test
@@ -163,7 +151,7 @@ class ReadIndexBarrierTest {
   void withoutALeader_linearizableReadsFail_howeverRecentTheData() {
     setLeader("");
     wire.sendCommand("GET", "k");
-    awaitHeld(1);
+    server.awaitHeld(1);
     now.addAndGet(ELECTION_TIMEOUT);
     assertThat(wire.reply()).startsWith("-CLUSTERDOWN");
   }
@@ -195,7 +183,7 @@ class ReadIndexBarrierTest {
   @Test
   void memberThatIsElected_servesTheReadsThatWait() {
     wire.sendCommand("GET", "k");
-    awaitHeld(1);
+    server.awaitHeld(1);
     setLeader(null);
     assertThat(wire.reply()).isEqualTo(VALUE);
   }
@@ -204,7 +192,7 @@ class ReadIndexBarrierTest {
   void write_waitsForAShortElection() {
     setLeader("");
     wire.sendCommand("SET", "k", "w");
-    awaitHeld(1);
+    server.awaitHeld(1);
     setLeader(LEADER);
     awaitRequest(1).complete(null);
     assertThat(wire.reply()).startsWith("-MOVED ");

@@ -85,9 +85,8 @@ final class ReplicaMemoryTest {
       overwrite(wire, 100, toReplica);
       last = wire.ask("GET", "k");
     }
-    try (RunningServer restarted = RunningServer.started(settings);
-        Wire wire = restarted.connect()) {
-      assertThat(wire.ask("GET", "k")).isEqualTo(last);
+    try (RunningServer restarted = RunningServer.started(settings)) {
+      assertThat(restarted.ask("GET", "k")).isEqualTo(last);
     }
   }
 
@@ -106,7 +105,7 @@ final class ReplicaMemoryTest {
           overwrite(wire, 60 + i, toReplica);
         }
         assertThat(replica.info("connected_slaves")).isEqualTo("0");
-        assertThat(Long.parseLong(replica.info("repl_backlog_histlen"))).isLessThan(ceiling);
+        assertThat(replica.infoNumber("repl_backlog_histlen")).isLessThan(ceiling);
       }
     }
   }
@@ -135,7 +134,6 @@ final class ReplicaMemoryTest {
   }
 
   private static void limit(RunningServer server, long ceiling) {
-    server.runOnEngine(
-        () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(ceiling, ceiling / 4)));
+    server.setCeiling(MemoryCeiling.fixed(ceiling, ceiling / 4));
   }
 }

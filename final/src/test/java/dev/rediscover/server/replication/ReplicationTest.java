@@ -42,38 +42,16 @@ final class ReplicationTest {
   }
 
   private static void follow(RunningServer who, int port) {
-    try (Wire wire = who.connect()) {
-      assertThat(wire.ask("REPLICAOF", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
-    }
-    awaitLink(who);
-  }
-
-  private static void awaitLink(RunningServer who) {
-    who.await("the link is up", () -> who.replication().link().isOnline());
-  }
-
-  /// Waits until the replica has all that the primary has written.
-  private void awaitSame() {
-    long offset = primary.onEngine(() -> primary.replication().stream().offset());
-    replica.await("it has all", () -> replica.replication().stream().offset() >= offset);
-  }
-
-  private static String digest(RunningServer server) {
-    return ask(server, "DEBUG", "DIGEST");
-  }
-
-  private static String ask(RunningServer server, String... words) {
-    try (Wire wire = server.connect()) {
-      return wire.ask(words);
-    }
+    who.replicate(port);
+    who.awaitLink();
   }
 
   /// If the socket takes a whole batch, no event wakes the loop to send the next one.
   @Test
   void idlePrimary_keepsFeedingALaggingReplica() {
     follow();
-    ask(primary, "SET", "key", "small");
-    awaitSame();
+    primary.ask("SET", "key", "small");
+    replica.awaitOffsetOf(primary);
     Replicas replicas = primary.replication().replicas();
     primary.addCommand("FEED", (_, reply) -> reply.integer(replicas.endTurn() ? 1 : 0));
 
@@ -81,26 +59,26 @@ final class ReplicationTest {
       wire.send("EVAL \"redis.call('SET', 'key', string.rep('v', 2^22))\" 0\r\nFEED once\r\n");
       wire.reply();
       assertThat(wire.reply()).as("whether the loop must not sleep").isEqualTo(":1\r\n");
-      awaitSame();
+      replica.awaitOffsetOf(primary);
       assertThat(wire.ask("FEED", "again")).isEqualTo(":0\r\n");
     }
-    assertThat(digest(replica)).isEqualTo(digest(primary));
+    assertThat(replica.digest()).isEqualTo(primary.digest());
   }
 
   @Test
   void whatComesFromThePrimary_isCountedAmongTheCommands() {
     follow();
-    ask(primary, "SET", "a", "1");
-    ask(primary, "GETSET", "a", "2");
-    awaitSame();
-    assertThat(ask(replica, "INFO", "commandstats")).contains("cmdstat_set:calls=2,");
+    primary.ask("SET", "a", "1");
+    primary.ask("GETSET", "a", "2");
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.ask("INFO", "commandstats")).contains("cmdstat_set:calls=2,");
   }
 
   /// CLUSTER FAILOVER: the replica takes over when it is exactly where its primary has stopped.
   @Test
   void whileAReplicaTakesOver_nobodyWrites_andTheStreamStandsStill() {
     follow();
-    ask(primary, "SET", "k", "v");
+    primary.ask("SET", "k", "v");
     ServerInternals node = primary.node();
     var cluster =
         new ClusterEffects(
@@ -110,11 +88,9 @@ final class ReplicationTest {
           cluster.pauseWrites(Long.MAX_VALUE);
           return primary.replication().stream().offset();
         });
-    ask(primary, "WAIT", "2", "1");
-    assertThat(primary.onEngine(() -> primary.replication().stream().offset()))
-        .as("the end of the stream, after a WAIT")
-        .isEqualTo(end);
-    ask(primary, "CLIENT", "UNPAUSE");
+    primary.ask("WAIT", "2", "1");
+    assertThat(primary.offset()).as("the end of the stream, after a WAIT").isEqualTo(end);
+    primary.ask("CLIENT", "UNPAUSE");
     assertThat(primary.onEngine(() -> primary.node().pause.isOn()))
         .as("whether writes still wait after CLIENT UNPAUSE")
         .isTrue();
@@ -123,32 +99,31 @@ final class ReplicationTest {
   @Test
   void whatThePrimaryWritesInAPauseOfItsReplica_isAppliedBehindIt() {
     follow();
-    ask(primary, "SET", "k", "old");
-    awaitSame();
-    ask(replica, "CLIENT", "PAUSE", "100000", "WRITE");
-    long offset = replica.onEngine(() -> replica.replication().stream().offset());
-    ask(primary, "SET", "k", "new");
-    ask(primary, "APPEND", "k", "er");
-    long written = primary.onEngine(() -> primary.replication().stream().offset());
+    primary.ask("SET", "k", "old");
+    replica.awaitOffsetOf(primary);
+    replica.ask("CLIENT", "PAUSE", "100000", "WRITE");
+    long offset = replica.offset();
+    primary.ask("SET", "k", "new");
+    primary.ask("APPEND", "k", "er");
+    long written = primary.offset();
     replica.await(
         "the change is kept for the end of the pause",
         () -> replica.replication().followed().heldBytes() >= written - offset);
 
-    assertThat(ask(replica, "GET", "k")).as("during the pause").isEqualTo("$3\r\nold\r\n");
+    assertThat(replica.ask("GET", "k")).as("during the pause").isEqualTo("$3\r\nold\r\n");
     assertThat(replica.info("slave_repl_offset")).isEqualTo("" + offset);
-    assertThat(Long.parseLong(replica.info("slave_read_repl_offset")))
-        .isGreaterThanOrEqualTo(written);
-    ask(replica, "CLIENT", "UNPAUSE");
-    awaitSame();
-    assertThat(ask(replica, "GET", "k")).as("behind the pause").isEqualTo("$5\r\nnewer\r\n");
+    assertThat(replica.infoNumber("slave_read_repl_offset")).isGreaterThanOrEqualTo(written);
+    replica.ask("CLIENT", "UNPAUSE");
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.ask("GET", "k")).as("behind the pause").isEqualTo("$5\r\nnewer\r\n");
   }
 
   @Test
   void replica_getsWhatThereIsAndWhatFollows() {
-    ask(primary, "MSET", "a", "1", "b", "2");
-    ask(primary, "RPUSH", "list", "x", "y");
+    primary.ask("MSET", "a", "1", "b", "2");
+    primary.ask("RPUSH", "list", "x", "y");
     follow();
-    ask(primary, "SELECT", "0");
+    primary.ask("SELECT", "0");
     try (Wire wire = primary.connect()) {
       wire.ask("SELECT", "3");
       wire.ask("ZADD", "z", "1.5", "m");
@@ -157,19 +132,19 @@ final class ReplicationTest {
       wire.ask("EXPIRE", "n", "1000");
       wire.ask("EXEC");
     }
-    awaitSame();
-    assertThat(digest(replica)).isEqualTo(digest(primary));
-    assertThat(ask(replica, "DBSIZE")).isEqualTo(":3\r\n");
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.digest()).isEqualTo(primary.digest());
+    assertThat(replica.ask("DBSIZE")).isEqualTo(":3\r\n");
   }
 
   @Test
   void replica_whoseLinkIsCut_goesOnWhereItWas() {
-    ask(primary, "SET", "a", "1");
+    primary.ask("SET", "a", "1");
     follow();
-    ask(primary, "CLIENT", "KILL", "TYPE", "replica");
-    ask(primary, "SET", "b", "2");
-    awaitSame();
-    assertThat(digest(replica)).isEqualTo(digest(primary));
+    primary.ask("CLIENT", "KILL", "TYPE", "replica");
+    primary.ask("SET", "b", "2");
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.digest()).isEqualTo(primary.digest());
     assertThat(primary.info("sync_full")).isEqualTo("1");
     assertThat(primary.info("sync_partial_ok")).isEqualTo("1");
   }
@@ -183,30 +158,29 @@ final class ReplicationTest {
       follow();
       wire.ask("SELECT", "3");
       wire.ask("SET", "a", "1");
-      awaitSame();
+      replica.awaitOffsetOf(primary);
       follow(last, replica.port());
       wire.ask("SET", "b", "2");
-      awaitSame();
-      ask(primary, "CLIENT", "KILL", "TYPE", "replica");
+      replica.awaitOffsetOf(primary);
+      primary.ask("CLIENT", "KILL", "TYPE", "replica");
       wire.ask("SET", "c", "3");
-      awaitSame();
-      assertThat(digest(replica)).isEqualTo(digest(primary));
-      long offset = replica.onEngine(() -> replica.replication().stream().offset());
-      last.await("it has all", () -> last.replication().stream().offset() >= offset);
-      assertThat(digest(last)).isEqualTo(digest(primary));
+      replica.awaitOffsetOf(primary);
+      assertThat(replica.digest()).isEqualTo(primary.digest());
+      last.awaitOffsetOf(replica);
+      assertThat(last.digest()).isEqualTo(primary.digest());
       assertThat(replica.info("sync_full")).isEqualTo("1");
     }
   }
 
   @Test
   void replica_thatWasAwayForTooLong_getsAllAgain() {
-    ask(primary, "CONFIG", "SET", "repl-backlog-size", "16384");
+    primary.ask("CONFIG", "SET", "repl-backlog-size", "16384");
     follow();
-    ask(replica, "REPLICAOF", "NO", "ONE");
-    ask(primary, "SET", "large", "x".repeat(100_000));
+    replica.ask("REPLICAOF", "NO", "ONE");
+    primary.ask("SET", "large", "x".repeat(100_000));
     follow();
-    awaitSame();
-    assertThat(digest(replica)).isEqualTo(digest(primary));
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.digest()).isEqualTo(primary.digest());
     assertThat(primary.info("sync_full")).isEqualTo("2");
     assertThat(primary.info("sync_partial_err")).isEqualTo("1");
   }
@@ -214,57 +188,57 @@ final class ReplicationTest {
   @Test
   void replica_isNotWrittenTo_unlessItMayBe() {
     follow();
-    assertThat(ask(replica, "SET", "k", "v"))
+    assertThat(replica.ask("SET", "k", "v"))
         .isEqualTo("-READONLY You can't write against a read only replica.\r\n");
     try (Wire wire = replica.connect()) {
       wire.ask("MULTI");
       assertThat(wire.ask("SET", "k", "v")).startsWith("-READONLY");
       assertThat(wire.ask("EXEC")).startsWith("-EXECABORT");
     }
-    ask(replica, "CONFIG", "SET", "replica-read-only", "no");
-    assertThat(ask(replica, "SET", "k", "v")).isEqualTo("+OK\r\n");
-    assertThat(ask(primary, "EXISTS", "k")).isEqualTo(":0\r\n");
+    replica.ask("CONFIG", "SET", "replica-read-only", "no");
+    assertThat(replica.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
+    assertThat(primary.ask("EXISTS", "k")).isEqualTo(":0\r\n");
   }
 
   @Test
   void replica_withoutItsPrimary_saysSoIfItMustNotServeOldData() {
     follow();
-    ask(replica, "CONFIG", "SET", "replica-serve-stale-data", "no");
-    assertThat(ask(replica, "GET", "k")).isEqualTo("$-1\r\n");
-    ask(primary, "CONFIG", "SET", "requirepass", "secret");
-    ask(replica, "CLIENT", "KILL", "TYPE", "master");
+    replica.ask("CONFIG", "SET", "replica-serve-stale-data", "no");
+    assertThat(replica.ask("GET", "k")).isEqualTo("$-1\r\n");
+    primary.ask("CONFIG", "SET", "requirepass", "secret");
+    replica.ask("CLIENT", "KILL", "TYPE", "master");
     replica.await("the link is down", () -> !replica.replication().link().isOnline());
-    assertThat(ask(replica, "GET", "k"))
+    assertThat(replica.ask("GET", "k"))
         .isEqualTo(
             "-MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.\r\n");
-    assertThat(ask(replica, "PING")).startsWith("-MASTERDOWN");
+    assertThat(replica.ask("PING")).startsWith("-MASTERDOWN");
     assertThat(replica.info("master_link_status")).isEqualTo("down");
-    ask(replica, "CONFIG", "SET", "masterauth", "secret");
-    awaitLink(replica);
-    assertThat(ask(replica, "GET", "k")).isEqualTo("$-1\r\n");
+    replica.ask("CONFIG", "SET", "masterauth", "secret");
+    replica.awaitLink();
+    assertThat(replica.ask("GET", "k")).isEqualTo("$-1\r\n");
   }
 
   @Test
   void replica_mayBeAUser_whoMayDoNothingElse() {
-    ask(primary, "ACL", "SETUSER", "copier", "on", ">c", "+psync", "+replconf", "+ping");
-    ask(primary, "ACL", "SETUSER", "default", "-psync", "-replconf");
-    ask(replica, "CONFIG", "SET", "masteruser", "copier", "masterauth", "c");
+    primary.ask("ACL", "SETUSER", "copier", "on", ">c", "+psync", "+replconf", "+ping");
+    primary.ask("ACL", "SETUSER", "default", "-psync", "-replconf");
+    replica.ask("CONFIG", "SET", "masteruser", "copier", "masterauth", "c");
     follow();
     try (Wire writer = primary.connect()) {
       writer.ask("SET", "k", "v");
       assertThat(writer.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
     }
-    assertThat(ask(replica, "GET", "k")).endsWith("v\r\n");
-    assertThat(ask(primary, "CLIENT", "LIST", "TYPE", "replica")).contains(" user=copier ");
-    assertThat(ask(replica, "CLIENT", "LIST", "TYPE", "master")).contains(" user=(superuser) ");
+    assertThat(replica.ask("GET", "k")).endsWith("v\r\n");
+    assertThat(primary.ask("CLIENT", "LIST", "TYPE", "replica")).contains(" user=copier ");
+    assertThat(replica.ask("CLIENT", "LIST", "TYPE", "master")).contains(" user=(superuser) ");
   }
 
   /// In a cluster it must not take over with old data, and each try to reach the primary would make them young again.
   @Test
   void replica_thatTriesInVain_knowsHowOldItsDataAre() {
     follow();
-    ask(primary, "CONFIG", "SET", "requirepass", "secret");
-    ask(replica, "CLIENT", "KILL", "TYPE", "master");
+    primary.ask("CONFIG", "SET", "requirepass", "secret");
+    replica.ask("CLIENT", "KILL", "TYPE", "master");
     replica.await("the link is down", () -> !replica.replication().link().isOnline());
     long[] before =
         replica.onEngine(() ->
@@ -283,40 +257,40 @@ final class ReplicationTest {
 
   @Test
   void deadKeys_areHiddenByAReplica_andGoWhenThePrimarySaysSo() {
-    ask(primary, "DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    primary.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
     follow();
-    ask(primary, "SET", "k", "v", "PX", "1");
-    awaitSame();
+    primary.ask("SET", "k", "v", "PX", "1");
+    replica.awaitOffsetOf(primary);
     try (Wire wire = replica.connect()) {
       Poll.until("the key expires", () -> wire.ask("GET", "k").equals("$-1\r\n"));
       assertThat(wire.ask("DBSIZE")).isEqualTo(":1\r\n");
     }
-    assertThat(ask(primary, "GET", "k")).isEqualTo("$-1\r\n");
-    awaitSame();
-    assertThat(ask(replica, "DBSIZE")).isEqualTo(":0\r\n");
+    assertThat(primary.ask("GET", "k")).isEqualTo("$-1\r\n");
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.ask("DBSIZE")).isEqualTo(":0\r\n");
   }
 
   /// The primary knows nothing of them, so it never says that they go.
   @Test
   void keysOfAWritableReplica_goByThemselves() {
     follow();
-    ask(replica, "CONFIG", "SET", "replica-read-only", "no");
-    ask(primary, "DEBUG", "SET-ACTIVE-EXPIRE", "0");
-    ask(primary, "SET", "its", "v", "PX", "1");
-    ask(primary, "SET", "taken", "v");
-    awaitSame();
-    ask(replica, "SET", "own", "v", "PX", "1");
-    ask(replica, "PEXPIRE", "taken", "1");
+    replica.ask("CONFIG", "SET", "replica-read-only", "no");
+    primary.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    primary.ask("SET", "its", "v", "PX", "1");
+    primary.ask("SET", "taken", "v");
+    replica.awaitOffsetOf(primary);
+    replica.ask("SET", "own", "v", "PX", "1");
+    replica.ask("PEXPIRE", "taken", "1");
     replica.await("its own keys go", () -> replica.node().engine.databases().size() == 1);
-    assertThat(ask(replica, "INCR", "its"))
+    assertThat(replica.ask("INCR", "its"))
         .as("a key that only hides is made anew")
         .isEqualTo(":1\r\n");
-    assertThat(ask(replica, "TTL", "its")).isEqualTo(":-1\r\n");
+    assertThat(replica.ask("TTL", "its")).isEqualTo(":-1\r\n");
   }
 
   @Test
   void replica_isShownWhereItSaysThatItCanBeReached() {
-    ask(replica, "CONFIG", "SET", "replica-announce-ip", "10.1.2.3", "replica-announce-port", "7");
+    replica.ask("CONFIG", "SET", "replica-announce-ip", "10.1.2.3", "replica-announce-port", "7");
     follow();
     assertThat(primary.info("slave0")).startsWith("ip=10.1.2.3,port=7,state=");
   }
@@ -324,9 +298,9 @@ final class ReplicationTest {
   @Test
   void replica_connectsFromTheSourceAddress() {
     assumeTrue(FreePorts.canBind("127.0.0.2"), "this system has only one IPv4 loopback address");
-    ask(replica, "CONFIG", "SET", "bind-source-addr", "127.0.0.2");
+    replica.ask("CONFIG", "SET", "bind-source-addr", "127.0.0.2");
     follow();
-    assertThat(ask(primary, "CLIENT", "LIST", "TYPE", "replica")).contains(" addr=127.0.0.2:");
+    assertThat(primary.ask("CLIENT", "LIST", "TYPE", "replica")).contains(" addr=127.0.0.2:");
   }
 
   /// It holds what its primary holds, unless it is told to keep to its own limit.
@@ -334,64 +308,64 @@ final class ReplicationTest {
   void replica_evictsNobodyByItself_unlessItIsTo() {
     follow();
     for (int i = 0; i < 100; i++) {
-      ask(primary, "SET", "k" + i, "x".repeat(10_000));
+      primary.ask("SET", "k" + i, "x".repeat(10_000));
     }
-    awaitSame();
-    ask(replica, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-    ask(replica, "CONFIG", "SET", "maxmemory", "100000");
+    replica.awaitOffsetOf(primary);
+    replica.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+    replica.ask("CONFIG", "SET", "maxmemory", "100000");
     replica.runOnEngine(() -> replica.node().engine.cron());
-    assertThat(ask(replica, "DBSIZE")).isEqualTo(":100\r\n");
-    ask(replica, "CONFIG", "SET", "replica-ignore-maxmemory", "no");
+    assertThat(replica.ask("DBSIZE")).isEqualTo(":100\r\n");
+    replica.ask("CONFIG", "SET", "replica-ignore-maxmemory", "no");
     replica.await("keys go", () -> replica.node().engine.databases().size() < 100);
-    assertThat(ask(primary, "DBSIZE")).isEqualTo(":100\r\n");
+    assertThat(primary.ask("DBSIZE")).isEqualTo(":100\r\n");
   }
 
   @Test
   void wait_countsWhoHasTheWrites() {
-    assertThat(ask(primary, "WAIT", "0", "0")).isEqualTo(":0\r\n");
+    assertThat(primary.ask("WAIT", "0", "0")).isEqualTo(":0\r\n");
     follow();
     try (Wire wire = primary.connect()) {
       wire.ask("SET", "k", "v");
       assertThat(wire.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
       assertThat(wire.ask("WAIT", "2", "10")).isEqualTo(":1\r\n");
     }
-    assertThat(ask(replica, "WAIT", "1", "0")).startsWith("-ERR WAIT cannot be used with replica");
+    assertThat(replica.ask("WAIT", "1", "0")).startsWith("-ERR WAIT cannot be used with replica");
   }
 
   @Test
   void tooFewReplicas_writesAreRefused() {
-    ask(primary, "CONFIG", "SET", "min-replicas-to-write", "1");
-    assertThat(ask(primary, "SET", "k", "v"))
+    primary.ask("CONFIG", "SET", "min-replicas-to-write", "1");
+    assertThat(primary.ask("SET", "k", "v"))
         .isEqualTo("-NOREPLICAS Not enough good replicas to write.\r\n");
-    assertThat(ask(primary, "GET", "k")).isEqualTo("$-1\r\n");
+    assertThat(primary.ask("GET", "k")).isEqualTo("$-1\r\n");
     follow();
     primary.await(
         "it's in touch", () -> primary.replication().replicas().primary().acknowledged(0) > 0);
-    assertThat(ask(primary, "SET", "k", "v")).isEqualTo("+OK\r\n");
+    assertThat(primary.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
   }
 
   @Test
   void promoted_itsSistersGoOnWithoutASnapshot() {
     try (RunningServer sister = RunningServer.startedNow("repl-diskless-sync-delay", "0")) {
-      ask(primary, "SET", "a", "1");
-      ask(primary, "CONFIG", "SET", "repl-ping-replica-period", "3600");
+      primary.ask("SET", "a", "1");
+      primary.ask("CONFIG", "SET", "repl-ping-replica-period", "3600");
       follow();
       follow(sister, primary.port());
       // No PING: no sister must know more than the one that is promoted.
-      ask(primary, "SET", "b", "2");
-      awaitSame();
+      primary.ask("SET", "b", "2");
+      replica.awaitOffsetOf(primary);
       String before = primary.info("master_replid");
-      ask(replica, "REPLICAOF", "NO", "ONE");
+      replica.ask("REPLICAOF", "NO", "ONE");
       assertThat(replica.info("master_replid2")).isEqualTo(before);
-      assertThat(ask(replica, "SET", "c", "3")).isEqualTo("+OK\r\n");
+      assertThat(replica.ask("SET", "c", "3")).isEqualTo("+OK\r\n");
       follow(sister, replica.port());
       follow(primary, replica.port());
       assertThat(replica.info("sync_full")).isEqualTo("0");
       assertThat(replica.info("sync_partial_ok")).isEqualTo("2");
-      long offset = replica.onEngine(() -> replica.replication().stream().offset());
+      long offset = replica.offset();
       for (RunningServer each : List.of(sister, primary)) {
         each.await("it has all", () -> each.replication().stream().offset() >= offset);
-        assertThat(digest(each)).isEqualTo(digest(replica));
+        assertThat(each.digest()).isEqualTo(replica.digest());
       }
     }
   }
@@ -409,8 +383,8 @@ final class ReplicationTest {
   /// long as it is not further behind.
   @Test
   void slowReplica_isCutOff_ifItIsFurtherBehindThanLimitAndBacklogAllow() {
-    ask(primary, "CONFIG", "SET", "client-output-buffer-limit", "replica 100kb 0 0");
-    ask(primary, "CONFIG", "SET", "repl-backlog-size", "100mb");
+    primary.ask("CONFIG", "SET", "client-output-buffer-limit", "replica 100kb 0 0");
+    primary.ask("CONFIG", "SET", "repl-backlog-size", "100mb");
     try (FakeReplica slow = new FakeReplica(primary.port())) {
       try (Wire wire = primary.connect()) {
         for (int i = 0; i < 30; i++) {
@@ -429,8 +403,8 @@ final class ReplicationTest {
   @Test
   void toolThatWantsFunctionsOnly_getsNoKey_andIsNoReplica() {
     String code = "#!lua name=shop\nredis.register_function('sell', function() return 1 end)";
-    ask(primary, "FUNCTION", "LOAD", code);
-    ask(primary, "SET", "secret", "pears");
+    primary.ask("FUNCTION", "LOAD", code);
+    primary.ask("SET", "secret", "pears");
     try (Wire tool = primary.connect()) {
       assertThat(tool.ask("REPLCONF", "rdb-filter-only", "keys")).startsWith("-ERR Unsupported ");
       assertThat(tool.ask("REPLCONF", "rdb-only", "1")).isEqualTo("+OK\r\n");
@@ -447,13 +421,13 @@ final class ReplicationTest {
   /// The cron rests, so nobody else counts anew.
   @Test
   void memoryKeptForASlowReplica_isNotCountedOnceItIsGone() {
-    ask(primary, "CONFIG", "SET", "repl-backlog-size", "16384");
+    primary.ask("CONFIG", "SET", "repl-backlog-size", "16384");
     try (FakeReplica slow = new FakeReplica(primary.port())) {
       assertThat(slow.begin()).isNotNegative();
-      ask(primary, "SET", "k", "x".repeat(30 << 20));
+      primary.ask("SET", "k", "x".repeat(30 << 20));
       primary.await("it is behind", () -> primary.node().engine.memory().behindBytes() > 1 << 20);
-      ask(primary, "DEBUG", "PAUSE-CRON", "1");
-      ask(primary, "CLIENT", "KILL", "TYPE", "replica");
+      primary.ask("DEBUG", "PAUSE-CRON", "1");
+      primary.ask("CLIENT", "KILL", "TYPE", "replica");
       primary.await(
           "it is gone", () -> primary.replication().replicas().primary().replicas().isEmpty());
       assertThat(primary.info("mem_clients_slaves")).isEqualTo("0");
@@ -477,12 +451,12 @@ final class ReplicationTest {
   /// `repl-diskless-load swapdb`.
   @Test
   void oldData_areServedWhileThePrimarysAreLoadedBesideThem() {
-    ask(primary, "MSET", "a", "1", "b", "2", "c", "3");
+    primary.ask("MSET", "a", "1", "b", "2", "c", "3");
     follow();
-    ask(replica, "CONFIG", "SET", "replica-read-only", "no");
-    ask(replica, "MSET", "old", "v", "a", "0");
-    ask(replica, "CONFIG", "SET", "repl-diskless-load", "swapdb");
-    ask(replica, "CONFIG", "SET", "key-load-delay", "60000000");
+    replica.ask("CONFIG", "SET", "replica-read-only", "no");
+    replica.ask("MSET", "old", "v", "a", "0");
+    replica.ask("CONFIG", "SET", "repl-diskless-load", "swapdb");
+    replica.ask("CONFIG", "SET", "key-load-delay", "60000000");
     letReplicaFallBehind();
     replica.await("it loads", () -> replica.replication().followed().loadsBesides());
     try (Wire wire = replica.connect()) {
@@ -492,25 +466,25 @@ final class ReplicationTest {
       assertThat(wire.ask("REPLICAOF", "NO", "ONE")).startsWith("-LOADING");
       wire.ask("WATCH", "a");
       replica.runOnEngine(() -> replica.node().config.snapshots.keyLoadDelay.set("0"));
-      awaitLink(replica);
-      awaitSame();
+      replica.awaitLink();
+      replica.awaitOffsetOf(primary);
       assertThat(wire.ask("MULTI")).isEqualTo("+OK\r\n");
       wire.ask("GET", "a");
       assertThat(wire.ask("EXEC"))
           .as("the key that was watched has another value")
           .isEqualTo("*-1\r\n");
     }
-    assertThat(digest(replica)).isEqualTo(digest(primary));
-    ask(primary, "SET", "a", "2", "PX", "1");
+    assertThat(replica.digest()).isEqualTo(primary.digest());
+    primary.ask("SET", "a", "2", "PX", "1");
     primary.await("it's gone", () -> primary.node().engine.databases().size() == 2);
-    awaitSame();
-    assertThat(ask(replica, "DBSIZE")).isEqualTo(":2\r\n");
+    replica.awaitOffsetOf(primary);
+    assertThat(replica.ask("DBSIZE")).isEqualTo(":2\r\n");
   }
 
   /// Ends the link, and writes more than the backlog keeps before there is another one: the next sync is a
   /// full one, of the same stream.
   private void letReplicaFallBehind() {
-    ask(primary, "CONFIG", "SET", "repl-backlog-size", "16384");
+    primary.ask("CONFIG", "SET", "repl-backlog-size", "16384");
     try (Wire wire = primary.connect()) {
       wire.ask("MULTI");
       wire.ask("CLIENT", "KILL", "TYPE", "replica");
@@ -523,28 +497,28 @@ final class ReplicationTest {
   /// all of its data have come.
   @Test
   void oldData_stay_ifTheirSuccessorsNeverComeToAnEnd() {
-    ask(primary, "MSET", "a", "1", "b", "2", "c", "3");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-    ask(replica, "MSET", "old", "v", "a", "0");
-    ask(replica, "CONFIG", "SET", "repl-diskless-load", "swapdb");
-    ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+    primary.ask("MSET", "a", "1", "b", "2", "c", "3");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+    replica.ask("MSET", "old", "v", "a", "0");
+    replica.ask("CONFIG", "SET", "repl-diskless-load", "swapdb");
+    replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
     replica.await("the snapshot begins to come", () -> replica.replication().followed().loads());
-    assertThat(ask(replica, "INFO", "persistence")).contains("loading:1\r\nasync_loading:0\r\n");
-    assertThat(ask(replica, "GET", "old")).startsWith("-LOADING");
-    ask(replica, "CONFIG", "SET", "repl-timeout", "3600");
-    ask(replica, "CLIENT", "KILL", "TYPE", "master");
+    assertThat(replica.ask("INFO", "persistence")).contains("loading:1\r\nasync_loading:0\r\n");
+    assertThat(replica.ask("GET", "old")).startsWith("-LOADING");
+    replica.ask("CONFIG", "SET", "repl-timeout", "3600");
+    replica.ask("CLIENT", "KILL", "TYPE", "master");
     replica.await("the link ends", () -> !replica.replication().followed().loads());
-    assertThat(ask(replica, "MGET", "old", "a")).contains("v", "0");
-    assertThat(ask(replica, "DBSIZE")).isEqualTo(":2\r\n");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "0");
+    assertThat(replica.ask("MGET", "old", "a")).contains("v", "0");
+    assertThat(replica.ask("DBSIZE")).isEqualTo(":2\r\n");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
   }
 
   @Test
   void endWhileTheSnapshotIsLoaded_savesNoHalfOfIt() {
-    ask(primary, "MSET", "a", "1", "b", "2", "c", "3");
+    primary.ask("MSET", "a", "1", "b", "2", "c", "3");
     try (RunningServer late =
         RunningServer.startedNow("dir", folder.toString(), "key-load-delay", "60000000")) {
-      ask(late, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      late.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       late.await("it loads", () -> late.replication().followed().loads());
       late.runOnEngine(() -> late.node().finalSave.write(true, false, false));
       assertThat(folder.resolve("dump.rdb")).doesNotExist();
@@ -559,15 +533,14 @@ final class ReplicationTest {
         ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       follow();
       follow(last, replica.port());
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + deaf.getLocalPort());
+      replica.ask("REPLICAOF", "127.0.0.1", "" + deaf.getLocalPort());
       follow();
       assertThat(primary.info("sync_partial_ok")).isEqualTo("1");
       assertThat(last.onEngine(() -> last.replication().link().isOnline()))
           .as("the link of the last node stays")
           .isTrue();
-      ask(primary, "SET", "k", "v");
-      long offset = primary.onEngine(() -> primary.replication().stream().offset());
-      last.await("it has all", () -> last.replication().stream().offset() >= offset);
+      primary.ask("SET", "k", "v");
+      last.awaitOffsetOf(primary);
       assertThat(replica.info("sync_full")).isEqualTo("1");
       assertThat(replica.info("sync_partial_ok")).isEqualTo("0");
     }
@@ -578,7 +551,7 @@ final class ReplicationTest {
     follow();
     try (Wire listener = replica.connect()) {
       listener.ask("SUBSCRIBE", "news");
-      ask(primary, "PUBLISH", "news", "hello");
+      primary.ask("PUBLISH", "news", "hello");
       assertThat(listener.reply()).contains("message", "news", "hello");
     }
   }
@@ -588,7 +561,7 @@ final class ReplicationTest {
     try (Wire waiting = replica.connect()) {
       waiting.send("*3\r\n$5\r\nBLPOP\r\n$1\r\nk\r\n$1\r\n0\r\n");
       replica.await("it waits", () -> replica.node().clients.held() == 1);
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       assertThat(waiting.reply())
           .isEqualTo(
               "-UNBLOCKED force unblock from blocking operation, instance state changed"
@@ -599,30 +572,29 @@ final class ReplicationTest {
   @Test
   void clientList_showsNodes() {
     follow();
-    assertThat(ask(primary, "CLIENT", "LIST", "TYPE", "replica")).contains(" flags=S ");
-    assertThat(ask(replica, "CLIENT", "LIST", "TYPE", "master")).contains(" flags=M ");
-    assertThat(ask(primary, "ROLE")).contains("master").contains("" + replica.port());
-    assertThat(ask(replica, "ROLE")).contains("slave", "connected");
+    assertThat(primary.ask("CLIENT", "LIST", "TYPE", "replica")).contains(" flags=S ");
+    assertThat(replica.ask("CLIENT", "LIST", "TYPE", "master")).contains(" flags=M ");
+    assertThat(primary.ask("ROLE")).contains("master").contains("" + replica.port());
+    assertThat(replica.ask("ROLE")).contains("slave", "connected");
     assertThat(primary.info("slave0")).startsWith("ip=127.0.0.1,port=" + replica.port());
-    assertThat(ask(replica, "CONFIG", "GET", "replicaof")).contains("127.0.0.1 " + primary.port());
+    assertThat(replica.ask("CONFIG", "GET", "replicaof")).contains("127.0.0.1 " + primary.port());
   }
 
   @Test
   void failover_handsOverWithoutLosingAWrite() {
     follow();
-    ask(primary, "SET", "k", "v");
-    assertThat(ask(primary, "FAILOVER")).isEqualTo("+OK\r\n");
+    primary.ask("SET", "k", "v");
+    assertThat(primary.ask("FAILOVER")).isEqualTo("+OK\r\n");
     primary.await("it follows", () -> primary.replication().follows());
-    awaitLink(primary);
-    assertThat(ask(replica, "SET", "k", "w")).isEqualTo("+OK\r\n");
-    assertThat(ask(primary, "SET", "k", "x")).startsWith("-READONLY");
+    primary.awaitLink();
+    assertThat(replica.ask("SET", "k", "w")).isEqualTo("+OK\r\n");
+    assertThat(primary.ask("SET", "k", "x")).startsWith("-READONLY");
     assertThat(replica.info("role")).isEqualTo("master");
     assertThat(replica.info("sync_full")).isEqualTo("0");
     assertThat(primary.info("sync_full")).isEqualTo("1");
     assertThat(primary.info("master_failover_state")).isEqualTo("no-failover");
-    long offset = replica.onEngine(() -> replica.replication().stream().offset());
-    primary.await("it has all", () -> primary.replication().stream().offset() >= offset);
-    assertThat(digest(primary)).isEqualTo(digest(replica));
+    primary.awaitOffsetOf(replica);
+    assertThat(primary.digest()).isEqualTo(replica.digest());
   }
 
   /// Writes are held meanwhile, and let go when it is given up.
@@ -634,28 +606,28 @@ final class ReplicationTest {
       deaf.send("*3\r\n$5\r\nPSYNC\r\n$1\r\n?\r\n$2\r\n-1\r\n");
       primary.await(
           "it's there", () -> !primary.replication().replicas().primary().replicas().isEmpty());
-      assertThat(ask(primary, "FAILOVER", "TO", "127.0.0.1", "7777"))
+      assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "7777"))
           .isEqualTo("-ERR FAILOVER target replica is not online.\r\n");
-      assertThat(ask(primary, "FAILOVER", "TO", "127.0.0.1", "7778"))
+      assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "7778"))
           .isEqualTo("-ERR FAILOVER target HOST and PORT is not a replica.\r\n");
-      assertThat(ask(primary, "FAILOVER", "TIMEOUT", "100")).isEqualTo("+OK\r\n");
+      assertThat(primary.ask("FAILOVER", "TIMEOUT", "100")).isEqualTo("+OK\r\n");
       writer.sendCommand("SET", "k", "v");
       assertThat(writer.reply()).isEqualTo("+OK\r\n");
       assertThat(primary.info("master_failover_state")).isEqualTo("no-failover");
-      assertThat(ask(primary, "FAILOVER")).isEqualTo("+OK\r\n");
-      assertThat(ask(primary, "FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.\r\n");
+      assertThat(primary.ask("FAILOVER")).isEqualTo("+OK\r\n");
+      assertThat(primary.ask("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.\r\n");
       assertThat(primary.info("master_failover_state")).isEqualTo("waiting-for-sync");
       writer.sendCommand("SET", "k", "w");
-      assertThat(ask(primary, "FAILOVER", "ABORT")).isEqualTo("+OK\r\n");
+      assertThat(primary.ask("FAILOVER", "ABORT")).isEqualTo("+OK\r\n");
       assertThat(writer.reply()).isEqualTo("+OK\r\n");
-      assertThat(ask(primary, "FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.\r\n");
+      assertThat(primary.ask("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.\r\n");
     }
   }
 
   /// A primary that dies in the middle of its snapshot.
   @Test
   void snapshotThatBreaksOff_leavesWhatTheReplicaHad() throws IOException {
-    ask(replica, "SET", "mine", "1");
+    replica.ask("SET", "mine", "1");
     try (FakePrimary fake = new FakePrimary()) {
       fake.beFollowedBy(replica);
       fake.say("+FULLRESYNC " + FakePrimary.ID + " 7\r\n");
@@ -664,7 +636,7 @@ final class ReplicationTest {
       assertThat(replica.info("master_sync_in_progress")).isEqualTo("1");
       fake.hangUp();
       replica.await("the link is down", () -> replica.replication().followed().receivedBytes() < 0);
-      assertThat(ask(replica, "GET", "mine")).isEqualTo("$1\r\n1\r\n");
+      assertThat(replica.ask("GET", "mine")).isEqualTo("$1\r\n1\r\n");
     }
   }
 
@@ -672,15 +644,15 @@ final class ReplicationTest {
   @Test
   void failover_isDone_whenTheOtherNodeBeginsToSendItsData() throws IOException {
     // The target says only once what it has: with a PING behind that it would never take over.
-    ask(primary, "CONFIG", "SET", "repl-ping-replica-period", "3600");
+    primary.ask("CONFIG", "SET", "repl-ping-replica-period", "3600");
     follow();
     try (FakePrimary fake = new FakePrimary();
         Wire target = primary.connect()) {
       int port = fake.port();
       target.ask("REPLCONF", "listening-port", "" + port, "capa", "eof");
-      target.sendCommand("PSYNC", stream(primary), "" + (offset(primary) + 1));
+      target.sendCommand("PSYNC", stream(primary), "" + (primary.offset() + 1));
       target.readUntil("+CONTINUE");
-      assertThat(ask(primary, "FAILOVER", "TO", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
+      assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
       assertThat(fake.accept()).endsWith(" FAILOVER");
       fake.say("+FULLRESYNC " + FakePrimary.ID + " 7\r\n");
       primary.await("the failover is done", () -> !primary.replication().failsOver());
@@ -692,16 +664,12 @@ final class ReplicationTest {
     return server.onEngine(() -> server.replication().stream().history().id());
   }
 
-  private static long offset(RunningServer server) {
-    return server.onEngine(() -> server.replication().stream().offset());
-  }
-
   /// The file would have a part of the primary's keys.
   @Test
   void snapshotIntoTheFile_thatIsDue_waitsForTheEndOfTheLoading() {
-    ask(primary, "MSET", "a", "1", "b", "2", "c", "3");
-    ask(replica, "CONFIG", "SET", "key-load-delay", "60000000");
-    ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+    primary.ask("MSET", "a", "1", "b", "2", "c", "3");
+    replica.ask("CONFIG", "SET", "key-load-delay", "60000000");
+    replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
     replica.await("it loads", () -> replica.replication().followed().loads());
     replica.runOnEngine(() -> {
       replica.node().config.general.dir.set(folder.toString());

@@ -1,6 +1,6 @@
 package dev.rediscover.server.scripting;
 
-import static dev.rediscover.server.scripting.PipelineUser.request;
+import static dev.rediscover.server.testing.WireText.array;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -24,7 +24,7 @@ final class BusyScriptInputTest {
 
   /// Runs until a fourth client connects, which reads nothing into the shared buffer.
   private static final String SCRIPT =
-      request(
+      array(
           "EVAL",
           "while not string.find(redis.call('client', 'list'), 'id=4 ') do end"
               + " redis.call('lpush', 'jobs', 'job') return 'done'",
@@ -93,7 +93,7 @@ final class BusyScriptInputTest {
             + " if tonumber(n) > 2^20 then return 'done' end end end",
         "0");
     awaitBusy();
-    String upload = request("SET", "file:1", "DEL balance\r\n".repeat(160_000));
+    String upload = array("SET", "file:1", "DEL balance\r\n".repeat(160_000));
     other.send(upload.stripTrailing());
     assertThat(caller.reply()).isEqualTo(DONE);
     assertThat(other.send("\r\n\r\n").reply()).isEqualTo(OK);
@@ -102,7 +102,7 @@ final class BusyScriptInputTest {
 
   @Test
   void resetOfAnotherConnection_keepsTheCallersEarlierReplies() {
-    caller.send(request("INCR", "counter") + SCRIPT);
+    caller.send(array("INCR", "counter") + SCRIPT);
     awaitBusy();
     other.reset();
     awaitPoll();

@@ -44,184 +44,150 @@ final class BusyScriptTest {
         "while true do pcall(bit.band) end",
         "xpcall(bit.band, function() while true do end end)",
       })
-  void endlessScript_isEnded_andAllGoOn(String script) {
-    try (Wire its = server.connect();
-        Wire other = server.connect()) {
-      for (int i = 0; i < 3; i++) {
-        its.sendCommand("EVAL", script, "0");
-        awaitBusy(other);
-        its.sendCommand("PING");
-        try (Wire late = server.connect()) {
-          assertThat(late.ask("GET", "k")).isEqualTo(BUSY);
-          assertThat(late.ask("HELLO", "3")).startsWith("%7");
-          assertThat(late.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
-        }
-        assertThat(its.reply()).startsWith(STOPPED);
-        assertThat(its.reply()).isEqualTo("+PONG\r\n");
-        assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
+  void endlessScript_isEnded_andAllGoOn(String script, Wire its, Wire other) {
+    for (int i = 0; i < 3; i++) {
+      its.sendCommand("EVAL", script, "0");
+      awaitBusy(other);
+      its.sendCommand("PING");
+      try (Wire late = server.connect()) {
+        assertThat(late.ask("GET", "k")).isEqualTo(BUSY);
+        assertThat(late.ask("HELLO", "3")).startsWith("%7");
+        assertThat(late.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
       }
+      assertThat(its.reply()).startsWith(STOPPED);
+      assertThat(its.reply()).isEqualTo("+PONG\r\n");
+      assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
     }
   }
 
   /// Whoever ends the script has read nothing itself.
   @Test
-  void whatAScriptHasRead_isKnown_thoughItWasEnded() {
-    try (Wire its = server.connect();
-        Wire other = server.connect()) {
-      its.ask("HELLO", "3");
-      its.ask("CLIENT", "TRACKING", "ON");
-      its.sendCommand("EVAL", "redis.call('get', KEYS[1]) while true do end", "1", "k");
-      awaitBusy(other);
-      other.ask("SCRIPT", "KILL");
-      assertThat(its.reply()).startsWith(STOPPED);
-      other.ask("SET", "k", "2");
-      assertThat(its.reply()).isEqualTo(">2\r\n$10\r\ninvalidate\r\n*1\r\n$1\r\nk\r\n");
-    }
+  void whatAScriptHasRead_isKnown_thoughItWasEnded(Wire its, Wire other) {
+    its.ask("HELLO", "3");
+    its.ask("CLIENT", "TRACKING", "ON");
+    its.sendCommand("EVAL", "redis.call('get', KEYS[1]) while true do end", "1", "k");
+    awaitBusy(other);
+    other.ask("SCRIPT", "KILL");
+    assertThat(its.reply()).startsWith(STOPPED);
+    other.ask("SET", "k", "2");
+    assertThat(its.reply()).isEqualTo(">2\r\n$10\r\ninvalidate\r\n*1\r\n$1\r\nk\r\n");
   }
 
   @Test
-  void pageInABrowser_endsNoScript() {
-    try (Wire its = server.connect();
-        Wire other = server.connect();
-        Wire browser = server.connect()) {
+  void pageInABrowser_endsNoScript(Wire its, Wire other, Wire browser) {
+    its.sendCommand("EVAL", "while true do end", "0");
+    awaitBusy(other);
+    browser.send("POST / HTTP/1.1\r\nHost: x\r\n\r\nSCRIPT KILL\r\n");
+    assertThat(browser.readToEnd()).isEmpty();
+    assertThat(other.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
+    assertThat(its.reply()).startsWith(STOPPED);
+  }
+
+  @Test
+  void endlessScript_isShownToMonitors_whileItRuns(Wire its, Wire other, Wire monitor) {
+    monitor.ask("MONITOR");
+    its.sendCommand("EVAL", "while true do redis.call('dbsize') end", "0");
+    monitor.readLine();
+    for (int i = 0; i < 3_000; i++) {
+      assertThat(monitor.readLine()).endsWith(" lua] \"dbsize\"\r\n");
+    }
+    awaitBusy(other);
+    other.ask("SCRIPT", "KILL");
+    assertThat(its.reply()).startsWith(STOPPED);
+  }
+
+  @Test
+  void halfACommand_whileAScriptIsBusy_leavesThePageOfRepliesEmpty(
+      Wire its, Wire other, Wire half) {
+    its.sendCommand("EVAL", "while true do end", "0");
+    awaitBusy(other);
+    half.send("*1\r\n$4\r\nPI");
+    assertThat(other.ask("PING")).isEqualTo(BUSY);
+    other.ask("SCRIPT", "KILL");
+    assertThat(its.reply()).startsWith(STOPPED);
+    assertThat(half.send("NG\r\n").reply()).isEqualTo("+PONG\r\n");
+    assertThat(server.onEngine(() -> server.node().outputPage.isEmpty())).isTrue();
+  }
+
+  @Test
+  void scriptThatHasWritten_cannotBeEnded_andEndsByItself(Wire its, Wire other, Wire waiting) {
+    waiting.sendCommand("BLPOP", "list", "0");
+    server.await("one waits", () -> server.node().engine.waiters().size() == 1);
+    other.ask("DEBUG", "SET-DISABLE-DENY-SCRIPTS", "1");
+    its.sendCommand(
+        "EVAL",
+        "redis.call('lpush','list','first') while not string.find(redis.call('client','list'),"
+            + " 'name=stop') do end redis.call('lpush','list','second') return 'done'",
+        "0");
+    awaitBusy(other);
+    assertThat(other.ask("SCRIPT", "KILL")).startsWith("-UNKILLABLE Sorry the script already");
+    assertThat(other.ask("SHUTDOWN")).isEqualTo(BUSY);
+    assertThat(other.ask("MULTI")).isEqualTo("+OK\r\n");
+    assertThat(other.ask("GET", "list")).isEqualTo(BUSY);
+    assertThat(other.ask("DISCARD")).isEqualTo("+OK\r\n");
+    assertThat(other.ask("HELLO", "2", "SETNAME", "stop")).startsWith("*14");
+    assertThat(its.reply()).isEqualTo("$4\r\ndone\r\n");
+    assertThat(waiting.reply()).isEqualTo("*2\r\n$4\r\nlist\r\n$6\r\nsecond\r\n");
+    assertThat(other.ask("LRANGE", "list", "0", "-1")).isEqualTo("*1\r\n$5\r\nfirst\r\n");
+  }
+
+  @Test
+  void blockedClient_thatSendsAndClosesDuringAScript_popsNothing(
+      Wire its, Wire other, Wire leaving, Wire staying) {
+    leaving.sendCommand("BLPOP", "jobs", "0");
+    server.await("one blocks", () -> server.node().engine.waiters().size() == 1);
+    staying.sendCommand("BLPOP", "jobs", "0");
+    server.await("both block", () -> server.node().engine.waiters().size() == 2);
+    other.ask("DEBUG", "SET-DISABLE-DENY-SCRIPTS", "1");
+    its.sendCommand(
+        "EVAL",
+        "while not string.find(redis.call('client','list'), 'name=stop') do end"
+            + " return redis.call('lpush','jobs','v')",
+        "0");
+    awaitBusy(other);
+    try {
+      staying.sendCommand("PING");
+      assertThat(leaving.send("PING\r\n".repeat(50_000)).halfClose().readToEnd()).isEmpty();
+    } finally {
+      other.ask("HELLO", "2", "SETNAME", "stop");
+    }
+    assertThat(its.reply()).isEqualTo(":1\r\n");
+    assertThat(staying.reply()).isEqualTo("*2\r\n$4\r\njobs\r\n$1\r\nv\r\n");
+    assertThat(staying.reply()).isEqualTo("+PONG\r\n");
+  }
+
+  @Test
+  void clientThatLeavesItsScript_isGoneAfterwards(Wire other) {
+    try (Wire its = server.connect()) {
       its.sendCommand("EVAL", "while true do end", "0");
       awaitBusy(other);
-      browser.send("POST / HTTP/1.1\r\nHost: x\r\n\r\nSCRIPT KILL\r\n");
-      assertThat(browser.readToEnd()).isEmpty();
-      assertThat(other.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
-      assertThat(its.reply()).startsWith(STOPPED);
     }
+    assertThat(other.ask("PING")).isEqualTo(BUSY);
+    assertThat(other.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
+    server.await("one client is left", () -> server.node().clients.size() == 1);
+    assertThat(other.ask("EVAL", "return 1", "0")).isEqualTo(":1\r\n");
   }
 
   @Test
-  void endlessScript_isShownToMonitors_whileItRuns() {
-    try (Wire its = server.connect();
-        Wire other = server.connect();
-        Wire monitor = server.connect()) {
-      monitor.ask("MONITOR");
-      its.sendCommand("EVAL", "while true do redis.call('dbsize') end", "0");
-      monitor.readLine();
-      for (int i = 0; i < 3_000; i++) {
-        assertThat(monitor.readLine()).endsWith(" lua] \"dbsize\"\r\n");
-      }
-      awaitBusy(other);
-      other.ask("SCRIPT", "KILL");
-      assertThat(its.reply()).startsWith(STOPPED);
-    }
+  void commandsInPieces_areReadAcrossTheEnd(Wire its, Wire other, Wire slow) {
+    its.sendCommand("EVAL", "while true do end", "0");
+    awaitBusy(other);
+    slow.sendByteAtATime("*1\r\n$4\r\nPING\r\n*3\r\n$3\r\nSET\r\n$1\r\nk");
+    assertThat(slow.reply()).isEqualTo(BUSY);
+    assertThat(other.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
+    assertThat(its.reply()).startsWith(STOPPED);
+    slow.send("\r\n$1\r\nv\r\n");
+    assertThat(slow.reply()).isEqualTo("+OK\r\n");
+    assertThat(other.ask("GET", "k")).isEqualTo("$1\r\nv\r\n");
   }
 
   @Test
-  void halfACommand_whileAScriptIsBusy_leavesThePageOfRepliesEmpty() {
-    try (Wire its = server.connect();
-        Wire other = server.connect();
-        Wire half = server.connect()) {
-      its.sendCommand("EVAL", "while true do end", "0");
-      awaitBusy(other);
-      half.send("*1\r\n$4\r\nPI");
-      assertThat(other.ask("PING")).isEqualTo(BUSY);
-      other.ask("SCRIPT", "KILL");
-      assertThat(its.reply()).startsWith(STOPPED);
-      assertThat(half.send("NG\r\n").reply()).isEqualTo("+PONG\r\n");
-      assertThat(server.onEngine(() -> server.node().outputPage.isEmpty())).isTrue();
-    }
-  }
-
-  @Test
-  void scriptThatHasWritten_cannotBeEnded_andEndsByItself() {
-    try (Wire its = server.connect();
-        Wire other = server.connect();
-        Wire waiting = server.connect()) {
-      waiting.sendCommand("BLPOP", "list", "0");
-      server.await("one waits", () -> server.node().engine.waiters().size() == 1);
-      other.ask("DEBUG", "SET-DISABLE-DENY-SCRIPTS", "1");
-      its.sendCommand(
-          "EVAL",
-          "redis.call('lpush','list','first') while not string.find(redis.call('client','list'),"
-              + " 'name=stop') do end redis.call('lpush','list','second') return 'done'",
-          "0");
-      awaitBusy(other);
-      assertThat(other.ask("SCRIPT", "KILL")).startsWith("-UNKILLABLE Sorry the script already");
-      assertThat(other.ask("SHUTDOWN")).isEqualTo(BUSY);
-      assertThat(other.ask("MULTI")).isEqualTo("+OK\r\n");
-      assertThat(other.ask("GET", "list")).isEqualTo(BUSY);
-      assertThat(other.ask("DISCARD")).isEqualTo("+OK\r\n");
-      assertThat(other.ask("HELLO", "2", "SETNAME", "stop")).startsWith("*14");
-      assertThat(its.reply()).isEqualTo("$4\r\ndone\r\n");
-      assertThat(waiting.reply()).isEqualTo("*2\r\n$4\r\nlist\r\n$6\r\nsecond\r\n");
-      assertThat(other.ask("LRANGE", "list", "0", "-1")).isEqualTo("*1\r\n$5\r\nfirst\r\n");
-    }
-  }
-
-  @Test
-  void blockedClient_thatSendsAndClosesDuringAScript_popsNothing() {
-    try (Wire its = server.connect();
-        Wire other = server.connect();
-        Wire leaving = server.connect();
-        Wire staying = server.connect()) {
-      leaving.sendCommand("BLPOP", "jobs", "0");
-      server.await("one blocks", () -> server.node().engine.waiters().size() == 1);
-      staying.sendCommand("BLPOP", "jobs", "0");
-      server.await("both block", () -> server.node().engine.waiters().size() == 2);
-      other.ask("DEBUG", "SET-DISABLE-DENY-SCRIPTS", "1");
-      its.sendCommand(
-          "EVAL",
-          "while not string.find(redis.call('client','list'), 'name=stop') do end"
-              + " return redis.call('lpush','jobs','v')",
-          "0");
-      awaitBusy(other);
-      try {
-        staying.sendCommand("PING");
-        assertThat(leaving.send("PING\r\n".repeat(50_000)).halfClose().readToEnd()).isEmpty();
-      } finally {
-        other.ask("HELLO", "2", "SETNAME", "stop");
-      }
-      assertThat(its.reply()).isEqualTo(":1\r\n");
-      assertThat(staying.reply()).isEqualTo("*2\r\n$4\r\njobs\r\n$1\r\nv\r\n");
-      assertThat(staying.reply()).isEqualTo("+PONG\r\n");
-    }
-  }
-
-  @Test
-  void clientThatLeavesItsScript_isGoneAfterwards() {
-    try (Wire other = server.connect()) {
-      try (Wire its = server.connect()) {
-        its.sendCommand("EVAL", "while true do end", "0");
-        awaitBusy(other);
-      }
-      assertThat(other.ask("PING")).isEqualTo(BUSY);
-      assertThat(other.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
-      server.await("one client is left", () -> server.node().clients.size() == 1);
-      assertThat(other.ask("EVAL", "return 1", "0")).isEqualTo(":1\r\n");
-    }
-  }
-
-  @Test
-  void commandsInPieces_areReadAcrossTheEnd() {
-    try (Wire its = server.connect();
-        Wire other = server.connect();
-        Wire slow = server.connect()) {
-      its.sendCommand("EVAL", "while true do end", "0");
-      awaitBusy(other);
-      slow.sendByteAtATime("*1\r\n$4\r\nPING\r\n*3\r\n$3\r\nSET\r\n$1\r\nk");
-      assertThat(slow.reply()).isEqualTo(BUSY);
-      assertThat(other.ask("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
-      assertThat(its.reply()).startsWith(STOPPED);
-      slow.send("\r\n$1\r\nv\r\n");
-      assertThat(slow.reply()).isEqualTo("+OK\r\n");
-      assertThat(other.ask("GET", "k")).isEqualTo("$1\r\nv\r\n");
-    }
-  }
-
-  @Test
-  void shutdownWithoutSaving_endsTheServer() {
-    try (Wire its = server.connect();
-        Wire other = server.connect()) {
-      its.sendCommand("EVAL", "redis.call('set','k',1) while true do end", "0");
-      awaitBusy(other);
-      other.sendCommand("SHUTDOWN", "NOSAVE");
-      Poll.soon("the server ends", () -> server.death() != null);
-      assertThat(server.death()).isEqualTo("exit");
-    }
+  void shutdownWithoutSaving_endsTheServer(Wire its, Wire other) {
+    its.sendCommand("EVAL", "redis.call('set','k',1) while true do end", "0");
+    awaitBusy(other);
+    other.sendCommand("SHUTDOWN", "NOSAVE");
+    Poll.soon("the server ends", () -> server.death() != null);
+    assertThat(server.death()).isEqualTo("exit");
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.rediscover.server.scripting;
 
+import static dev.rediscover.server.testing.WireText.array;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.WaitLimit;
@@ -75,7 +76,7 @@ final class ConnectionIsolationTest {
       assertThat(admin.ask("ACL", "LOG")).isEqualTo("*0\r\n");
       for (PipelineUser user : users) {
         assertThat(admin.ask("LRANGE", user.name + ":log", "0", "-1"))
-            .isEqualTo(PipelineUser.request(user.pushed.toArray(String[]::new)));
+            .isEqualTo(array(user.pushed.toArray(String[]::new)));
       }
     } finally {
       server.node().abortScripts();

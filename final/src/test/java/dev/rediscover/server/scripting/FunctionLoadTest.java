@@ -24,18 +24,16 @@ final class FunctionLoadTest {
 
   /// Running a library's code again would reset its counter.
   @Test
-  void codeOfALibrary_runsOnce() {
-    try (Wire wire = server.connect()) {
-      wire.ask("FUNCTION", "LOAD", counter("first"));
-      assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":1\r\n");
-      wire.ask("FUNCTION", "LOAD", counter("second"));
-      assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":2\r\n");
-      assertThat(wire.ask("FCALL", "second", "0")).isEqualTo(":1\r\n");
-      wire.ask("FUNCTION", "LOAD", "REPLACE", counter("second"));
-      assertThat(wire.ask("FCALL", "second", "0")).isEqualTo(":1\r\n");
-      wire.ask("FUNCTION", "DELETE", "second");
-      assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":3\r\n");
-    }
+  void codeOfALibrary_runsOnce(Wire wire) {
+    wire.ask("FUNCTION", "LOAD", counter("first"));
+    assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":1\r\n");
+    wire.ask("FUNCTION", "LOAD", counter("second"));
+    assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":2\r\n");
+    assertThat(wire.ask("FCALL", "second", "0")).isEqualTo(":1\r\n");
+    wire.ask("FUNCTION", "LOAD", "REPLACE", counter("second"));
+    assertThat(wire.ask("FCALL", "second", "0")).isEqualTo(":1\r\n");
+    wire.ask("FUNCTION", "DELETE", "second");
+    assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":3\r\n");
   }
 
   /// A snapshot keeps the list of libraries from its start.
@@ -58,14 +56,12 @@ final class FunctionLoadTest {
   }
 
   @Test
-  void libraries_shareNoVariables() {
-    try (Wire wire = server.connect()) {
-      wire.ask("FUNCTION", "LOAD", counter("first"));
-      for (String code : new String[] {"n = 5", "redis.n = 5", "local copy = n"}) {
-        assertThat(wire.ask("FUNCTION", "LOAD", counter("other").replace("local n = 0", code)))
-            .startsWith("-ERR Error registering functions");
-      }
-      assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":1\r\n");
+  void libraries_shareNoVariables(Wire wire) {
+    wire.ask("FUNCTION", "LOAD", counter("first"));
+    for (String code : new String[] {"n = 5", "redis.n = 5", "local copy = n"}) {
+      assertThat(wire.ask("FUNCTION", "LOAD", counter("other").replace("local n = 0", code)))
+          .startsWith("-ERR Error registering functions");
     }
+    assertThat(wire.ask("FCALL", "first", "0")).isEqualTo(":1\r\n");
   }
 }

@@ -1,5 +1,7 @@
 package dev.rediscover.server.scripting;
 
+import static dev.rediscover.server.testing.WireText.array;
+import static dev.rediscover.server.testing.WireText.bulk;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,7 +58,7 @@ final class PipelineUser {
     this.blocks = blocks;
     in = new BufferedInputStream(socket.getInputStream());
     random = new Random(seed);
-    socket.getOutputStream().write(request("AUTH", name, "secret").getBytes(US_ASCII));
+    socket.getOutputStream().write(array("AUTH", name, "secret").getBytes(US_ASCII));
     assertThat(readLine()).isEqualTo("+OK\r\n");
   }
 
@@ -100,7 +102,7 @@ final class PipelineUser {
 
   private String expect(Kind kind, String argument, String... words) {
     unanswered.add(new Sent(kind, argument));
-    return request(words);
+    return array(words);
   }
 
   void receive() throws IOException, InterruptedException {
@@ -122,7 +124,7 @@ final class PipelineUser {
     switch (sent.kind()) {
       case WHOAMI -> assertReply(line, bulk(name));
       case ECHO -> assertReply(line, bulk(sent.argument()));
-      case POP -> assertReply(line, request(name + ":jobs", String.valueOf(popped++)));
+      case POP -> assertReply(line, array(name + ":jobs", String.valueOf(popped++)));
       case PUSH -> {
         pushed.add(sent.argument());
         assertReply(line, ":" + pushed.size() + "\r\n");
@@ -146,18 +148,5 @@ final class PipelineUser {
       line.append((char) next);
     } while (next != '\n');
     return line.toString();
-  }
-
-  /// An array of bulk strings.
-  static String request(String... words) {
-    var array = new StringBuilder("*" + words.length + "\r\n");
-    for (String word : words) {
-      array.append(bulk(word));
-    }
-    return array.toString();
-  }
-
-  private static String bulk(String text) {
-    return "$" + text.length() + "\r\n" + text + "\r\n";
   }
 }

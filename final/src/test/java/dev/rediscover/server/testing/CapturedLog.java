@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/// Collects the warnings that one class logs.
+/// Collects the warnings that one class or package logs.
 ///
 /// Thread: any.
 public final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-  private final List<String> lines = new CopyOnWriteArrayList<>();
+  private final List<ILoggingEvent> events = new CopyOnWriteArrayList<>();
   private final Logger logger;
 
   public CapturedLog(Class<?> source) {
-    logger = (Logger) LoggerFactory.getLogger(source);
+    this(source.getName());
+  }
+
+  public CapturedLog(String name) {
+    logger = (Logger) LoggerFactory.getLogger(name);
     start();
     logger.addAppender(this);
     logger.setAdditive(false);
@@ -26,15 +30,20 @@ public final class CapturedLog extends AppenderBase<ILoggingEvent> implements Au
 
   @Override
   protected void append(ILoggingEvent event) {
-    lines.add(event.getFormattedMessage());
+    event.prepareForDeferredProcessing();
+    events.add(event);
+  }
+
+  public List<ILoggingEvent> events() {
+    return List.copyOf(events);
   }
 
   public List<String> warnings() {
-    return List.copyOf(lines);
+    return events.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
   public void await(String part) {
-    Poll.until("a warning: " + part, () -> lines.stream().anyMatch(it -> it.contains(part)));
+    Poll.until("a warning: " + part, () -> warnings().stream().anyMatch(it -> it.contains(part)));
   }
 
   @Override

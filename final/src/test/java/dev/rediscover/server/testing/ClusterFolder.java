@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 /// Nodes of a cluster, ours and real ones, each with a folder of its own.
 ///
 /// Thread: one.
-public final class ClusterFolder {
+public final class ClusterFolder implements AutoCloseable {
 
   private final Path folder;
   private final String timeoutMillis;
-  private final List<AutoCloseable> nodes = new ArrayList<>();
+  private final List<Runnable> stops = new ArrayList<>();
 
   /// What they need to encrypt; empty if they don't.
   private final List<String> encryption;
@@ -44,7 +44,7 @@ public final class ClusterFolder {
 
   /// One of ours, in this JVM.
   public RunningServer ours() {
-    return ours("node" + nodes.size());
+    return ours("node" + stops.size());
   }
 
   /// One of ours, with what the last one of that name left in its folder.
@@ -57,7 +57,7 @@ public final class ClusterFolder {
         settings.addAll(List.of("port", "" + FreePorts.next()));
       }
       RunningServer node = RunningServer.startedNow(settings.toArray(String[]::new));
-      nodes.add(node);
+      stops.add(node::close);
       return node;
     } catch (IOException noFolder) {
       throw new UncheckedIOException(noFolder);
@@ -72,7 +72,7 @@ public final class ClusterFolder {
   /// A real one of this release.
   public RealRedis theirs(RealRedis.Release release) {
     RealRedis node = RealRedis.started(release, flags(settings()));
-    nodes.add(node);
+    stops.add(node::close);
     return node;
   }
 
@@ -104,11 +104,9 @@ public final class ClusterFolder {
 
   /// A reply without its type and its length.
   public static String ask(int port, String... words) {
-    try (Wire wire = Wire.to(port)) {
-      String reply = wire.ask(words);
-      int text = reply.startsWith("$") ? reply.indexOf('\n') + 1 : 1;
-      return reply.substring(text).strip();
-    }
+    String reply = Replies.ask(port, words);
+    int text = reply.startsWith("$") ? reply.indexOf('\n') + 1 : 1;
+    return reply.substring(text).strip();
   }
 
   /// Runs a command, and waits until a replica has what it changes.
@@ -122,6 +120,22 @@ public final class ClusterFolder {
 
   public static String id(int port) {
     return ask(port, "CLUSTER", "MYID");
+  }
+
+  /// Makes one node meet another, without waiting for the handshake.
+  public static void meet(int port, int other) {
+    String busPort = ask(other, "CONFIG", "GET", "cluster-port").lines().toList().getLast();
+    assertThat(ask(port, "CLUSTER", "MEET", "127.0.0.1", "" + other, busPort)).isEqualTo("OK");
+  }
+
+  /// Makes a node the replica of one that it has met, and waits until both know of it.
+  public static void replicate(int replica, int primary) {
+    String id = id(primary);
+    Poll.until("the primary is known", () -> ask(replica, "CLUSTER", "NODES").contains(id));
+    assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
+    Poll.until("the link is up", () -> ask(replica, "INFO").contains("master_link_status:up"));
+    String own = id(replica);
+    Poll.until("its primary knows it", () -> ask(primary, "CLUSTER", "REPLICAS", id).contains(own));
   }
 
   public static void awaitOk(int... ports) {
@@ -177,9 +191,8 @@ public final class ClusterFolder {
   }
 
   /// Ends all nodes.
-  public void close() throws Exception {
-    for (AutoCloseable node : nodes) {
-      node.close();
-    }
+  @Override
+  public void close() {
+    stops.forEach(Runnable::run);
   }
 }

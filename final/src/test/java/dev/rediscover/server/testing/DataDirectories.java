@@ -2,8 +2,6 @@ package dev.rediscover.server.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.fixture.Wire;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,9 +28,7 @@ public final class DataDirectories {
   }
 
   public static String ask(RunningServer server, String... command) {
-    try (Wire wire = server.connect()) {
-      return wire.ask(command);
-    }
+    return server.ask(command);
   }
 
   /// Starts a stopped server, and expects exactly these strings. It then writes and restarts once
@@ -40,28 +36,28 @@ public final class DataDirectories {
   public static void assertRecovers(RunningServer stopped, Map<String, String> strings) {
     try (RunningServer server = stopped.begun()) {
       assertHolds(server, strings);
-      assertThat(ask(server, "SET", "after recovery", "1")).isEqualTo(OK);
+      assertThat(server.ask("SET", "after recovery", "1")).isEqualTo(OK);
       if (server.info("aof_enabled").equals("0")) {
-        assertThat(ask(server, "SAVE")).isEqualTo(OK);
+        assertThat(server.ask("SAVE")).isEqualTo(OK);
       }
     }
     try (RunningServer server = stopped.begun()) {
-      assertThat(ask(server, "DEL", "after recovery")).as("the later write").isEqualTo(":1\r\n");
+      assertThat(server.ask("DEL", "after recovery")).as("the later write").isEqualTo(":1\r\n");
       assertHolds(server, strings);
     }
   }
 
   private static void assertHolds(RunningServer server, Map<String, String> strings) {
-    strings.forEach((key, value) ->
-        assertThat(ask(server, "GET", key)).as(key).endsWith("\n" + value + "\r\n"));
-    assertThat(ask(server, "DBSIZE")).isEqualTo(":" + strings.size() + "\r\n");
+    strings.forEach(
+        (key, value) -> assertThat(server.ask("GET", key)).as(key).endsWith("\n" + value + "\r\n"));
+    assertThat(server.ask("DBSIZE")).isEqualTo(":" + strings.size() + "\r\n");
   }
 
   /// Runs BGREWRITEAOF to its end.
   ///
   /// @return `ok` or `err`
   public static String rewrite(RunningServer server) {
-    assertThat(ask(server, "BGREWRITEAOF")).startsWith("+Background");
+    assertThat(server.ask("BGREWRITEAOF")).startsWith("+Background");
     return awaitRewrite(server);
   }
 
@@ -74,13 +70,9 @@ public final class DataDirectories {
     primary.await(
         "the replica is online",
         () -> primary.replication().replicas().primary().acknowledged(0) == 1);
-    long offset = primary.onEngine(() -> primary.replication().stream().offset());
+    long offset = primary.offset();
     replica.await(
         "the replica catches up",
         () -> !replica.node().isLoading() && replica.replication().stream().offset() >= offset);
-  }
-
-  public static void deleteTree(Path root) throws IOException {
-    FileTrees.delete(root);
   }
 }

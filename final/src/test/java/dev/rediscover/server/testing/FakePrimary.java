@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.WaitLimit;
-import dev.rediscover.lessons.fixture.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -35,9 +34,7 @@ public final class FakePrimary implements AutoCloseable {
   ///
   /// @return its PSYNC command
   public String beFollowedBy(RunningServer replica) throws IOException {
-    try (Wire wire = replica.connect()) {
-      assertThat(wire.ask("REPLICAOF", "127.0.0.1", "" + port())).isEqualTo("+OK\r\n");
-    }
+    replica.replicate(port());
     return accept();
   }
 

@@ -2,8 +2,7 @@ package dev.rediscover.server.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.rediscover.lessons.io.Unchecked;
 import org.junit.jupiter.api.condition.OS;
 
 /// Sends POSIX signals to the processes that a test started.
@@ -13,10 +12,7 @@ public final class ProcessSignals {
   /// Sends a signal such as `TERM` or `STOP`. On Windows it skips the calling test instead.
   public static void send(long pid, String name) {
     assumeFalse(OS.WINDOWS.isCurrentOs(), "Windows has no SIG" + name);
-    try {
-      new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().onExit().join();
-    } catch (IOException cannotStart) {
-      throw new UncheckedIOException(cannotStart);
-    }
+    Unchecked.run(
+        () -> new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().onExit().join());
   }
 }

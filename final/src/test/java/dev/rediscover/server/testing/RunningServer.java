@@ -1,5 +1,7 @@
 package dev.rediscover.server.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.rediscover.command.CommandGroup;
@@ -11,6 +13,7 @@ import dev.rediscover.config.ModuleDirective;
 import dev.rediscover.config.RedisConfReader;
 import dev.rediscover.connection.Client;
 import dev.rediscover.consensus.Member;
+import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.WaitLimit;
@@ -25,6 +28,7 @@ import dev.rediscover.storage.Disk;
 import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +39,8 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.slf4j.LoggerFactory;
 
 /// Our server in this JVM, on a free loopback port: one per test, or one per class if the field is
@@ -43,8 +49,12 @@ import org.slf4j.LoggerFactory;
 /// ```java
 /// @RegisterExtension final RunningServer server = new RunningServer("maxclients", "10");
 ///
-/// try (Wire wire = server.connect()) { wire.ask("PING"); }
+/// @Test
+/// void ping_isAnswered(Wire wire) { ... }
 /// ```
+///
+/// Each [Wire] parameter is a new connection, which is opened in the order of the parameters and
+/// closed after the test. A test with [Settings] gets a server with those settings instead.
 ///
 /// Its clock stands still until the test moves it, unless it is given the system's.
 ///
@@ -54,6 +64,7 @@ public final class RunningServer
         AfterAllCallback,
         BeforeEachCallback,
         AfterEachCallback,
+        ParameterResolver,
         AutoCloseable {
   static {
     // What the tests do on purpose need not be in their output.
@@ -63,6 +74,7 @@ public final class RunningServer
   }
 
   private final String[] settings;
+  private final List<Wire> parameters = new ArrayList<>();
   private final ManualClock clock = new ManualClock();
   private final AtomicReference<String> death = new AtomicReference<>();
   private Disk disk = Disk.REAL;
@@ -79,16 +91,12 @@ public final class RunningServer
 
   /// Starts a server by hand; close it.
   public static RunningServer started(String... settings) {
-    RunningServer running = new RunningServer(settings);
-    running.start();
-    return running;
+    return new RunningServer(settings).begun();
   }
 
   /// As [#started(String...)], with the system's clock.
   public static RunningServer startedNow(String... settings) {
-    RunningServer running = new RunningServer(settings).withMovingClock();
-    running.start();
-    return running;
+    return new RunningServer(settings).withMovingClock().begun();
   }
 
   /// Lets it have the system's clock, which moves by itself.
@@ -123,7 +131,7 @@ public final class RunningServer
 
   /// Starts it by hand; close it.
   public RunningServer begun() {
-    start();
+    start(settings);
     return this;
   }
 
@@ -132,7 +140,7 @@ public final class RunningServer
     return death.get();
   }
 
-  private void start() {
+  private void start(String[] settings) {
     Config config = new Config();
     config.network.port.set("0");
     config.network.ioThreads.set(IoThreadCount.VALUE);
@@ -207,6 +215,19 @@ public final class RunningServer
     return Wire.to(port());
   }
 
+  /// Sends a command on a connection of its own, and returns the reply.
+  public String ask(String... words) {
+    return Replies.ask(port(), words);
+  }
+
+  public String digest() {
+    return ask("DEBUG", "DIGEST");
+  }
+
+  public void setCeiling(MemoryCeiling ceiling) {
+    runOnEngine(() -> node().engine.budget().setCeiling(ceiling));
+  }
+
   /// Runs `work` on the engine's thread and waits for its result.
   public <T> T onEngine(Callable<T> work) {
     try {
@@ -239,6 +260,26 @@ public final class RunningServer
     return node().replication;
   }
 
+  /// The offset of its replication stream.
+  public long offset() {
+    return onEngine(() -> replication().stream().offset());
+  }
+
+  /// Sends REPLICAOF, without waiting for the link.
+  public void replicate(int primaryPort) {
+    assertThat(ask("REPLICAOF", "127.0.0.1", "" + primaryPort)).isEqualTo("+OK\r\n");
+  }
+
+  public void awaitLink() {
+    await("the link is up", () -> replication().link().isOnline());
+  }
+
+  /// Waits until its replication stream has reached the current offset of `primary`.
+  public void awaitOffsetOf(RunningServer primary) {
+    long offset = primary.offset();
+    await("the replica catches up", () -> replication().stream().offset() >= offset);
+  }
+
   /// Hears all members of its group but these.
   void cut(List<Member> members) {
     node().cut(members);
@@ -247,6 +288,25 @@ public final class RunningServer
   /// What SIGTERM does.
   public void terminate() {
     node().terminate();
+  }
+
+  /// Waits until the process would have exited without an error.
+  public void awaitExit() {
+    await("the server exits", () -> "exit".equals(death()));
+  }
+
+  public void awaitClients(int count) {
+    await(count + " clients are connected", () -> node().clients.size() == count);
+  }
+
+  /// Waits until so many clients are blocked or paused.
+  public void awaitHeld(int count) {
+    await(count + " clients are held", () -> node().clients.held() == count);
+  }
+
+  /// Waits until so many clients are blocked on keys.
+  public void awaitBlocked(int count) {
+    await(count + " clients are blocked", () -> node().engine.waiters().size() == count);
   }
 
   /// Waits until nobody listens to a channel.
@@ -274,9 +334,11 @@ public final class RunningServer
 
   /// The value of a line of INFO.
   public String info(String name) {
-    try (Wire wire = connect()) {
-      return value(wire.ask("INFO", "everything"), name);
-    }
+    return value(ask("INFO", "everything"), name);
+  }
+
+  public long infoNumber(String name) {
+    return Long.parseLong(info(name));
   }
 
   /// The value of a line of a text of INFO.
@@ -292,7 +354,7 @@ public final class RunningServer
   @Override
   public void beforeAll(ExtensionContext context) {
     perClass = true;
-    start();
+    start(settings);
   }
 
   @Override
@@ -302,16 +364,32 @@ public final class RunningServer
 
   @Override
   public void beforeEach(ExtensionContext context) {
+    Settings own = context.getRequiredTestMethod().getAnnotation(Settings.class);
     if (!perClass) {
-      start();
+      start(own == null ? settings : own.value());
+    } else if (own != null) {
+      throw new IllegalStateException("@Settings needs a server for each test");
     }
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
+    parameters.forEach(Wire::close);
+    parameters.clear();
     if (!perClass) {
       close();
     }
+  }
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    return parameter.getParameter().getType() == Wire.class;
+  }
+
+  @Override
+  public Wire resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    parameters.add(connect());
+    return parameters.getLast();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.fixture.Wire;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Sends the same commands to two servers and compares the replies byte for byte.
 public final class SameReplies {
@@ -21,12 +22,31 @@ public final class SameReplies {
         String expected = theirs.ask(words);
         String got = ours.ask(words);
         if (!got.equals(expected)) {
-          differences.add(
-              line + "\n  Redis: " + Show.show(expected) + "\n  ours:  " + Show.show(got));
+          differences.add(difference(line, expected, got));
         }
       }
     }
     assertThat(differences).as("replies that differ from the real Redis").isEmpty();
+  }
+
+  /// Sends a batch to both servers, and describes each pair of replies that still differs after
+  /// `normalize`.
+  public static List<String> differences(
+      Replies ours, Replies theirs, List<String[]> commands, UnaryOperator<String> normalize) {
+    List<String> expected = theirs.ask(commands).stream().map(normalize).toList();
+    List<String> got = ours.ask(commands).stream().map(normalize).toList();
+    List<String> differences = new ArrayList<>();
+    for (int i = 0; i < commands.size(); i++) {
+      if (!got.get(i).equals(expected.get(i))) {
+        String command = Show.show(String.join(" ", commands.get(i)));
+        differences.add(difference(command, expected.get(i), got.get(i)));
+      }
+    }
+    return differences;
+  }
+
+  private static String difference(String command, String expected, String got) {
+    return command + "\n  Redis: " + Show.show(expected) + "\n  ours:  " + Show.show(got);
   }
 
   private static String[] words(String line) {

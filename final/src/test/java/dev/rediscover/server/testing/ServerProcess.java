@@ -1,6 +1,7 @@
 package dev.rediscover.server.testing;
 
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.limits.ProcessCpu;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -82,11 +83,8 @@ public final class ServerProcess implements AutoCloseable {
 
   /// Starts a server with a complete command line.
   public static ServerProcess begin(List<String> command) {
-    try {
-      return new ServerProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
-    } catch (IOException cannotStart) {
-      throw new UncheckedIOException(cannotStart);
-    }
+    return Unchecked.get(
+        () -> new ServerProcess(new ProcessBuilder(command).redirectErrorStream(true).start()));
   }
 
   /// Waits until it serves clients.

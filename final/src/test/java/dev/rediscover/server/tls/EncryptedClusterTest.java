@@ -14,7 +14,7 @@ import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class EncryptedClusterTest {
   private static Certificate known;
 
   @TempDir private Path folder;
-  private ClusterFolder cluster;
+  @AutoClose private ClusterFolder cluster;
 
   /// `keytool` is a JVM of its own, and takes its time where much else is to be done.
   @BeforeAll
@@ -42,11 +42,6 @@ class EncryptedClusterTest {
   @BeforeEach
   void begin() {
     cluster = new ClusterFolder(folder, 5000, shown(known));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
   }
 
   /// Nodes that show a certificate, and trust the known one. Clients need none.
@@ -189,8 +184,7 @@ class EncryptedClusterTest {
   void nodeThatNobodyKnows_doesNotGetIn() throws Exception {
     int node = cluster.ours().port();
     Certificate other = Certificate.make(files, "stranger");
-    ClusterFolder strangers = new ClusterFolder(folder, 2000, shown(other));
-    try {
+    try (ClusterFolder strangers = new ClusterFolder(folder, 2000, shown(other))) {
       int stranger = strangers.ours("stranger").port();
       String busPort = ask(node, "CONFIG", "GET", "cluster-port").lines().toList().getLast();
       assertThat(ask(stranger, "CLUSTER", "MEET", "127.0.0.1", "" + tlsPort(node), busPort))
@@ -204,8 +198,6 @@ class EncryptedClusterTest {
       assertThat(ask(node, "CLUSTER", "INFO"))
           .as("a node is let in whose certificate nobody has signed that the others know")
           .contains("cluster_known_nodes:1\r\n");
-    } finally {
-      strangers.close();
     }
   }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.fixture.RealRedis;
-import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,20 +57,6 @@ final class EncryptedReplicationTest {
     return RunningServer.startedNow(own.settings(trusted, settings).toArray(String[]::new));
   }
 
-  private static String ask(RunningServer server, String... words) {
-    return ask(server.port(), words);
-  }
-
-  private static String ask(int port, String... words) {
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(words);
-    }
-  }
-
-  private static void follow(RunningServer replica, int port) {
-    assertThat(ask(replica, "REPLICAOF", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
-  }
-
   @Test
   void replica_getsWhatThereIsAndWhatFollows() {
     int port = FreePorts.next();
@@ -78,11 +64,11 @@ final class EncryptedReplicationTest {
     try (RunningServer primary = server(primarys, known, port);
         RunningServer replica = server(replicas, known, replicasPort)) {
       String large = "x".repeat(LARGE);
-      ask(primary, "MSET", "a", "1", "large", large);
-      follow(replica, port);
-      awaitLink(replica);
+      primary.ask("MSET", "a", "1", "large", large);
+      replica.replicate(port);
+      replica.awaitLink();
       ClusterFolder.write(primary.port(), "MSET", "b", "2", "large", large + "y");
-      assertThat(ask(replica, "DEBUG", "DIGEST")).isEqualTo(ask(primary, "DEBUG", "DIGEST"));
+      assertThat(replica.ask("DEBUG", "DIGEST")).isEqualTo(primary.ask("DEBUG", "DIGEST"));
       assertThat(primary.info("slave0"))
           .as("where others can follow the replica: its port for those who encrypt")
           .contains("port=" + replicasPort + ",state=online");
@@ -92,7 +78,7 @@ final class EncryptedReplicationTest {
   /// Follows a primary in vain: the second attempt tells that the first one has failed.
   private static void followInVain(RunningServer replica, RunningServer primary, int port) {
     long before = primary.onEngine(() -> primary.node().clients.received());
-    follow(replica, port);
+    replica.replicate(port);
     primary.await(
         "the replica tries again, or is served",
         () -> primary.node().clients.received() > before + 1 || hasReplicas(primary));
@@ -105,12 +91,6 @@ final class EncryptedReplicationTest {
     return !primary.replication().replicas().primary().replicas().isEmpty();
   }
 
-  private static void awaitLink(RunningServer replica) {
-    replica.await(
-        "the replica follows, encrypted as the primary's port wants it",
-        () -> replica.replication().link().isOnline());
-  }
-
   @Test
   void replicaThatThePrimaryDoesNotKnow_isNotServed_untilItHasAnotherCertificate() {
     int port = FreePorts.next();
@@ -120,16 +100,10 @@ final class EncryptedReplicationTest {
       String certificate = replicas.certificate().toString();
       String key = replicas.key().toString();
       assertThat(
-              ask(
-                  replica,
-                  "CONFIG",
-                  "SET",
-                  "tls-client-key-file",
-                  key,
-                  "tls-client-cert-file",
-                  certificate))
+              replica.ask(
+                  "CONFIG", "SET", "tls-client-key-file", key, "tls-client-cert-file", certificate))
           .isEqualTo("+OK\r\n");
-      awaitLink(replica);
+      replica.awaitLink();
     }
   }
 
@@ -139,9 +113,9 @@ final class EncryptedReplicationTest {
     int port = FreePorts.next();
     try (RunningServer impostor = server(strangers, known, port);
         RunningServer replica = server(replicas, known, FreePorts.next())) {
-      ask(replica, "SET", "k", "v");
+      replica.ask("SET", "k", "v");
       followInVain(replica, impostor, port);
-      assertThat(ask(replica, "GET", "k")).isEqualTo("$1\r\nv\r\n");
+      assertThat(replica.ask("GET", "k")).isEqualTo("$1\r\nv\r\n");
     }
   }
 
@@ -155,15 +129,14 @@ final class EncryptedReplicationTest {
     try (RunningServer first = server(primarys, known, port);
         RealRedis middle = RealRedis.started(ClusterFolder.flags(settings));
         RunningServer last = server(replicas, known, FreePorts.next())) {
-      ask(first, "SET", "large", "x".repeat(LARGE));
-      ask(middle.port(), "REPLICAOF", "127.0.0.1", "" + port);
+      first.ask("SET", "large", "x".repeat(LARGE));
+      Replies.ask(middle.port(), "REPLICAOF", "127.0.0.1", "" + port);
       ClusterFolder.write(first.port(), "SET", "k", "v");
-      follow(last, middlePort);
-      awaitLink(last);
-      ask(first, "SET", "k", "w");
-      long offset = first.onEngine(() -> first.replication().stream().offset());
-      last.await("it has all", () -> last.replication().stream().offset() >= offset);
-      assertThat(ask(last, "DEBUG", "DIGEST")).isEqualTo(ask(first, "DEBUG", "DIGEST"));
+      last.replicate(middlePort);
+      last.awaitLink();
+      first.ask("SET", "k", "w");
+      last.awaitOffsetOf(first);
+      assertThat(last.ask("DEBUG", "DIGEST")).isEqualTo(first.ask("DEBUG", "DIGEST"));
     }
   }
 

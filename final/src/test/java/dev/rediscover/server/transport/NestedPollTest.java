@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.process.Environment;
-import dev.rediscover.server.testing.NettyWarnings;
+import dev.rediscover.server.testing.CapturedLog;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
@@ -38,7 +38,7 @@ final class NestedPollTest {
     var listeners =
         new Listeners(new ServerBootstrap().group(loop.netty()).childHandler(new Echo()));
     loop.runAndWait(() -> listeners.listen("127.0.0.1", 0));
-    try (var warnings = new NettyWarnings();
+    try (var warnings = new CapturedLog("io.netty");
         Wire script = Wire.to(listeners.port());
         Wire second = Wire.to(listeners.port());
         Wire third = Wire.to(listeners.port())) {
@@ -59,7 +59,7 @@ final class NestedPollTest {
           }));
 
       assertThat(timer.get()).isTrue();
-      assertThat(warnings.all()).isEmpty();
+      assertThat(warnings.events()).isEmpty();
     } finally {
       loop.shutDown();
     }

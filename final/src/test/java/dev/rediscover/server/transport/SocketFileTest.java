@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.NettyWarnings;
+import dev.rediscover.server.testing.CapturedLog;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -66,10 +66,10 @@ final class SocketFileTest {
   @Test
   void connection_logsNoWarning(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("redis.sock");
-    try (var warnings = new NettyWarnings();
+    try (var warnings = new CapturedLog("io.netty");
         var _ = RunningServer.started("unixsocket", file.toString())) {
       assertThat(ask(file, "PING", "\n")).isEqualTo("+PONG\r\n");
-      assertThat(warnings.all()).isEmpty();
+      assertThat(warnings.events()).isEmpty();
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.rediscover.server.migration.keys;
 
+import static dev.rediscover.server.testing.ConfiguredServer.concat;
+import static dev.rediscover.server.testing.Replies.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
@@ -38,18 +40,9 @@ final class MigrateTest {
     }
   }
 
-  private static String ask(int port, String... words) {
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(words);
-    }
-  }
-
   private static String migrate(int from, int to, String key, String... options) {
-    String[] words = new String[6 + options.length];
     String[] first = {"MIGRATE", "127.0.0.1", "" + to, key, "0", MILLIS};
-    System.arraycopy(first, 0, words, 0, first.length);
-    System.arraycopy(options, 0, words, first.length, options.length);
-    return ask(from, words);
+    return ask(from, concat(first, options));
   }
 
   /// A server that accepts connections and says only what it's told to.
@@ -108,10 +101,7 @@ final class MigrateTest {
       {"MIGRATE", "h", "1", "", "0", "1", "COPY", "AUTH", "x", "KEYS", "a", "keys"},
     };
     for (String[] command : commands) {
-      String[] asked = new String[command.length + 2];
-      asked[0] = "COMMAND";
-      asked[1] = "GETKEYS";
-      System.arraycopy(command, 0, asked, 2, command.length);
+      String[] asked = concat(new String[] {"COMMAND", "GETKEYS"}, command);
       assertThat(ask(HERE.port(), asked)).isEqualTo(ask(REDIS.port(), asked));
     }
   }

@@ -3,10 +3,10 @@ package dev.rediscover.server.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -55,11 +55,7 @@ class LostLogTailTest {
   }
 
   private static long markedIndex(Path group) {
-    try {
-      return CommitMark.read(group);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Unchecked.get(() -> CommitMark.read(group));
   }
 
   @BeforeEach

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,18 +26,13 @@ class WrongCommitTest {
   private static final int KEYS = 20;
 
   @TempDir private Path folder;
-  private RaftHosts group;
+  @AutoClose private RaftHosts group;
   private Path groupFolder;
 
   @BeforeEach
   void chooseAddresses() {
     group = RaftHosts.onLoopback(folder, 3);
     groupFolder = group.raftFolder(0).resolve(ScriptedLeader.GROUP.getUuid().toString());
-  }
-
-  @AfterEach
-  void stopAll() {
-    group.close();
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.rediscover.server.replication.fullsync;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static dev.rediscover.server.testing.FakePrimary.rdb;
@@ -8,7 +7,6 @@ import static dev.rediscover.server.testing.FakePrimary.record;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.engine.Engine;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
@@ -81,13 +79,9 @@ final class DamagedSnapshotTest {
   @CsvSource({"disabled, false", "disabled, true", "on-empty-db, true", "swapdb, false"})
   void replica_keepsItsData(String mode, boolean isMarked) throws IOException {
     try (RunningServer replica = serverOn(folder, "repl-diskless-load", mode).begun()) {
-      ask(replica, "SET", "old", "1");
-      ask(
-          replica,
-          "FUNCTION",
-          "LOAD",
-          "#!lua name=l\nredis.register_function('f', function() end)");
-      String functions = ask(replica, "FUNCTION", "DUMP");
+      replica.ask("SET", "old", "1");
+      replica.ask("FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() end)");
+      String functions = replica.ask("FUNCTION", "DUMP");
       for (Map.Entry<String, String> damage : DAMAGED.entrySet()) {
         try (var primary = new FakePrimary()) {
           primary.beFollowedBy(replica);
@@ -98,8 +92,8 @@ final class DamagedSnapshotTest {
           }
           assertThat(primary.readToEnd()).as(damage.getKey()).doesNotContain("ACK");
         }
-        assertThat(ask(replica, "KEYS", "*")).as(damage.getKey()).isEqualTo("*1\r\n$3\r\nold\r\n");
-        assertThat(ask(replica, "FUNCTION", "DUMP")).as(damage.getKey()).isEqualTo(functions);
+        assertThat(replica.ask("KEYS", "*")).as(damage.getKey()).isEqualTo("*1\r\n$3\r\nold\r\n");
+        assertThat(replica.ask("FUNCTION", "DUMP")).as(damage.getKey()).isEqualTo(functions);
       }
       shutDown(replica);
     }
@@ -120,7 +114,7 @@ final class DamagedSnapshotTest {
       assertThat(second.beFollowedBy(replica)).isEqualTo("PSYNC " + FakePrimary.ID + " 8");
       second.say("+CONTINUE\r\n");
       second.send("SET later 2");
-      Poll.until("the write arrives", () -> ask(replica, "DBSIZE").equals(":2\r\n"));
+      Poll.until("the write arrives", () -> replica.ask("DBSIZE").equals(":2\r\n"));
     }
     assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("old", "1", "later", "2"));
   }
@@ -129,7 +123,7 @@ final class DamagedSnapshotTest {
   void shutdownDuringTheLoad_savesTheOldData() throws IOException {
     try (RunningServer replica = serverOn(folder, "key-load-delay", "60000000").begun();
         var primary = new FakePrimary()) {
-      ask(replica, "SET", "old", "1");
+      replica.ask("SET", "old", "1");
       primary.beFollowedBy(replica);
       primary.sendSnapshot(rdb(NEW + record("other", "1")));
       Poll.until("the load begins", () -> replica.info("loading").equals("1"));
@@ -144,8 +138,8 @@ final class DamagedSnapshotTest {
     try (RunningServer replica =
             serverOn(folder, "repl-diskless-load", mode, "appendonly", aof).begun();
         var log = new CapturedLog(PrimarySnapshot.class)) {
-      ask(replica, "SET", "old", "1");
-      ask(replica, "SAVE");
+      replica.ask("SET", "old", "1");
+      replica.ask("SAVE");
       replica.awaitIdle();
       String rewrites = replica.info("aof_rewrites");
       failResync(replica, HUGE_AND_TRUNCATED);
@@ -164,7 +158,7 @@ final class DamagedSnapshotTest {
               "PSYNC ? -1",
               "SYNC",
               "REPLICAOF NO ONE")) {
-        assertThat(ask(replica, command.split(" "))).as(command).startsWith("-LOADING");
+        assertThat(replica.ask(command.split(" "))).as(command).startsWith("-LOADING");
       }
       assertThat(replica.info("loading")).isEqualTo("1");
       replica.runOnEngine(() -> {
@@ -201,8 +195,8 @@ final class DamagedSnapshotTest {
       assertThat(second.beFollowedBy(replica)).isEqualTo("PSYNC ? -1");
       second.sendSnapshot(rdb(NEW));
       second.readCommand();
-      assertThat(ask(replica, "GET", "new")).isEqualTo(ONE);
-      assertThat(ask(replica, "REPLICAOF", "NO", "ONE")).isEqualTo(OK);
+      assertThat(replica.ask("GET", "new")).isEqualTo(ONE);
+      assertThat(replica.ask("REPLICAOF", "NO", "ONE")).isEqualTo(OK);
       replica.awaitIdle();
     }
     assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("new", "1"));
@@ -216,21 +210,18 @@ final class DamagedSnapshotTest {
     try (RunningServer replica = serverOn(folder, "key-load-delay", "1").begun();
         var log = new CapturedLog(PrimarySnapshot.class);
         var primary = new FakePrimary()) {
-      ask(replica, "SETRANGE", "old", "4000000", "x");
-      long limit = Long.parseLong(replica.info("used_memory")) + 3L * keys.length();
+      replica.ask("SETRANGE", "old", "4000000", "x");
+      long limit = replica.infoNumber("used_memory") + 3L * keys.length();
       if (isMaxmemory) {
-        ask(replica, "CONFIG", "SET", "maxmemory", "" + limit, "replica-ignore-maxmemory", "no");
+        replica.ask("CONFIG", "SET", "maxmemory", "" + limit, "replica-ignore-maxmemory", "no");
       } else {
-        replica.runOnEngine(() -> {
-          Engine engine = replica.node().engine;
-          engine.budget().setCeiling(MemoryCeiling.fixed(limit, 8 << 20));
-        });
+        replica.setCeiling(MemoryCeiling.fixed(limit, 8 << 20));
       }
       primary.beFollowedBy(replica);
       primary.sendSnapshot(rdb(keys));
       primary.readCommand();
       assertThat(log.warnings()).singleElement().asString().contains("cannot hold both");
-      assertThat(ask(replica, "DBSIZE")).isEqualTo(":20000\r\n");
+      assertThat(replica.ask("DBSIZE")).isEqualTo(":20000\r\n");
     }
   }
 
@@ -239,19 +230,19 @@ final class DamagedSnapshotTest {
   void completeSnapshot_isLoadedAlthoughThePrimaryIsGone(String header) throws IOException {
     try (RunningServer replica = serverOn(folder, "key-load-delay", "60000000").begun();
         var primary = new FakePrimary()) {
-      ask(replica, "SET", "old", "1");
+      replica.ask("SET", "old", "1");
       primary.beFollowedBy(replica);
       String expiring = "\u00fc\1\0\0\0\0\1\0\0" + record("expiring", "1");
       primary.sendSnapshot(rdb(header + NEW + record("other", "1") + expiring));
       Poll.until("the load begins", () -> replica.info("loading").equals("1"));
-      assertThat(ask(replica, "CLIENT", "KILL", "TYPE", "master")).isEqualTo(":1\r\n");
+      assertThat(replica.ask("CLIENT", "KILL", "TYPE", "master")).isEqualTo(":1\r\n");
       primary.readToEnd();
-      ask(replica, "CONFIG", "SET", "key-load-delay", "0");
+      replica.ask("CONFIG", "SET", "key-load-delay", "0");
 
       assertThat(primary.accept()).isEqualTo("PSYNC " + FakePrimary.ID + " 8");
       replica.runCron();
-      assertThat(ask(replica, "GET", "new")).isEqualTo(ONE);
-      assertThat(ask(replica, "DBSIZE"))
+      assertThat(replica.ask("GET", "new")).isEqualTo(ONE);
+      assertThat(replica.ask("DBSIZE"))
           .as("keys, with the expired one that only the primary may delete")
           .isEqualTo(":3\r\n");
     }
@@ -259,23 +250,23 @@ final class DamagedSnapshotTest {
 
   @Test
   void clusterReplica_keepsItsData_orDoesNotTakeOver() throws Exception {
-    var cluster = new ClusterFolder(folder, 15_000);
-    try (var fake = new FakePrimary()) {
+    try (var cluster = new ClusterFolder(folder, 15_000);
+        var fake = new FakePrimary()) {
       RunningServer primary = cluster.ours();
       RunningServer replica = cluster.ours();
-      ask(primary, "CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-      ask(primary, "CONFIG", "SET", "cluster-announce-port", "" + fake.port());
+      primary.ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+      primary.ask("CONFIG", "SET", "cluster-announce-port", "" + fake.port());
       String bus = primary.onEngine(() -> primary.node().config.cluster.clusterPort.text());
-      ask(replica, "CLUSTER", "MEET", "127.0.0.1", "" + fake.port(), bus);
+      replica.ask("CLUSTER", "MEET", "127.0.0.1", "" + fake.port(), bus);
       String id = ClusterFolder.id(primary.port());
-      Poll.until("the primary is known", () -> ask(replica, "CLUSTER", "NODES").contains(id));
-      assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo(OK);
+      Poll.until("the primary is known", () -> replica.ask("CLUSTER", "NODES").contains(id));
+      assertThat(replica.ask("CLUSTER", "REPLICATE", id)).isEqualTo(OK);
       fake.accept();
       fake.sendSnapshot(rdb(record("old", "1")));
       fake.readCommand();
       // The slots of an unfinished import are hidden, but only until the next full resync.
       fake.send("CLUSTER SYNCSLOTS COMING 0 16383");
-      Poll.until("the key is hidden", () -> ask(replica, "DBSIZE").equals(":0\r\n"));
+      Poll.until("the key is hidden", () -> replica.ask("DBSIZE").equals(":0\r\n"));
       for (int i = 0; i < 2; i++) {
         fake.accept();
         fake.sendSnapshot(rdb(record("old", "1")));
@@ -285,22 +276,20 @@ final class DamagedSnapshotTest {
       fake.accept();
       fake.sendSnapshot(TRUNCATED);
       fake.readToEnd();
-      assertThat(ask(replica, "KEYS", "*")).isEqualTo("*1\r\n$3\r\nold\r\n");
+      assertThat(replica.ask("KEYS", "*")).isEqualTo("*1\r\n$3\r\nold\r\n");
 
       fake.accept();
       fake.sendSnapshot(HUGE_AND_TRUNCATED);
       fake.readToEnd();
-      assertThat(ask(replica, "CLUSTER", "FAILOVER", "TAKEOVER")).startsWith("-LOADING");
+      assertThat(replica.ask("CLUSTER", "FAILOVER", "TAKEOVER")).startsWith("-LOADING");
       Poll.until(
           "the replica withdraws from elections",
-          () -> ask(primary, "CLUSTER", "NODES").contains("slave,nofailover"));
+          () -> primary.ask("CLUSTER", "NODES").contains("slave,nofailover"));
 
       fake.accept();
       fake.sendSnapshot(rdb(NEW));
       fake.readCommand();
-      assertThat(ask(replica, "CLUSTER", "NODES")).doesNotContain("nofailover");
-    } finally {
-      cluster.close();
+      assertThat(replica.ask("CLUSTER", "NODES")).doesNotContain("nofailover");
     }
   }
 }

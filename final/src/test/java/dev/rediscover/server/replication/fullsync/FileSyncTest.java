@@ -40,16 +40,6 @@ final class FileSyncTest {
     replica.close();
   }
 
-  private static String ask(RunningServer server, String... words) {
-    try (Wire wire = server.connect()) {
-      return wire.ask(words);
-    }
-  }
-
-  private static void follow(RunningServer who, int port) {
-    assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
-  }
-
   private void awaitOnline(int replicas) {
     primary.await(
         replicas + " replicas are online",
@@ -57,21 +47,20 @@ final class FileSyncTest {
   }
 
   private void expectSame(RunningServer who) {
-    long offset = primary.onEngine(() -> primary.replication().stream().offset());
-    who.await("it has all", () -> who.replication().stream().offset() >= offset);
-    assertThat(ask(who, "DEBUG", "DIGEST")).isEqualTo(ask(primary, "DEBUG", "DIGEST"));
+    who.awaitOffsetOf(primary);
+    assertThat(who.ask("DEBUG", "DIGEST")).isEqualTo(primary.ask("DEBUG", "DIGEST"));
   }
 
   @Test
   void replica_getsTheFile_andWhatWasWrittenMeanwhile() {
-    ask(primary, "SELECT", "0");
+    primary.ask("SELECT", "0");
     try (Wire wire = primary.connect()) {
       wire.ask("SELECT", "5");
       for (int i = 0; i < 200; i++) {
         wire.ask("SET", "key" + i, "x".repeat(10_000));
       }
       wire.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
-      follow(replica, primary.port());
+      replica.replicate(primary.port());
       primary.await("it's being saved", () -> primary.node().snapshots.isSaving());
       assertThat(primary.info("slave0")).contains("state=wait_bgsave");
       wire.ask("SET", "key1", "new");
@@ -87,17 +76,17 @@ final class FileSyncTest {
   @Test
   void secondReplica_takesPartInTheSaveThatIsUnderWay() {
     try (RunningServer second = RunningServer.startedNow()) {
-      ask(primary, "CONFIG", "SET", "save", "3600 1");
-      ask(primary, "SET", "a", "1");
-      ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-      follow(replica, primary.port());
+      primary.ask("CONFIG", "SET", "save", "3600 1");
+      primary.ask("SET", "a", "1");
+      primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+      replica.replicate(primary.port());
       primary.await("it's being saved", () -> primary.node().snapshots.isSaving());
-      ask(primary, "SET", "b", "2");
-      follow(second, primary.port());
+      primary.ask("SET", "b", "2");
+      second.replicate(primary.port());
       primary.await(
           "both take part",
           () -> primary.replication().replicas().primary().replicas().size() == 2);
-      ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "0");
+      primary.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
       awaitOnline(2);
       expectSame(replica);
       expectSame(second);
@@ -108,26 +97,26 @@ final class FileSyncTest {
 
   @Test
   void save_thatNoReplicaWaitsForAnyMore_isGivenUp() {
-    ask(primary, "SET", "a", "1");
-    ask(primary, "SET", "b", "1");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-    follow(replica, primary.port());
+    primary.ask("SET", "a", "1");
+    primary.ask("SET", "b", "1");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+    replica.replicate(primary.port());
     primary.await("it's being saved", () -> primary.node().snapshots.isSaving());
-    ask(replica, "REPLICAOF", "NO", "ONE");
+    replica.ask("REPLICAOF", "NO", "ONE");
     primary.await("it's given up", () -> !primary.node().snapshots.isSaving());
   }
 
   /// The node itself ends the connection then, and not the replica.
   @Test
   void saveForAReplica_isGivenUp_whenTheNodeFollowsAnotherOne() {
-    ask(primary, "SET", "a", "1");
-    ask(primary, "SET", "b", "1");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
+    primary.ask("SET", "a", "1");
+    primary.ask("SET", "b", "1");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
     try (RunningServer other = RunningServer.startedNow();
         Wire wire = primary.connect()) {
       wire.sendCommand("SYNC");
       primary.await("it's being saved", () -> primary.node().snapshots.isSaving());
-      follow(primary, other.port());
+      primary.replicate(other.port());
       assertThat(primary.onEngine(() -> primary.node().snapshots.isSaving()))
           .as("whether the node still saves for a replica that it has disconnected")
           .isFalse();
@@ -137,10 +126,10 @@ final class FileSyncTest {
   /// It would take a node that says nothing for a minute for a dead one, and begin anew again and again.
   @Test
   void replica_hearsThatThePrimaryLives_whileItSaves() {
-    ask(primary, "SET", "a", "1");
-    ask(primary, "SET", "b", "1");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-    ask(primary, "CONFIG", "SET", "repl-ping-replica-period", "1");
+    primary.ask("SET", "a", "1");
+    primary.ask("SET", "b", "1");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+    primary.ask("CONFIG", "SET", "repl-ping-replica-period", "1");
     try (Wire wire = primary.connect()) {
       wire.sendCommand("PSYNC", "?", "-1");
       assertThat(wire.readLine()).startsWith("+FULLRESYNC");
@@ -151,13 +140,13 @@ final class FileSyncTest {
   /// FLUSHALL gives up the save that the replica waits for, and nobody else wants another one.
   @Test
   void saveThatIsGivenUp_isMadeAgain() {
-    ask(primary, "SET", "a", "1");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-    follow(replica, primary.port());
+    primary.ask("SET", "a", "1");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+    replica.replicate(primary.port());
     primary.await("it's being saved", () -> primary.node().snapshots.isSaving());
-    ask(primary, "FLUSHALL");
-    ask(primary, "SET", "b", "1");
-    ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "0");
+    primary.ask("FLUSHALL");
+    primary.ask("SET", "b", "1");
+    primary.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
     awaitOnline(1);
     expectSame(replica);
   }
@@ -165,12 +154,12 @@ final class FileSyncTest {
   /// What a replica of old, or a tool, asks for: the length comes first.
   @Test
   void sync_ofOld_getsALengthASnapshotAndTheStream() {
-    ask(primary, "SET", "k", "v");
+    primary.ask("SET", "k", "v");
     try (Wire wire = primary.connect()) {
       wire.sendCommand("SYNC");
       int length = Integer.parseInt(wire.readLine().strip().substring(1));
       assertThat(wire.read(length)).startsWith("REDIS0010").contains("k");
-      ask(primary, "SET", "k", "w");
+      primary.ask("SET", "k", "w");
       assertThat(wire.read(36)).startsWith("*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*3\r\n$3\r\nSET");
     }
   }

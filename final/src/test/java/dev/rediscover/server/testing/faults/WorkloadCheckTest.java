@@ -7,7 +7,7 @@ import dev.rediscover.server.testing.faults.WriteAttempt.Kind;
 import dev.rediscover.server.testing.faults.WriteAttempt.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,7 +19,7 @@ class WorkloadCheckTest {
   @RegisterExtension final RunningServer server = new RunningServer();
 
   private final List<WriteAttempt> attempts = new ArrayList<>();
-  private MemberReader member;
+  @AutoClose private MemberReader member;
 
   @BeforeEach
   void writeCorrectData() {
@@ -46,11 +46,6 @@ class WorkloadCheckTest {
       attempts.add(new WriteAttempt(kind, "c", "refused", Outcome.REFUSED, List.of()));
       attempts.add(new WriteAttempt(kind, "c", "unknown", Outcome.UNKNOWN, List.of()));
     }
-  }
-
-  @AfterEach
-  void disconnect() {
-    member.close();
   }
 
   @Test
