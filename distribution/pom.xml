@@ -57,7 +57,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/license/*,page/vendor/*/LICENSE*</includes>
+              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/license/*</includes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>

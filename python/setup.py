@@ -24,7 +24,7 @@ TARGET = HERE / "target"
 # Exists only in a source distribution.
 BUNDLED = HERE / "bundled"
 LICENSES = ROOT / "distribution/src/archive/licenses"
-LICENSE_IN_JAR = re.compile(r"(?:META-INF|page/vendor/([^/]+))/((?:LICENSE|NOTICE)[^/]*)")
+LICENSE_IN_JAR = re.compile(r"META-INF/((?:LICENSE|NOTICE)[^/]*)")
 LICENSES_INTRODUCTION = """\
 # Third-party licenses
 
@@ -86,11 +86,11 @@ def collect_licenses(jars: list[Path], directory: Path) -> None:
     for jar in jars:
         with zipfile.ZipFile(jar) as archive:
             for entry in filter(None, map(LICENSE_IN_JAR.fullmatch, archive.namelist())):
-                library = directory / (entry[1] or re.split(r"-\d", jar.name)[0])
+                library = directory / re.split(r"-\d", jar.name)[0]
                 library.mkdir(exist_ok=True)
-                (library / entry[2]).write_bytes(archive.read(entry[0]))
+                (library / entry[1]).write_bytes(archive.read(entry[0]))
     names = [jar.name for jar in jars]
-    table = (LICENSES / "README.md").read_text("utf-8").replace("`rediscover.jar`", "`final-*`")
+    table = (LICENSES / "README.md").read_text("utf-8")
     rows = "".join(
         row
         for row in re.findall(r"(?m)^\|.*\n", table)

@@ -48,10 +48,7 @@
     </copy>
     <copy todir="${archive.stage}/licenses" includeEmptyDirs="false">
       <fileset dir="${target}/unpacked"/>
-      <firstmatchmapper>
-        <regexpmapper from="^.*/vendor/(.*)$" to="\1" handledirsep="true"/>
-        <regexpmapper from="^(.*)-jar/META-INF/(.*)$" to="\1/\2" handledirsep="true"/>
-      </firstmatchmapper>
+      <regexpmapper from="^(.*)-jar/META-INF/(.*)$" to="\1/\2" handledirsep="true"/>
     </copy>
     <sha256sums dir="stage/" excludes="runtime/**" to="SHA256SUMS.portable"/>
     <sha256sums dir="stage/" to="SHA256SUMS.with-runtime"/>

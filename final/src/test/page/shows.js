@@ -13,6 +13,19 @@ test('a healthy cluster is seen at a glance', () => open({}, async page => {
   assert.equal(await page.locator('#ring .slots path').count(), 3);
 }));
 
+test('a chart scales to its highest value, and leaves a gap where a value is unknown', () => open({}, async (page, port) => {
+  const replica = port.cluster.nodes[3];
+  for (const [lag, label] of [[300, '300 B'], [null, '–'], [100, '100 B']]) {
+    replica.lag = lag;
+    port.show();
+    await page.locator(`#lag[aria-label*="7003 ${label}"]`).waitFor();
+  }
+  assert.deepEqual(await page.locator('#lag .value').allTextContents(), ['400 B', '200 B', '0 B']);
+  const lines = await page.locator('#lag path').evaluateAll(paths => paths.map(path => path.getAttribute('d')));
+  assert.equal(lines.length, 3);
+  assert.match(lines[0], / 0\.25M[\d.]+ 0\.75/);
+}));
+
 test('virtual nodes are drawn and explained only if the cluster reports them', () => open({}, async (page, port) => {
   assert.ok(await page.locator('#points-caption').isHidden());
   port.cluster.points = port.cluster.nodes.slice(0, 3).map(({id}, i) => [i / 3, id]);

@@ -25,7 +25,7 @@ class LintTest {
     assertThat(exempt.stream().filter(name -> name.endsWith(".java")).count())
         .as("Java files in lint-exempt.txt")
         .isEqualTo(EXEMPT_FILES);
-    assertThat(exempt).filteredOn(name -> !name.endsWith(".java")).hasSize(61);
+    assertThat(exempt).filteredOn(name -> !name.endsWith(".java")).hasSize(58);
   }
 
   @Test
