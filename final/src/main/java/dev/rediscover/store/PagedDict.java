@@ -154,7 +154,7 @@ final class PagedDict extends Dict {
     }
     Slice key = new Slice();
     int[] linked = {0};
-    long[] bytes = {0};
+    long[] bytes = {-receivedBytes};
     long cursor = 0;
     do {
       cursor =

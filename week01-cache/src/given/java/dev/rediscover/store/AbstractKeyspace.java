@@ -160,7 +160,8 @@ public abstract class AbstractKeyspace {
   /// Returns the heap bytes of the keys and values, including their overhead.
   public final long usedBytes() {
     long objectsBytes = objectBytes + objects.bytes() + countedWords.bytes();
-    return dict.usedBytes() + objectsBytes + expiry.bytes() + eviction.bytes() + index.bytes();
+    long tableBytes = dict.usedBytes() + dict.receivedBytes;
+    return tableBytes + objectsBytes + expiry.bytes() + eviction.bytes() + index.bytes();
   }
 
   /// Returns the heap bytes of one key and its value.
@@ -238,7 +239,15 @@ public abstract class AbstractKeyspace {
   public final int put(Slice key, Value object) {
     Slice bytes = new Slice();
     Value format = object instanceof Packable packable ? packable.pack(bytes) : null;
-    return arrive(key, bytes, false, format == null ? object : format, Expiry.NO_DEADLINE);
+    int handle = writeArrivingValue(key, bytes);
+    return arrive(handle, format == null ? object : format, Expiry.NO_DEADLINE);
+  }
+
+  /// Resizes a record's string and points `into` at it, so that the caller can modify it in place.
+  /// Does not notify the listener.
+  public final Slice writableString(int handle, int length, Slice into) {
+    dict.resizeValue(handle, length);
+    return dict.value(handle, into);
   }
 
   /// Stores a record's modified value, packed if it is small enough. Does not notify the listener.
@@ -277,12 +286,22 @@ public abstract class AbstractKeyspace {
     return true;
   }
 
+  /// Returns whether a record's string is large, and stays where it is when it moves to this key.
+  public final boolean movesWithoutCopy(int handle, Slice key) {
+    return dict.canHandOver(handle, dict, key);
+  }
+
   /// Moves a record's value and TTL to a key of this or another keyspace.
   final void moveTo(int handle, AbstractKeyspace target, Slice key) {
     Value object = detachObject(handle);
-    boolean inPart = isChangedInPart(handle);
-    target.arrive(
-        key, dict.value(handle, new Slice()), inPart, object, expiry.deadlineMillis(handle));
+    int moved;
+    if (dict.canHandOver(handle, target.dict, key)) {
+      moved = target.writeArrivingValue(key, new Slice());
+      dict.handOver(handle, target.dict, moved);
+    } else {
+      moved = copyString(handle, target, key);
+    }
+    target.arrive(moved, object, expiry.deadlineMillis(handle));
     remove(handle, Removal.DELETED);
   }
 
@@ -291,34 +310,26 @@ public abstract class AbstractKeyspace {
   /// @return the copy's handle
   final int copyTo(int handle, AbstractKeyspace target, Slice key) {
     Value object = objects.get(handle);
-    return target.arrive(
-        key,
-        dict.value(handle, new Slice()),
-        isChangedInPart(handle),
-        object == null ? null : object.copy(),
-        expiry.deadlineMillis(handle));
+    Value copy = object == null ? null : object.copy();
+    return target.arrive(copyString(handle, target, key), copy, expiry.deadlineMillis(handle));
   }
 
-  /// Writes a value together with its deadline.
-  ///
-  /// @param string the string or the packed value, or empty
-  /// @param inPart what [#isChangedInPart(int)] is to report
-  private int arrive(
-      Slice key, Slice string, boolean inPart, @Nullable Value object, long deadlineMillis) {
-    int handle = writeArrivingValue(key, string);
-    if (inPart) {
-      dict.resizeValue(handle, dict.valueLength(handle));
+  /// Copies a record's string or packed value, and returns the copy's handle.
+  private int copyString(int handle, AbstractKeyspace target, Slice key) {
+    int copy = target.writeArrivingValue(key, dict.value(handle, new Slice()));
+    if (isChangedInPart(handle)) {
+      target.dict.resizeValue(copy, dict.valueLength(handle));
     }
+    return copy;
+  }
+
+  /// Completes a record whose string is written: sets its object and deadline.
+  private int arrive(int handle, @Nullable Value object, long deadlineMillis) {
     if (object != null) {
       objects.set(handle, object);
       countObject(handle, object.bytes());
     }
-    if (deadlineMillis == Expiry.NO_DEADLINE) {
-      expiry.clear(handle);
-    } else {
-      expiry.setDeadlineMillis(handle, deadlineMillis);
-    }
-    listener.changed(key);
+    setDeadlineMillis(handle, deadlineMillis);
     return handle;
   }
 

@@ -149,7 +149,9 @@ public final class WriteCost {
   private static long move(Words words, Keyspace keyspace) {
     Value source = object(keyspace, words.word(1));
     if (source == null) {
-      return stringLength(keyspace, words.word(1));
+      int handle = keyspace.record(words.word(1));
+      boolean isFree = handle == Keyspace.NONE || keyspace.movesWithoutCopy(handle, words.word(2));
+      return isFree ? 0 : stringLength(keyspace, words.word(1));
     }
     return 2 * elements(source, 1) + tableGrowth(object(keyspace, words.word(2)), 1);
   }

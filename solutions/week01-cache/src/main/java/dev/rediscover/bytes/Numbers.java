@@ -55,8 +55,7 @@ public final class Numbers {
     int sign = number < 0 ? 1 : 0;
     long negated = number < 0 ? number : -number;
     int digits = 1;
-    while (negated <= -10) {
-      negated /= 10;
+    for (long bound = -10; digits < MAX_DIGITS - 1 && negated <= bound; bound *= 10) {
       digits++;
     }
     return sign + digits;

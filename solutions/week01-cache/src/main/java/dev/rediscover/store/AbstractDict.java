@@ -53,6 +53,9 @@ public abstract class AbstractDict {
   /// The key count announced with [#expect(long)].
   int expected;
 
+  /// The bytes of the cells that [#handOver] has added to this table, less those that it has taken.
+  long receivedBytes;
+
   /// How many handles [#release(int)] has processed.
   private int released;
 
@@ -123,6 +126,26 @@ public abstract class AbstractDict {
   /// Returns whether the value was resized in place since it was last set as a whole.
   public final boolean isChangedInPart(int handle) {
     return Cell.isChangedInPart(arena, records.get(handle, CELL));
+  }
+
+  /// Returns whether [#handOver] can move a record's value to this key of `target`.
+  @SuppressWarnings("ReferenceEquality") // An address is valid only in its own arena.
+  final boolean canHandOver(int handle, AbstractDict target, Slice key) {
+    return arena == target.arena && Cell.canReplaceKey(arena, records.get(handle, CELL), key);
+  }
+
+  /// Moves a large value to the record `to` of `target` without copying it, and leaves an empty one.
+  final void handOver(int handle, AbstractDict target, int to) {
+    changing(handle);
+    int cell = records.get(handle, CELL);
+    int empty = Cell.allocate(arena, Cell.key(arena, cell, new Slice()), 0, 0);
+    int replaced = target.records.get(to, CELL);
+    Cell.replaceKey(arena, cell, Cell.key(arena, replaced, new Slice()));
+    records.set(handle, CELL, empty);
+    receivedBytes += arena.costBytes(empty) - arena.costBytes(cell);
+    target.records.set(to, CELL, cell);
+    target.receivedBytes += arena.costBytes(cell);
+    target.freeCell(replaced);
   }
 
   /// Allocates the buckets for a bulk load into an empty table, which then keeps its size until it

@@ -3,12 +3,15 @@ package dev.rediscover.store;
 import dev.rediscover.bytes.Slice;
 import java.util.Arrays;
 
-/// What lies in a cell of the arena: a key, and its value behind it.
+/// What lies in a cell of the arena: a key and its value.
 ///
 /// ```
-///   | key length | value length | key | value | room |
-///     2 bytes      2 bytes          in a large cell, 4 bytes each
+///   | key length | value length | key | value | room |      the lengths have 2 bytes each
+///   | key length | value length | value | room | key |      a large cell: 4 bytes each
 /// ```
+///
+/// A large cell has an array of its own, and its key comes last so that RENAME can replace the key
+/// without moving the value.
 ///
 /// The room is what the cell has more than it needs: the value may grow into it. One bit beside the
 /// value's length says whether it was changed in part since it was set: Redis shows that.
@@ -17,6 +20,9 @@ import java.util.Arrays;
 final class Cell {
   private static final int SMALL_HEADER = 4;
   private static final int LARGE_HEADER = 8;
+
+  /// The room that every large cell gets for a longer key.
+  private static final int KEY_ROOM = 64;
 
   /// Set in the first int of a large cell, which makes that int negative.
   private static final int LARGE = 1 << 31;
@@ -34,7 +40,7 @@ final class Cell {
   static int allocate(ByteArena arena, Slice key, int valueLength, int room) {
     int content = key.length() + valueLength + room;
     boolean isLarge = content > ByteArena.CELL_BYTES_MAX - SMALL_HEADER;
-    int cell = arena.allocate((isLarge ? LARGE_HEADER : SMALL_HEADER) + content);
+    int cell = arena.allocate((isLarge ? LARGE_HEADER + KEY_ROOM : SMALL_HEADER) + content);
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
     Bits.setInt(array, at, isLarge ? LARGE | key.length() : key.length() << Short.SIZE);
@@ -59,6 +65,21 @@ final class Cell {
     byte[] array = arena.array(cell);
     int at = arena.offset(cell);
     return into.set(array, keyStart(array, at), keyLength(array, at));
+  }
+
+  /// Returns whether the cell has a large value, and room for this key in place of its own.
+  static boolean canReplaceKey(ByteArena arena, int cell, Slice key) {
+    int length = valueLength(arena, cell);
+    return length > ByteArena.CELL_BYTES_MAX
+        && key.length() <= arena.capacity(cell) - LARGE_HEADER - length;
+  }
+
+  /// Replaces the key of a cell, if [#canReplaceKey] allows it.
+  static void replaceKey(ByteArena arena, int cell, Slice key) {
+    arena.changing(cell);
+    byte[] array = arena.array(cell);
+    Bits.setInt(array, 0, LARGE | key.length());
+    key.copyTo(array, keyStart(array, 0));
   }
 
   /// Points `into` at the value.
@@ -116,8 +137,13 @@ final class Cell {
   }
 
   private static int size(ByteArena arena, int cell, int valueLength) {
+    byte[] array = arena.array(cell);
     int at = arena.offset(cell);
-    return valueStart(arena.array(cell), at) - at + valueLength;
+    return (isLarge(array, at) ? LARGE_HEADER : SMALL_HEADER) + keyLength(array, at) + valueLength;
+  }
+
+  private static boolean isLarge(byte[] array, int at) {
+    return Bits.getInt(array, at) < 0;
   }
 
   private static int keyLength(byte[] array, int at) {
@@ -126,11 +152,11 @@ final class Cell {
   }
 
   private static int keyStart(byte[] array, int at) {
-    return at + (Bits.getInt(array, at) < 0 ? LARGE_HEADER : SMALL_HEADER);
+    return isLarge(array, at) ? array.length - keyLength(array, at) : at + SMALL_HEADER;
   }
 
   private static int valueStart(byte[] array, int at) {
-    return keyStart(array, at) + keyLength(array, at);
+    return isLarge(array, at) ? LARGE_HEADER : at + SMALL_HEADER + keyLength(array, at);
   }
 
   private static int valueField(byte[] array, int at) {

@@ -259,7 +259,7 @@ public abstract class DictBase extends AbstractDict {
       seen += countChains(oldBuckets, moved);
     }
     check(seen == size(), "the chains hold %d entries, size() is %d", seen, size());
-    long[] bytes = {0};
+    long[] bytes = {-receivedBytes};
     forEach(handle -> bytes[0] += arena.costBytes(records.get(handle, CELL)));
     check(
         bytes[0] == cellBytes, "the cells take %d bytes, but cellBytes is %d", bytes[0], cellBytes);
