@@ -36,6 +36,8 @@ public final class Lzf {
   private static final int HASH_BITS = 14;
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /// For each hash of three bytes where they were seen last, plus [#base].
   private final int[] seen = new int[1 << HASH_BITS];
@@ -89,9 +91,9 @@ public final class Lzf {
       int slot = slotOf(word);
       int before = seen[slot] - base + from;
       seen[slot] = at - from + base;
-      boolean copies =
-          before >= from && at - before <= REACH && ((int) INT.get(bytes, before) ^ word) << 8 == 0;
-      if (!copies) {
+      // The bytes are compared first, because the CPU predicts that test best.
+      boolean differs = ((int) INT.get(bytes, Math.max(from, before)) ^ word) << 8 != 0;
+      if (differs || before < from || at - before > REACH) {
         at++;
         continue;
       }
@@ -114,6 +116,10 @@ public final class Lzf {
 
   private static int lengthOfCopy(byte[] bytes, int before, int at, int most) {
     int count = COPY_MIN;
+    while (count + Long.BYTES <= most
+        && (long) LONG.get(bytes, before + count) == (long) LONG.get(bytes, at + count)) {
+      count += Long.BYTES;
+    }
     while (count < most && bytes[before + count] == bytes[at + count]) {
       count++;
     }
