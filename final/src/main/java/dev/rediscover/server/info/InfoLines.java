@@ -6,7 +6,7 @@ package dev.rediscover.server.info;
 public final class InfoLines {
   private static final String UNITS = "KMGTP";
 
-  private final StringBuilder text = new StringBuilder();
+  private final StringBuilder text = new StringBuilder(1 << 10);
 
   /// Begins a section.
   void title(String title) {
@@ -14,6 +14,11 @@ public final class InfoLines {
   }
 
   public InfoLines line(String name, Object value) {
+    text.append(name).append(':').append(value).append("\r\n");
+    return this;
+  }
+
+  public InfoLines line(String name, long value) {
     text.append(name).append(':').append(value).append("\r\n");
     return this;
   }

@@ -8,11 +8,16 @@ import java.nio.file.Path;
 final class ResidentSize {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final String SIZE = "VmRSS:";
+  private static final Sampled<Long> BYTES = new Sampled<>(ResidentSize::read);
 
   private ResidentSize() {}
 
   /// In bytes. Where the system does not say (no `/proc`), what the heap has taken.
   static long bytes() {
+    return BYTES.get();
+  }
+
+  private static long read() {
     try {
       String status = Files.readString(STATUS);
       int from = status.indexOf(SIZE);
