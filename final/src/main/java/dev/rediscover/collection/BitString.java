@@ -11,7 +11,10 @@ import java.util.Arrays;
 /// Thread: any.
 public final class BitString {
   private static final VarHandle LONG =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+  /// [#combine] works on blocks that stay in the CPU's first cache.
+  private static final int BLOCK_BYTES = 4096;
 
   /// How two strings become one.
   public enum Operator {
@@ -52,13 +55,13 @@ public final class BitString {
 
   private static long countBytes(Slice bytes, int from, int to) {
     byte[] array = bytes.array();
-    int at = bytes.offset() + from;
-    int end = bytes.offset() + to;
+    int start = bytes.offset() + from;
+    int words = (to - from) / Long.BYTES;
     long count = 0;
-    for (; at + Long.BYTES <= end; at += Long.BYTES) {
-      count += Long.bitCount((long) LONG.get(array, at));
+    for (int i = 0; i < words; i++) {
+      count += Long.bitCount((long) LONG.get(array, start + i * Long.BYTES));
     }
-    for (; at < end; at++) {
+    for (int at = start + words * Long.BYTES; at < bytes.offset() + to; at++) {
       count += Integer.bitCount(array[at] & 0xff);
     }
     return count;
@@ -74,7 +77,7 @@ public final class BitString {
     long at = first;
     while (at <= last) {
       if ((at & 7) == 0 && at + 7 <= last && bytes.at((int) (at >>> 3)) == skipped) {
-        at = behindSkipped(bytes, skipped, at, last);
+        at = behindRun(bytes, at, last);
       } else if (bit(bytes, at) == bit) {
         return at;
       } else {
@@ -84,19 +87,14 @@ public final class BitString {
     return -1;
   }
 
-  /// Passes over whole bytes, and eight of them at once, that hold no such bit.
-  private static long behindSkipped(Slice bytes, byte skipped, long from, long last) {
+  /// Passes over the run of equal bytes that starts at bit `from`, which ends where the string
+  /// first differs from itself shifted by one byte.
+  private static long behindRun(Slice bytes, long from, long last) {
     byte[] array = bytes.array();
     int at = bytes.offset() + (int) (from >>> 3);
     int end = bytes.offset() + (int) (last + 1 >>> 3);
-    long word = skipped;
-    while (at + Long.BYTES <= end && (long) LONG.get(array, at) == word) {
-      at += Long.BYTES;
-    }
-    while (at < end && array[at] == skipped) {
-      at++;
-    }
-    return (long) (at - bytes.offset()) << 3;
+    int differs = Arrays.mismatch(array, at, end - 1, array, at + 1, end);
+    return from + 8L * (differs < 0 ? end - at : differs + 1);
   }
 
   /// The whole number without a sign in `width` bits from `offset` on; bits behind the end are 0.
@@ -104,8 +102,10 @@ public final class BitString {
   /// @param width 1 to 64
   public static long read(Slice bytes, long offset, int width) {
     long value = 0;
-    for (int i = 0; i < width; i++) {
-      value = value << 1 | bit(bytes, offset + i);
+    for (long at = offset, end = offset + width; at < end; at = (at | 7) + 1) {
+      int count = (int) (Math.min((at | 7) + 1, end) - at);
+      int octet = at >>> 3 < bytes.length() ? bytes.at((int) (at >>> 3)) : 0;
+      value = value << count | (octet << (at & 7) & 0xff) >> 8 - count;
     }
     return value;
   }
@@ -114,41 +114,58 @@ public final class BitString {
   ///
   /// @param offset of the first bit, counted from `array[0]`
   public static void write(byte[] array, int offset, int width, long value) {
-    for (int i = 0; i < width; i++) {
-      int at = offset + i;
-      int mask = 1 << (7 - (at & 7));
-      boolean one = (value >>> (width - 1 - i) & 1) != 0;
-      array[at >>> 3] = (byte) (one ? array[at >>> 3] | mask : array[at >>> 3] & ~mask);
+    for (int at = offset, end = offset + width; at < end; at = (at | 7) + 1) {
+      int next = Math.min((at | 7) + 1, end);
+      int mask = 0xff >> (at & 7) & 0xff << (-next & 7);
+      array[at >>> 3] =
+          (byte) (array[at >>> 3] & ~mask | value >>> end - next << (-next & 7) & mask);
     }
   }
 
-  /// Combines `result` with other bytes, which are taken for zeros behind their end.
+  /// Overwrites `result` with the combination of strings, which count as zeros behind their ends.
   ///
-  /// @param other not longer than `result`; of no use to [Operator#NOT]
-  public static void combine(Operator operator, byte[] result, Slice other) {
-    byte[] array = other.array();
-    int offset = other.offset();
-    int length = other.length();
+  /// @param sources none is longer than `result`, and any may be `result` itself
+  public static void combine(Operator operator, Slice[] sources, Slice result) {
+    // The JIT vectorizes a loop over two arrays only if it uses the same index for both.
+    byte[] block = new byte[Math.min(result.length(), BLOCK_BYTES)];
+    byte[] other = new byte[block.length];
+    for (int at = 0; at < result.length(); at += BLOCK_BYTES) {
+      load(sources[0], at, block);
+      for (int i = 1; i < sources.length; i++) {
+        load(sources[i], at, other);
+        combine(operator, block, other);
+      }
+      if (operator == Operator.NOT) {
+        Arrays.fill(other, (byte) -1);
+        combine(operator, block, other);
+      }
+      int length = Math.min(BLOCK_BYTES, result.length() - at);
+      System.arraycopy(block, 0, result.array(), result.offset() + at, length);
+    }
+  }
+
+  private static void load(Slice source, int at, byte[] block) {
+    int from = Math.min(at, source.length());
+    int length = Math.min(block.length, source.length() - from);
+    System.arraycopy(source.array(), source.offset() + from, block, 0, length);
+    Arrays.fill(block, length, block.length, (byte) 0);
+  }
+
+  private static void combine(Operator operator, byte[] block, byte[] other) {
     switch (operator) {
       case AND -> {
-        for (int i = 0; i < length; i++) {
-          result[i] &= array[offset + i];
+        for (int i = 0; i < block.length; i++) {
+          block[i] &= other[i];
         }
-        Arrays.fill(result, length, result.length, (byte) 0);
       }
       case OR -> {
-        for (int i = 0; i < length; i++) {
-          result[i] |= array[offset + i];
+        for (int i = 0; i < block.length; i++) {
+          block[i] |= other[i];
         }
       }
-      case XOR -> {
-        for (int i = 0; i < length; i++) {
-          result[i] ^= array[offset + i];
-        }
-      }
-      case NOT -> {
-        for (int i = 0; i < result.length; i++) {
-          result[i] = (byte) ~result[i];
+      case XOR, NOT -> {
+        for (int i = 0; i < block.length; i++) {
+          block[i] ^= other[i];
         }
       }
     }

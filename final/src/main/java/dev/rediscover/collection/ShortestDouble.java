@@ -41,6 +41,11 @@ public final class ShortestDouble {
   }
 
   private static BigDecimal shortest(double number) {
+    // Two decimals of up to 15 digits never parse to the same double, so this one is the shortest.
+    double millionths = Math.rint(number * 1e6);
+    if (Math.abs(millionths) < 1e15 && millionths / 1e6 == number) {
+      return BigDecimal.valueOf((long) millionths, 6).stripTrailingZeros();
+    }
     BigDecimal decimal = BigDecimal.valueOf(number).stripTrailingZeros();
     if (decimal.precision() != 2) {
       return decimal;

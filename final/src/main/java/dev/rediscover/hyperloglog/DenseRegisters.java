@@ -10,29 +10,41 @@ import dev.rediscover.bytes.Slice;
 ///
 /// Thread: any one at a time.
 final class DenseRegisters extends Registers {
-  private static final int BITS = 6;
-  private static final int MASK = (1 << BITS) - 1;
+  private static final int WORD_BYTES = PER_WORD * BITS / Byte.SIZE;
+
+  /// A word is accessed together with the two bytes before it, because the last one has none behind.
+  private static final int FIRST_WORD = Layout.HEADER_BYTES - 2;
 
   /// The length of the string.
   static final int VALUE_BYTES = Layout.HEADER_BYTES + Layout.REGISTERS * BITS / Byte.SIZE;
 
-  DenseRegisters(Slice value) {
+  private final Runnable beforeWrite;
+
+  /// @param beforeWrite makes the string writable in place; if null, the first change copies it
+  DenseRegisters(Slice value, Runnable beforeWrite) {
     super(value);
+    this.beforeWrite = beforeWrite;
+  }
+
+  @Override
+  void reserve(int more) {
+    if (beforeWrite == null) {
+      super.reserve(more);
+    } else if (isShared) {
+      beforeWrite.run();
+      isShared = false;
+    }
   }
 
   /// The same registers as some others have, and the same estimate.
   ///
   /// @throws dev.rediscover.resp.RespError if those are damaged
   static DenseRegisters of(Registers others) {
-    byte[] values = new byte[Layout.REGISTERS];
-    others.raise(values);
-    DenseRegisters all = new DenseRegisters(Slice.of(Layout.header(Layout.DENSE, VALUE_BYTES)));
+    DenseRegisters all =
+        new DenseRegisters(Slice.of(Layout.header(Layout.DENSE, VALUE_BYTES)), null);
+    all.isShared = false;
     all.estimate(others.estimate());
-    for (int register = 0; register < values.length; register++) {
-      if (values[register] > 0) {
-        all.set(register, values[register]);
-      }
-    }
+    all.write(others.words());
     return all;
   }
 
@@ -49,7 +61,7 @@ final class DenseRegisters extends Registers {
 
   void set(int register, int value) {
     reserve(0);
-    int at = Layout.HEADER_BYTES + register * BITS / Byte.SIZE;
+    int at = start + Layout.HEADER_BYTES + register * BITS / Byte.SIZE;
     int shift = register * BITS % Byte.SIZE;
     array[at] = (byte) (array[at] & ~(MASK << shift) | value << shift);
     if (shift + BITS > Byte.SIZE) {
@@ -58,17 +70,22 @@ final class DenseRegisters extends Registers {
     }
   }
 
-  /// Four registers have three bytes.
   @Override
-  void raise(byte[] values) {
-    int at = start + Layout.HEADER_BYTES;
-    for (int register = 0; register < Layout.REGISTERS; register += 4) {
-      int bits = array[at] & 0xff | (array[at + 1] & 0xff) << 8 | (array[at + 2] & 0xff) << 16;
-      for (int i = register; i < register + 4; i++) {
-        values[i] = (byte) Math.max(values[i], bits & MASK);
-        bits >>= BITS;
-      }
-      at += 3;
+  void read(long[] words) {
+    byte[] bytes = array;
+    int first = start + FIRST_WORD;
+    for (int i = 0; i < WORDS; i++) {
+      words[i] = (long) LONG.get(bytes, first + i * WORD_BYTES) >>> Short.SIZE;
     }
+  }
+
+  /// Overwrites all registers. Each word clears two bytes of its predecessor, so the last goes first.
+  void write(long[] words) {
+    long estimate = estimate();
+    reserve(0);
+    for (int i = WORDS - 1; i >= 0; i--) {
+      LONG.set(array, start + FIRST_WORD + i * WORD_BYTES, words[i] << Short.SIZE);
+    }
+    estimate(estimate);
   }
 }

@@ -14,16 +14,27 @@ final class Estimate {
 
   private Estimate() {}
 
-  /// @param registers their values
-  static long of(byte[] registers) {
-    int[] histogram = new int[VALUES];
-    for (byte value : registers) {
-      histogram[value]++;
+  /// @param words the registers: see [Registers#WORDS]
+  static long of(long[] words) {
+    // Each position in a word has its own counters, so that an increment need not await the last.
+    int[] counters = new int[Registers.PER_WORD * VALUES];
+    for (long word : words) {
+      if (word == 0) {
+        counters[0] += Registers.PER_WORD;
+        continue;
+      }
+      for (int i = 0; i < Registers.PER_WORD; i++) {
+        counters[i * VALUES + ((int) (word >>> i * Registers.BITS) & Registers.MASK)]++;
+      }
     }
-    return of(histogram);
+    for (int i = VALUES; i < counters.length; i++) {
+      counters[i % VALUES] += counters[i];
+    }
+    return of(counters);
   }
 
-  private static long of(int[] histogram) {
+  /// @param histogram for each value, the number of registers that have it
+  static long of(int[] histogram) {
     double all = Layout.REGISTERS;
     double sum = all * full((all - histogram[Layout.VALUE_MAX]) / all);
     for (int value = Layout.VALUE_MAX - 1; value >= 1; value--) {

@@ -33,9 +33,17 @@ public final class HyperLogLog {
   /// @param string must stay as it is while this one is used
   /// @throws RespError if it's none
   public static HyperLogLog of(Slice string, int sparseBytesMax) {
+    return of(string, sparseBytesMax, null);
+  }
+
+  /// As [#of(Slice, int)], but a dense string is changed in place.
+  ///
+  /// @param beforeWrite runs before the first such change
+  public static HyperLogLog of(Slice string, int sparseBytesMax, Runnable beforeWrite) {
     Layout.check(string);
     boolean isDense = string.at(Layout.ENCODING) == Layout.DENSE;
-    Registers registers = isDense ? new DenseRegisters(string) : new SparseRegisters(string);
+    Registers registers =
+        isDense ? new DenseRegisters(string, beforeWrite) : new SparseRegisters(string);
     return new HyperLogLog(registers, sparseBytesMax);
   }
 
@@ -104,7 +112,7 @@ public final class HyperLogLog {
   /// @throws RespError if the string is damaged
   public long count() {
     if (registers.estimate() < 0) {
-      registers.estimate(Estimate.of(values()));
+      registers.estimate(registers.count());
       isChanged = true;
     }
     return registers.estimate();
@@ -115,7 +123,9 @@ public final class HyperLogLog {
   /// @throws RespError if the string is damaged
   public byte[] values() {
     byte[] values = new byte[Layout.REGISTERS];
-    registers.raise(values);
+    for (int register = 0; register < values.length; register++) {
+      values[register] = (byte) registers.get(register);
+    }
     return values;
   }
 
@@ -124,8 +134,7 @@ public final class HyperLogLog {
     return registers.toString();
   }
 
-  /// Raises each value that is smaller than the register's.
-  void raise(byte[] values) {
-    registers.raise(values);
+  Registers registers() {
+    return registers;
   }
 }

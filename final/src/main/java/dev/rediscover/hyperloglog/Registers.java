@@ -10,7 +10,14 @@ import java.nio.ByteOrder;
 ///
 /// Thread: any one at a time.
 abstract sealed class Registers permits DenseRegisters, SparseRegisters {
-  private static final VarHandle LONG =
+  /// In bulk, registers are handled as **words** of eight, which are the low 48 bits of a `long`.
+  static final int PER_WORD = 8;
+
+  static final int WORDS = Layout.REGISTERS / PER_WORD;
+  static final int BITS = 6;
+  static final int MASK = (1 << BITS) - 1;
+
+  static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /// The string: `length` bytes of `array` from `start` on.
@@ -18,7 +25,7 @@ abstract sealed class Registers permits DenseRegisters, SparseRegisters {
 
   int start;
   int length;
-  private boolean isShared = true;
+  boolean isShared = true;
 
   Registers(Slice value) {
     array = value.array();
@@ -29,15 +36,26 @@ abstract sealed class Registers permits DenseRegisters, SparseRegisters {
   /// The value of a register.
   abstract int get(int register);
 
-  /// Raises each value that is smaller than the register's.
+  /// Overwrites all words with the registers.
   ///
   /// @throws dev.rediscover.resp.RespError if there are not as many registers as there should be
-  abstract void raise(byte[] values);
+  abstract void read(long[] words);
+
+  final long[] words() {
+    long[] words = new long[WORDS];
+    read(words);
+    return words;
+  }
+
+  /// Estimates the cardinality from the registers.
+  long count() {
+    return Estimate.of(words());
+  }
 
   /// Makes room before a change.
   ///
   /// @param more so many bytes behind the string
-  final void reserve(int more) {
+  void reserve(int more) {
     if (isShared || array.length < length + more) {
       // Twice the room, so that most changes find it.
       byte[] own = new byte[length + 2 * more];
@@ -60,6 +78,6 @@ abstract sealed class Registers permits DenseRegisters, SparseRegisters {
 
   final void estimate(long estimate) {
     reserve(0);
-    LONG.set(array, Layout.ESTIMATE, estimate);
+    LONG.set(array, start + Layout.ESTIMATE, estimate);
   }
 }

@@ -1,6 +1,7 @@
 package dev.rediscover.hyperloglog;
 
 import dev.rediscover.bytes.Slice;
+import java.util.Arrays;
 
 /// Registers as runs of equal ones, for a HyperLogLog that has seen little: most are 0 then.
 ///
@@ -22,6 +23,7 @@ final class SparseRegisters extends Registers {
 
   private static final int VALUE = 0x80;
   private static final int LONG_ZEROS = 0x40;
+  private static final long EACH_BYTE = 0x0101010101010101L;
 
   /// The longest run of zeros in one byte.
   static final int ZEROS_MAX = 64;
@@ -40,6 +42,7 @@ final class SparseRegisters extends Registers {
 
   private int before;
   private int first;
+  private int firstOfBefore;
 
   SparseRegisters(Slice value) {
     super(value);
@@ -79,22 +82,41 @@ final class SparseRegisters extends Registers {
   }
 
   @Override
-  void raise(byte[] values) {
+  void read(long[] words) {
+    Arrays.fill(words, 0);
+    forEachRaised((register, value) ->
+        words[register / PER_WORD] |= (long) value << register % PER_WORD * BITS);
+  }
+
+  @Override
+  long count() {
+    int[] histogram = new int[Estimate.VALUES];
+    histogram[0] = Layout.REGISTERS - forEachRaised((_, value) -> histogram[value]++);
+    return Estimate.of(histogram);
+  }
+
+  private interface Visitor {
+    void visit(int register, int value);
+  }
+
+  /// Visits the registers that are not 0, and returns their number.
+  private int forEachRaised(Visitor visitor) {
     int register = 0;
+    int raised = 0;
     for (int at = Layout.HEADER_BYTES; at < length; at += bytes(at)) {
       int behind = register + count(at);
       if (behind > Layout.REGISTERS) {
         throw Layout.damaged();
       }
-      int value = value(at);
-      for (; value > 0 && register < behind; register++) {
-        values[register] = (byte) Math.max(values[register], value);
+      for (int value = value(at); value > 0 && register < behind; raised++) {
+        visitor.visit(register++, value);
       }
       register = behind;
     }
     if (register != Layout.REGISTERS) {
       throw Layout.damaged();
     }
+    return raised;
   }
 
   /// Shows the runs: `Z:` and `z:` for zeros, in two bytes and in one, `v:` for a value and how many registers
@@ -114,21 +136,46 @@ final class SparseRegisters extends Registers {
     return text.toString();
   }
 
-  /// Finds the run that a register is in.
+  /// Finds the run that a register is in. A change never moves the run before the changed one, so
+  /// the search for a later register resumes there.
   private void find(int register) {
-    found = Layout.HEADER_BYTES;
-    before = found;
-    first = 0;
-    while (found < length) {
-      int count = count(found);
-      if (register < first + count) {
-        return;
+    boolean resumes = before > 0 && register >= firstOfBefore + count(before);
+    int at = resumes ? before : Layout.HEADER_BYTES;
+    int from = resumes ? firstOfBefore : 0;
+    int previous = at;
+    while (at < length) {
+      int skipped = countEight(at);
+      if (register >= from + skipped) {
+        at += Long.BYTES;
+        previous = at - 1;
+        from += skipped;
+        continue;
       }
-      before = found;
-      found += bytes(found);
-      first += count;
+      for (int end = Math.min(at + Long.BYTES, length); at < end; at += bytes(at)) {
+        if (register < from + count(at)) {
+          found = at;
+          first = from;
+          before = previous;
+          firstOfBefore = previous == at ? from : from - count(previous);
+          return;
+        }
+        previous = at;
+        from += count(at);
+      }
     }
     throw Layout.damaged();
+  }
+
+  /// The registers in the next eight runs, or more than exist unless each has one byte.
+  private int countEight(int at) {
+    long runs = at + Long.BYTES <= length ? (long) LONG.get(array, start + at) : LONG_ZEROS;
+    if ((~runs >>> 1 & runs & LONG_ZEROS * EACH_BYTE) != 0) {
+      return Layout.REGISTERS;
+    }
+    long valueBits = (runs >>> 7 & EACH_BYTE) * (0xff & -VALUES_MAX);
+    long counts = runs & ~valueBits;
+    long pairs = (counts & 0x00ff00ff00ff00ffL) + (counts >>> Byte.SIZE & 0x00ff00ff00ff00ffL);
+    return (int) (pairs * 0x0001000100010001L >>> 48) + Long.BYTES;
   }
 
   @Override

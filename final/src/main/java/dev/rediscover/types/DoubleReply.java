@@ -19,7 +19,7 @@ public final class DoubleReply {
   /// Writes a number that is already formatted.
   public static void write(String text, RespWriter reply) {
     if (reply.protocol() == 2) {
-      reply.bulk(text);
+      reply.bulk(text.getBytes(StandardCharsets.ISO_8859_1));
     } else {
       byte[] line = ("," + text + "\r\n").getBytes(StandardCharsets.US_ASCII);
       reply.raw(line, 0, line.length);

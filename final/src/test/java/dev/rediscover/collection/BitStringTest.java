@@ -54,7 +54,8 @@ final class BitStringTest {
   @Test
   void and_withAShorterString_clearsWhatIsBehindIt() {
     byte[] result = {0x0f, 0x7f, 0x7f};
-    BitString.combine(BitString.Operator.AND, result, Slice.of(new byte[] {0x03}));
+    Slice[] sources = {Slice.of(result), Slice.of(new byte[] {0x03})};
+    BitString.combine(BitString.Operator.AND, sources, sources[0]);
     assertThat(result).containsExactly(0x03, 0, 0);
   }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.RespError;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -113,6 +115,39 @@ final class HyperLogLogTest {
     HyperLogLog merged = HyperLogLog.empty(USUAL_BYTES);
     union.addTo(merged);
     assertThat(merged.values()).isEqualTo(both.values());
+  }
+
+  @Test
+  void aUnion_ofAnyTwoValues_hasTheLarger() {
+    HyperLogLog one = HyperLogLog.empty(0);
+    HyperLogLog other = HyperLogLog.empty(0);
+    byte[] expected = new byte[Layout.REGISTERS];
+    Random random = new Random(1);
+    for (int register = 0; register < expected.length; register++) {
+      int value = random.nextInt(Estimate.VALUES);
+      one.raise(register, value);
+      other.raise(register, register % 63);
+      expected[register] = (byte) Math.max(value, register % 63);
+    }
+    Union union = new Union();
+    union.add(one);
+    union.add(other);
+    union.addTo(one);
+    assertThat(one.values()).isEqualTo(expected);
+  }
+
+  @Test
+  void aDenseString_changesInPlace_onlyAfterTheCallback() {
+    byte[] page = new byte[3 + DenseRegisters.VALUE_BYTES];
+    Slice string = Slice.of(page, 3, DenseRegisters.VALUE_BYTES);
+    DenseRegisters.of(SparseRegisters.empty()).value().copyTo(page, 3);
+    byte[] before = page.clone();
+    List<byte[]> saved = new ArrayList<>();
+    HyperLogLog seen = HyperLogLog.of(string, 0, () -> saved.add(page.clone()));
+    seen.add(Slice.of("a"));
+    seen.add(Slice.of("b"));
+    assertThat(saved).containsExactly(before);
+    assertThat(HyperLogLog.of(string, 0).count()).isEqualTo(2);
   }
 
   /// The string is not touched until something changes, and then only its copy is.

@@ -14,6 +14,7 @@ import dev.rediscover.types.testing.GroupCommandMaker;
 import dev.rediscover.types.testing.HashCommandMaker;
 import dev.rediscover.types.testing.HyperLogLogCommandMaker;
 import dev.rediscover.types.testing.ListCommandMaker;
+import dev.rediscover.types.testing.LongStringCommandMaker;
 import dev.rediscover.types.testing.SetCommandMaker;
 import dev.rediscover.types.testing.SortCommandMaker;
 import dev.rediscover.types.testing.SortedSetCommandMaker;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// differ, what was sent is cut down to the shortest list of commands that shows it, to be pasted into
 /// redis-cli.
 final class TypesDifferentialTest {
-  private static final int COMMANDS = Integer.getInteger("rediscover.commands", 48_000);
+  private static final int COMMANDS = Integer.getInteger("rediscover.commands", 52_000);
   private static final long SEED = Long.getLong("rediscover.seed", 20_261);
 
   /// Commands between two FLUSHALLs, in both protocols by turns.
@@ -83,6 +84,7 @@ final class TypesDifferentialTest {
         new Type("hash", HashCommandMaker::new),
         new Type("hyperloglog", HyperLogLogCommandMaker::new),
         new Type("list", ListCommandMaker::new),
+        new Type("long strings", LongStringCommandMaker::new),
         new Type("set", SetCommandMaker::new),
         new Type("sort", SortCommandMaker::new),
         new Type("stream", StreamCommandMaker::new),

@@ -139,7 +139,7 @@ final class BitFieldCommand {
 
   private static void runReadOnly(Call call, RespWriter reply) {
     List<Operation> operations = parse(call);
-    if (operations.stream().anyMatch(operation -> operation.kind() != Kind.GET)) {
+    if (neededBytes(operations) > 0) {
       throw new RespError("ERR BITFIELD_RO only supports the GET subcommand");
     }
     run(call, reply, operations);
@@ -202,12 +202,16 @@ final class BitFieldCommand {
   private static void run(Call call, RespWriter reply, List<Operation> operations) {
     Slice key = call.word(1);
     Slice value = call.scratch();
-    boolean writes = operations.stream().anyMatch(operation -> operation.kind() != Kind.GET);
-    boolean exists = writes ? call.keyspace().get(key, value) : call.string(key, value);
+    long need = neededBytes(operations);
+    boolean exists = need > 0 ? call.keyspace().get(key, value) : call.string(key, value);
     if (!exists) {
       value.set(key.array(), 0, 0);
     }
-    boolean grown = writes && grow(call, operations, value);
+    boolean grown = need > value.length();
+    if (grown) {
+      call.keyspace().setRange(key, need - 1, Slice.of(new byte[1]));
+      call.keyspace().get(key, value);
+    }
     reply.array(operations.size());
     long changes = 0;
     for (Operation operation : operations) {
@@ -236,20 +240,15 @@ final class BitFieldCommand {
     }
   }
 
-  /// Makes the string long enough for every field that may be written.
-  private static boolean grow(Call call, List<Operation> operations, Slice value) {
+  /// The length of a string that holds every field that may be written, or 0 if all are read.
+  private static long neededBytes(List<Operation> operations) {
     long need = 0;
     for (Operation operation : operations) {
       if (operation.kind() != Kind.GET) {
         need = Math.max(need, operation.offset() + operation.type().width() + 7 >>> 3);
       }
     }
-    if (need <= value.length()) {
-      return false;
-    }
-    call.keyspace().setRange(call.word(1), need - 1, Slice.of(new byte[1]));
-    call.keyspace().get(call.word(1), value);
-    return true;
+    return need;
   }
 
   private static void write(Call call, Operation operation, Slice value, long number) {

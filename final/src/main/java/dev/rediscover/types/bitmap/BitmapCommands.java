@@ -23,6 +23,7 @@ import dev.rediscover.command.traits.CommandRows;
 import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.store.Keyspace;
 import dev.rediscover.types.Arguments;
 import java.util.function.UnaryOperator;
 
@@ -125,29 +126,31 @@ public final class BitmapCommands {
     if (operator == BitString.Operator.NOT && call.count() != 4) {
       throw new RespError("ERR BITOP NOT must be called with a single source key.");
     }
-    Slice source = call.scratch();
+    Keyspace keyspace = call.keyspace();
+    Slice target = call.word(2);
+    Slice[] sources = new Slice[call.count() - 3];
     int length = 0;
-    for (int i = 3; i < call.count(); i++) {
-      if (call.string(call.word(i), source)) {
-        length = Math.max(length, source.length());
-      }
-    }
-    byte[] result = new byte[length];
-    for (int i = 3; i < call.count(); i++) {
-      if (!call.keyspace().get(call.word(i), source)) {
-        source.set(result, 0, 0);
-      }
-      if (i == 3) {
-        source.copyTo(result, 0);
-      }
-      if (i > 3 || operator == BitString.Operator.NOT) {
-        BitString.combine(operator, result, source);
-      }
+    // The result is computed in the target's cell. That starts as a copy of the longest source, so
+    // that a cell of the right size is reused, unless the target is a source itself.
+    Slice start = null;
+    boolean isInPlace = false;
+    for (int i = 0; i < sources.length; i++) {
+      sources[i] = new Slice();
+      boolean isTarget =
+          call.string(call.word(3 + i), sources[i]) && target.equals(call.word(3 + i));
+      start = isTarget || !isInPlace && sources[i].length() > length ? sources[i] : start;
+      isInPlace |= isTarget;
+      length = Math.max(length, sources[i].length());
     }
     if (length > 0) {
-      call.keyspace().put(call.word(2), Slice.of(result));
+      // If the target moves to a larger cell, its slices among the sources must follow it.
+      Slice result = keyspace.writableString(keyspace.put(target, start), length, call.scratch());
+      for (int i = 0; isInPlace && i < sources.length; i++) {
+        sources[i] = target.equals(call.word(3 + i)) ? result : sources[i];
+      }
+      BitString.combine(operator, sources, result);
       call.changed(1);
-    } else if (call.keyspace().delete(call.word(2))) {
+    } else if (keyspace.delete(target)) {
       call.changed(1);
     }
     reply.integer(length);

@@ -29,6 +29,7 @@ import dev.rediscover.hyperloglog.SelfTest;
 import dev.rediscover.hyperloglog.Union;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
+import dev.rediscover.store.Keyspace;
 import java.util.function.Consumer;
 
 /// The commands that count different elements (Redis' `hyperloglog.c`). The letters are for Philippe Flajolet.
@@ -39,6 +40,9 @@ import java.util.function.Consumer;
 public final class HyperLogLogCommands {
   private final CompactLimits limits;
   private final Consumer<Runnable> guard;
+
+  /// Reused, because allocating it would take longer than a merge. Null until it is needed.
+  private Union union;
 
   private HyperLogLogCommands(CompactLimits limits, Consumer<Runnable> guard) {
     this.limits = limits;
@@ -81,8 +85,14 @@ public final class HyperLogLogCommands {
 
   /// What a key holds, or null if there is no such key.
   private HyperLogLog toWrite(Call call, Slice key) {
-    Slice value = call.scratch();
-    return call.keyspace().get(key, value) ? HyperLogLog.of(value, sparseBytesMax()) : null;
+    Keyspace keyspace = call.keyspace();
+    int handle = keyspace.find(key);
+    if (handle == Keyspace.NONE) {
+      return null;
+    }
+    Slice value = keyspace.string(handle, new Slice());
+    Runnable beforeWrite = () -> keyspace.writableString(handle, value.length(), value);
+    return HyperLogLog.of(value, sparseBytesMax(), beforeWrite);
   }
 
   /// What a key holds, or null if there is no such key, for a command that reads: it counts as a hit or a miss.
@@ -143,7 +153,8 @@ public final class HyperLogLogCommands {
 
   /// What all keys have seen.
   private Union union(Call call) {
-    Union union = new Union();
+    union = union == null ? new Union() : union;
+    union.clear();
     for (int i = 1; i < call.count(); i++) {
       HyperLogLog one = toRead(call, call.word(i));
       if (one != null) {
@@ -154,12 +165,12 @@ public final class HyperLogLogCommands {
   }
 
   private void pfMerge(Call call, RespWriter reply) {
-    Union union = union(call);
+    Union all = union(call);
     HyperLogLog target = toWrite(call, call.word(1));
     if (target == null) {
       target = HyperLogLog.empty(sparseBytesMax());
     }
-    union.addTo(target);
+    all.addTo(target);
     write(call, call.word(1), target);
     call.changed(1);
     reply.ok();
