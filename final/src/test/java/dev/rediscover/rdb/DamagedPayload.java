@@ -21,7 +21,6 @@ import dev.rediscover.store.ByteArena;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
-import java.io.ByteArrayOutputStream;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
 
@@ -142,15 +141,8 @@ final class DamagedPayload {
   }
 
   private static byte[] saved(Value value) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter(
-            (chunk, length) -> {
-              all.write(chunk, 0, length);
-              return chunk;
-            },
-            false,
-            false);
+    MemorySink all = new MemorySink();
+    RdbWriter out = new RdbWriter(all, false, false);
     out.octet(Made.FORMATS.typeByte(value));
     Made.FORMATS.write(value, out);
     out.give();

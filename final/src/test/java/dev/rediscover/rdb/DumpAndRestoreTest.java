@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.engine.LoggedEngine;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.persistence.Crc64;
+import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,9 +62,8 @@ final class DumpAndRestoreTest {
           "RESTORE k 0");
 
   @Test
-  void replies_areThoseOfRedis() {
-    try (Wire ours = server.connect();
-        Wire theirs = Wire.to(REDIS.port())) {
+  void replies_areThoseOfRedis(Wire ours) {
+    try (Wire theirs = Wire.to(REDIS.port())) {
       theirs.ask("FLUSHALL");
       theirs.ask("SET", "banana", "banana");
       theirs.ask("RPUSH", "list", "a", "1", "x".repeat(100));
@@ -81,24 +80,20 @@ final class DumpAndRestoreTest {
   }
 
   @Test
-  void aDamagedPayload_isRefusedInRedisWords() {
-    try (Wire ours = server.connect()) {
-      ours.ask("SET", "banana", "banana");
-      String payload = payload(ours, "banana");
-      for (int at = 0; at < payload.length(); at++) {
-        char[] damaged = payload.toCharArray();
-        damaged[at] ^= 1;
-        String reply = ours.ask("RESTORE", "k", "0", new String(damaged));
-        assertThat(reply).isEqualTo("-ERR DUMP payload version or checksum are wrong\r\n");
-      }
+  void aDamagedPayload_isRefusedInRedisWords(Wire ours) {
+    ours.ask("SET", "banana", "banana");
+    String payload = payload(ours, "banana");
+    for (int at = 0; at < payload.length(); at++) {
+      char[] damaged = payload.toCharArray();
+      damaged[at] ^= 1;
+      String reply = ours.ask("RESTORE", "k", "0", new String(damaged));
+      assertThat(reply).isEqualTo("-ERR DUMP payload version or checksum are wrong\r\n");
     }
   }
 
   @Test
-  void events_areThoseOfRedis() {
-    try (Wire ours = server.connect();
-        Wire theirs = Wire.to(REDIS.port());
-        Wire ourEvents = server.connect();
+  void events_areThoseOfRedis(Wire ours, Wire ourEvents) {
+    try (Wire theirs = Wire.to(REDIS.port());
         Wire theirEvents = Wire.to(REDIS.port())) {
       assertThat(events(ours, ourEvents)).isEqualTo(events(theirs, theirEvents));
     }
@@ -127,8 +122,7 @@ final class DumpAndRestoreTest {
   void theLog_hasTheDeadline() {
     LoggedEngine node = new LoggedEngine();
     node.ask("SET", "banana", "banana");
-    String reply = node.ask("DUMP", "banana");
-    String payload = reply.substring(reply.indexOf('\n') + 1, reply.length() - 2);
+    String payload = RespValues.of(node.ask("DUMP", "banana")).getFirst();
     node.ask("RESTORE", "k", "1000", payload);
     node.ask("RESTORE", "k", "5", payload, "ABSTTL", "REPLACE");
     node.ask("RESTORE", "other", "5", payload, "ABSTTL");
@@ -145,24 +139,16 @@ final class DumpAndRestoreTest {
   /// Type 6 is a module's value, 8 nothing, 22 a hash of a later version.
   @ParameterizedTest
   @ValueSource(chars = {6, 7, 8, 22, 100, 250})
-  void aTypeThatWeDoNotKnow_isBadData(char type) {
-    try (Wire ours = server.connect()) {
-      String payload = type + "\u0001\u0000\n\u0000";
-      byte[] bytes = Made.bytes(payload);
-      long sum = Crc64.update(0, bytes, 0, bytes.length);
-      StringBuilder all = new StringBuilder(payload);
-      for (int i = 0; i < 8; i++) {
-        all.append((char) (sum >>> 8 * i & 0xff));
-      }
-      String reply = ours.ask("RESTORE", "k", "0", all.toString());
-      assertThat(reply).isEqualTo("-ERR Bad data format\r\n");
-      assertThat(ours.ask("EXISTS", "k")).isEqualTo(":0\r\n");
-    }
+  void aTypeThatWeDoNotKnow_isBadData(char type, Wire ours) {
+    String payload = Payloads.withFooter(new byte[] {(byte) type, 1, 0});
+    String reply = ours.ask("RESTORE", "k", "0", payload);
+    assertThat(reply).isEqualTo("-ERR Bad data format\r\n");
+    assertThat(ours.ask("EXISTS", "k")).isEqualTo(":0\r\n");
   }
 
   /// Where there is one way to write a value, ours is Redis'.
   @Test
-  void payloads_areThoseOfRedisToTheByte() {
+  void payloads_areThoseOfRedisToTheByte(Wire ours) {
     List<String> commands =
         List.of(
             "SET k 7",
@@ -181,8 +167,7 @@ final class DumpAndRestoreTest {
             "HSET k f 1 g abcdefghijklmnop",
             "ZADD k 1 a",
             "ZADD k 1 a 2 b 3.5 c");
-    try (Wire ours = server.connect();
-        Wire theirs = Wire.to(REDIS.port())) {
+    try (Wire theirs = Wire.to(REDIS.port())) {
       // How well they are packed is a matter of the packer, not of the format.
       ours.ask("CONFIG", "SET", "rdbcompression", "no");
       theirs.ask("CONFIG", "SET", "rdbcompression", "no");
@@ -197,26 +182,23 @@ final class DumpAndRestoreTest {
   }
 
   private static String payload(Wire wire, String key) {
-    String reply = wire.ask("DUMP", key);
-    return reply.substring(reply.indexOf('\n') + 1, reply.length() - 2);
+    return RespValues.of(wire.ask("DUMP", key)).getFirst();
   }
 
   @Test
-  void howAKeyWasUsed_isRestored() {
-    try (Wire ours = server.connect()) {
-      ours.ask("SET", "banana", "banana");
-      String payload = payload(ours, "banana");
-      ours.ask("RESTORE", "idle", "0", payload, "IDLETIME", "1000");
-      assertThat(ours.ask("OBJECT", "IDLETIME", "idle")).isIn(":1000\r\n", ":1001\r\n");
-      ours.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-      for (String seconds : List.of("500", "2000", "0", "1000")) {
-        ours.ask("RESTORE", "idle" + seconds, "0", payload, "IDLETIME", seconds);
-      }
-      assertThat(ours.ask("OBJECT", "IDLETIME", "idle500")).isIn(":500\r\n", ":501\r\n");
-      assertThat(ours.ask("OBJECT", "IDLETIME", "idle2000")).isIn(":2000\r\n", ":2001\r\n");
-      ours.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu");
-      ours.ask("RESTORE", "often", "0", payload, "FREQ", "100");
-      assertThat(ours.ask("OBJECT", "FREQ", "often")).isEqualTo(":100\r\n");
+  void howAKeyWasUsed_isRestored(Wire ours) {
+    ours.ask("SET", "banana", "banana");
+    String payload = payload(ours, "banana");
+    ours.ask("RESTORE", "idle", "0", payload, "IDLETIME", "1000");
+    assertThat(ours.ask("OBJECT", "IDLETIME", "idle")).isIn(":1000\r\n", ":1001\r\n");
+    ours.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+    for (String seconds : List.of("500", "2000", "0", "1000")) {
+      ours.ask("RESTORE", "idle" + seconds, "0", payload, "IDLETIME", seconds);
     }
+    assertThat(ours.ask("OBJECT", "IDLETIME", "idle500")).isIn(":500\r\n", ":501\r\n");
+    assertThat(ours.ask("OBJECT", "IDLETIME", "idle2000")).isIn(":2000\r\n", ":2001\r\n");
+    ours.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu");
+    ours.ask("RESTORE", "often", "0", payload, "FREQ", "100");
+    assertThat(ours.ask("OBJECT", "FREQ", "often")).isEqualTo(":100\r\n");
   }
 }

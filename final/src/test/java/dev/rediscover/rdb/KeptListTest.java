@@ -12,7 +12,6 @@ import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
-import java.io.ByteArrayOutputStream;
 import org.junit.jupiter.api.Test;
 
 /// A long list is written as it was, whatever becomes of its nodes meanwhile.
@@ -29,12 +28,8 @@ final class KeptListTest {
     String before = LoggedEngine.value(list);
     KeptValue kept = Made.FORMATS.keep(list, home);
     assertThat(kept).as("what is kept of a list of %d elements", ELEMENTS).isNotNull();
-    ByteArrayOutputStream written = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter((chunk, length) -> {
-          written.write(chunk, 0, length);
-          return chunk;
-        });
+    MemorySink written = new MemorySink();
+    RdbWriter out = new RdbWriter(written);
     int step = 0;
     do {
       change(list, step++);

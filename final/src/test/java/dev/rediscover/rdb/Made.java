@@ -23,7 +23,6 @@ import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.store.Expiry;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
@@ -190,15 +189,8 @@ final class Made {
   }
 
   static byte[] saved(Databases databases, boolean packs, boolean sums) {
-    ByteArrayOutputStream file = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter(
-            (chunk, length) -> {
-              file.write(chunk, 0, length);
-              return chunk;
-            },
-            packs,
-            sums);
+    MemorySink file = new MemorySink();
+    RdbWriter out = new RdbWriter(file, packs, sums);
     new RdbSave(out, FORMATS, RdbSave.Uses.NONE).writeAll(INFO, databases);
     return file.toByteArray();
   }

@@ -6,7 +6,6 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.LoggedEngine;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.persistence.Crc64;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
@@ -28,7 +27,7 @@ final class OldFormsTest {
     try (Wire wire = Wire.to(REDIS.port())) {
       for (int seed = 0; seed < EACH; seed++) {
         byte[] payload = new Payloads(1_000L * type + seed).of(type);
-        String answer = wire.ask("RESTORE", "k", "0", withFooter(payload), "REPLACE");
+        String answer = wire.ask("RESTORE", "k", "0", Payloads.withFooter(payload), "REPLACE");
         assertThat(answer).as("seed %d", seed).isEqualTo("+OK\r\n");
         String dumped = wire.ask("DUMP", "k");
         byte[] theirs = Made.bytes(dumped.substring(dumped.indexOf('\n') + 1));
@@ -43,16 +42,5 @@ final class OldFormsTest {
     Value value = Made.FORMATS.read(in.octet(), in, keyspace);
     Made.check(value);
     return value.encoding() + " " + LoggedEngine.value(value);
-  }
-
-  /// With the version of Redis 7.0, as its RESTORE takes it.
-  private static String withFooter(byte[] payload) {
-    StringBuilder all = new StringBuilder(Made.latin1(payload)).append("\n\u0000");
-    byte[] bytes = Made.bytes(all.toString());
-    long sum = Crc64.update(0, bytes, 0, bytes.length);
-    for (int i = 0; i < 8; i++) {
-      all.append((char) (sum >>> 8 * i & 0xff));
-    }
-    return all.toString();
   }
 }

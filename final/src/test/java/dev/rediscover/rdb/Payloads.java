@@ -5,12 +5,12 @@ import dev.rediscover.collection.CollectionValue;
 import dev.rediscover.collection.Listpack;
 import dev.rediscover.collection.StreamId;
 import dev.rediscover.collection.StreamValue;
+import dev.rediscover.persistence.Crc64;
 import dev.rediscover.persistence.RdbType;
 import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
 import dev.rediscover.types.encoding.UnsignedLength;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,43 +33,10 @@ final class Payloads {
     int size = 1 + random.nextInt(8);
     List<byte[]> texts = texts(size);
     return switch (type) {
-      case 1, 2 ->
-          written(
-              type,
-              out -> {
-                out.length(texts.size());
-                texts.forEach(text -> out.string(Slice.of(text)));
-              });
-      case 3 ->
-          written(
-              type,
-              out -> {
-                out.length(texts.size());
-                texts.forEach(text -> {
-                  out.string(Slice.of(text));
-                  oldScore(out);
-                });
-              });
-      case 4 ->
-          written(
-              type,
-              out -> {
-                out.length(texts.size());
-                texts.forEach(text -> {
-                  out.string(Slice.of(text));
-                  out.string(made.text());
-                });
-              });
-      case 5 ->
-          written(
-              type,
-              out -> {
-                out.length(texts.size());
-                texts.forEach(text -> {
-                  out.string(Slice.of(text));
-                  out.real(random.nextGaussian());
-                });
-              });
+      case 1, 2 -> elements(type, texts, _ -> {});
+      case 3 -> elements(type, texts, this::oldScore);
+      case 4 -> elements(type, texts, out -> out.string(made.text()));
+      case 5 -> elements(type, texts, out -> out.real(random.nextGaussian()));
       case 9 -> blob(type, OldForms.zipmap(pairs(texts)));
       case 10 -> blob(type, OldForms.ziplist(texts));
       case 12 -> blob(type, OldForms.ziplist(scored(texts)));
@@ -96,6 +63,17 @@ final class Payloads {
               });
       default -> ours(type);
     };
+  }
+
+  /// With the version of Redis 7.0, as its RESTORE takes it.
+  static String withFooter(byte[] payload) {
+    StringBuilder all = new StringBuilder(Made.latin1(payload)).append("\n\u0000");
+    byte[] bytes = Made.bytes(all.toString());
+    long sum = Crc64.update(0, bytes, 0, bytes.length);
+    for (int i = 0; i < 8; i++) {
+      all.append((char) (sum >>> 8 * i & 0xff));
+    }
+    return all.toString();
   }
 
   /// A payload of a type that we write ourselves: 0, 11, or 16 to 19.
@@ -183,20 +161,26 @@ final class Payloads {
     return pairs;
   }
 
+  /// A count and the texts, each followed by what `afterEach` writes.
+  private byte[] elements(int type, List<byte[]> texts, Consumer<RdbWriter> afterEach) {
+    return written(
+        type,
+        out -> {
+          out.length(texts.size());
+          for (byte[] text : texts) {
+            out.string(Slice.of(text));
+            afterEach.accept(out);
+          }
+        });
+  }
+
   private byte[] blob(int type, byte[] bytes) {
     return written(type, out -> out.string(Slice.of(bytes)));
   }
 
   private byte[] written(int type, Consumer<RdbWriter> writing) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter(
-            (chunk, length) -> {
-              all.write(chunk, 0, length);
-              return chunk;
-            },
-            random.nextBoolean(),
-            false);
+    MemorySink all = new MemorySink();
+    RdbWriter out = new RdbWriter(all, random.nextBoolean(), false);
     out.octet(type);
     writing.accept(out);
     out.give();

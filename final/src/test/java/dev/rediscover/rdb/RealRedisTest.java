@@ -8,6 +8,7 @@ import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbType;
+import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
 import dev.rediscover.store.ValueType;
@@ -65,7 +66,7 @@ final class RealRedisTest {
       String database = i + " ";
       keyspace.forEach(handle -> {
         String key = keyspace.key(handle, new Slice()).toString();
-        String payload = bulk(wire.ask("DUMP", key));
+        String payload = RespValues.of(wire.ask("DUMP", key)).getFirst();
         int copy = restored(mirror, key, Made.bytes(payload));
         long deadline = Long.parseLong(wire.ask("PEXPIRETIME", key).strip().substring(1));
         if (deadline >= 0) {
@@ -74,7 +75,7 @@ final class RealRedisTest {
         // Redis 7.0 has no listpack encoding for sets and lists.
         Value value = mirror.object(copy);
         if (value != null && value.type() != ValueType.SET && value.type() != ValueType.LIST) {
-          String encoding = bulk(wire.ask("OBJECT", "ENCODING", key));
+          String encoding = RespValues.of(wire.ask("OBJECT", "ENCODING", key)).getFirst();
           assertThat(encoding).as(key).isEqualTo(value.encoding());
         }
         all.put(database + key, Made.content(mirror, copy));
@@ -94,10 +95,6 @@ final class RealRedisTest {
     Made.check(value);
     assertThat(in.isAtEnd()).as("all of %s was read", key).isTrue();
     return keyspace.put(Slice.of(key), value);
-  }
-
-  private static String bulk(String reply) {
-    return reply.substring(reply.indexOf('\n') + 1, reply.length() - 2);
   }
 
   @Test

@@ -15,7 +15,6 @@ import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
-import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,12 +101,8 @@ final class StreamPayloadTest {
       stream.add(new StreamId(i, 0), pair("value " + i), Made.LIMITS);
     }
     String before = LoggedEngine.value(stream);
-    ByteArrayOutputStream written = new ByteArrayOutputStream();
-    RdbWriter out =
-        new RdbWriter((chunk, length) -> {
-          written.write(chunk, 0, length);
-          return chunk;
-        });
+    MemorySink written = new MemorySink();
+    RdbWriter out = new RdbWriter(written);
     KeptValue kept = Made.FORMATS.keep(stream, Keyspace.standalone());
     assertThat(kept).as("what is kept of a long stream").isNotNull();
     int step = 0;

@@ -1,5 +1,9 @@
 package dev.rediscover.types;
 
+import static dev.rediscover.server.testing.Replies.ask;
+import static dev.rediscover.types.testing.ReplicaLinks.awaitSame;
+import static dev.rediscover.types.testing.ReplicaLinks.follow;
+import static dev.rediscover.types.testing.ReplicaLinks.info;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.eviction.EvictionPolicy;
@@ -42,20 +46,20 @@ final class ReplicatedPolicyTest {
         RealRedis judge = RealRedis.started(SETTINGS)) {
       follow(ours.port(), primary.port());
       follow(redis.port(), primary.port());
-      long used = Long.parseLong(value(primary.port(), "used_memory"));
+      long used = Long.parseLong(info(primary.port(), "used_memory"));
       ask(primary.port(), "CONFIG", "SET", "maxmemory", "" + (used + ROOM_BYTES));
       ask(primary.port(), "CONFIG", "SET", "maxmemory-policy", policy.redisName());
       write(primary.port(), new Random(SEED + policy.ordinal()));
-      Poll.eventually("nobody waits", () -> value(primary.port(), "blocked_clients").equals("0"));
+      Poll.eventually("nobody waits", () -> info(primary.port(), "blocked_clients").equals("0"));
       // Whatever still dies by itself does so before anybody looks.
       ask(primary.port(), "CONFIG", "SET", "maxmemory", "0");
       ask(primary.port(), "SET", "dies", "1", "PX", "1");
-      Poll.eventually("a key dies", () -> !value(primary.port(), "expired_keys").equals("0"));
+      Poll.eventually("a key dies", () -> !info(primary.port(), "expired_keys").equals("0"));
       awaitSame(primary.port(), ours.port());
       awaitSame(primary.port(), redis.port());
       assertSame(primary.port(), ours.port(), redis.port(), judge.port());
       if (policy != EvictionPolicy.NOEVICTION) {
-        assertThat(value(primary.port(), "evicted_keys")).as("evicted keys").isNotEqualTo("0");
+        assertThat(info(primary.port(), "evicted_keys")).as("evicted keys").isNotEqualTo("0");
       }
     }
   }
@@ -109,31 +113,5 @@ final class ReplicatedPolicyTest {
     ask(judge, "DEBUG", "CHANGE-REPL-ID");
     follow(judge, port);
     return ask(judge, "DEBUG", "DIGEST");
-  }
-
-  private static void follow(int who, int whom) {
-    assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + whom)).isEqualTo("+OK\r\n");
-    Poll.eventually("the link is up", () -> value(who, "master_link_status").equals("up"));
-  }
-
-  private static void awaitSame(int primary, int replica) {
-    Poll.eventually(
-        "the same offset",
-        () -> value(replica, "slave_repl_offset").equals(value(primary, "master_repl_offset")));
-  }
-
-  private static String ask(int port, String... words) {
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(words);
-    }
-  }
-
-  private static String value(int port, String name) {
-    for (String line : ask(port, "INFO").split("\r\n")) {
-      if (line.startsWith(name + ":")) {
-        return line.substring(name.length() + 1);
-      }
-    }
-    return "";
   }
 }

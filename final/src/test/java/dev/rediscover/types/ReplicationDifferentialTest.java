@@ -1,5 +1,9 @@
 package dev.rediscover.types;
 
+import static dev.rediscover.server.testing.Replies.ask;
+import static dev.rediscover.types.testing.ReplicaLinks.awaitSame;
+import static dev.rediscover.types.testing.ReplicaLinks.follow;
+import static dev.rediscover.types.testing.ReplicaLinks.info;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -41,13 +45,7 @@ final class ReplicationDifferentialTest {
     try (RealRedis first = redis();
         RunningServer middle = ours();
         RealRedis last = redis()) {
-      run(first.port(), middle.port(), last.port());
-      awaitEqual(first.port(), last.port(), "DEBUG", "DIGEST");
-      awaitEqual(first.port(), middle.port(), "DBSIZE");
-      assertThat(value(first.port(), "sync_full")).as("full syncs of the first").isEqualTo("1");
-      assertThat(value(middle.port(), "sync_full")).as("full syncs of ours").isEqualTo("1");
-      assertThat(value(first.port(), "sync_partial_ok")).isEqualTo("" + CUTS);
-      assertThat(value(middle.port(), "sync_partial_ok")).isEqualTo("" + CUTS);
+      assertPassesAllOn(first.port(), middle.port(), last.port());
     }
   }
 
@@ -57,17 +55,11 @@ final class ReplicationDifferentialTest {
     try (RunningServer first = ours();
         RealRedis middle = redis();
         RunningServer last = ours()) {
-      run(first.port(), middle.port(), last.port());
-      awaitEqual(first.port(), last.port(), "DEBUG", "DIGEST");
-      awaitEqual(first.port(), middle.port(), "DBSIZE");
-      assertThat(value(first.port(), "sync_full")).as("full syncs of the first").isEqualTo("1");
-      assertThat(value(middle.port(), "sync_full")).as("full syncs of Redis").isEqualTo("1");
-      assertThat(value(first.port(), "sync_partial_ok")).isEqualTo("" + CUTS);
-      assertThat(value(middle.port(), "sync_partial_ok")).isEqualTo("" + CUTS);
+      assertPassesAllOn(first.port(), middle.port(), last.port());
     }
   }
 
-  private static void run(int first, int middle, int last) {
+  private static void assertPassesAllOn(int first, int middle, int last) {
     Random random = new Random(SEED);
     write(first, random);
     follow(middle, first);
@@ -91,21 +83,12 @@ final class ReplicationDifferentialTest {
         awaitSame(middle, last);
       }
     }
-  }
-
-  private static void follow(int who, int whom) {
-    assertThat(ask(who, "REPLICAOF", "127.0.0.1", "" + whom)).isEqualTo("+OK\r\n");
-    Poll.eventually("the link is up", () -> value(who, "master_link_status").equals("up"));
-  }
-
-  /// Waits until a replica has all that its primary has, and both are linked.
-  private static void awaitSame(int primary, int replica) {
-    Poll.eventually(
-        "the same offset",
-        () ->
-            value(replica, "master_link_status").equals("up")
-                && value(replica, "slave_repl_offset")
-                    .equals(value(primary, "master_repl_offset")));
+    awaitEqual(first, last, "DEBUG", "DIGEST");
+    awaitEqual(first, middle, "DBSIZE");
+    assertThat(info(first, "sync_full")).as("full syncs of the first").isEqualTo("1");
+    assertThat(info(middle, "sync_full")).as("full syncs of the middle").isEqualTo("1");
+    assertThat(info(first, "sync_partial_ok")).isEqualTo("" + CUTS);
+    assertThat(info(middle, "sync_partial_ok")).isEqualTo("" + CUTS);
   }
 
   /// A key that dies just now is gone from a replica a moment later.
@@ -119,20 +102,5 @@ final class ReplicationDifferentialTest {
     try (Wire wire = Wire.to(port)) {
       new MadeUpWrites(random, 1).send(wire, COMMANDS);
     }
-  }
-
-  private static String ask(int port, String... words) {
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(words);
-    }
-  }
-
-  private static String value(int port, String name) {
-    for (String line : ask(port, "INFO", "everything").split("\r\n")) {
-      if (line.startsWith(name + ":")) {
-        return line.substring(name.length() + 1);
-      }
-    }
-    return "";
   }
 }

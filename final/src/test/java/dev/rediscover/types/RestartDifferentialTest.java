@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.BackgroundWork;
+import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.types.testing.MadeUpWrites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,8 +81,8 @@ final class RestartDifferentialTest {
       for (int database = 0; database < 3; database++) {
         from.ask("SELECT", "" + database);
         to.ask("SELECT", "" + database);
-        for (String key : words(from.ask("KEYS", "*"))) {
-          String payload = words(from.ask("DUMP", key)).getFirst();
+        for (String key : RespValues.of(from.ask("KEYS", "*"))) {
+          String payload = RespValues.of(from.ask("DUMP", key)).getFirst();
           String deadline = from.ask("PEXPIRETIME", key).substring(1).strip();
           boolean lives = deadline.equals("-1");
           assertThat(to.ask("RESTORE", key, lives ? "0" : deadline, payload, "ABSTTL"))
@@ -149,22 +148,5 @@ final class RestartDifferentialTest {
         Wire wire = Wire.to(real.port())) {
       assertThat(digest(wire)).isEqualTo(before);
     }
-  }
-
-  /// The bulk strings of a reply: one, or an array of them.
-  private static List<String> words(String reply) {
-    List<String> words = new ArrayList<>();
-    int at = reply.startsWith("*") ? endOfLine(reply, 0) : 0;
-    while (at < reply.length()) {
-      int begin = endOfLine(reply, at);
-      int end = begin + Integer.parseInt(reply.substring(at + 1, begin - 2));
-      words.add(reply.substring(begin, end));
-      at = end + 2;
-    }
-    return words;
-  }
-
-  private static int endOfLine(String reply, int from) {
-    return reply.indexOf("\r\n", from) + 2;
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.embedded.Rediscover;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -22,20 +22,10 @@ import redis.clients.jedis.Jedis;
 
 /// Runs Spring tests that flush their application's Redis, for which a second server stands in.
 class SpringPlacementTest {
-  private static Rediscover real;
-
-  @BeforeAll
-  static void start() {
-    real = Rediscover.builder().start();
-  }
-
-  @AfterAll
-  static void stop() {
-    real.close();
-  }
+  @AutoClose private static final Rediscover REAL = Rediscover.builder().start();
 
   private static Jedis connect() {
-    return new Jedis(real.uri(), 30_000);
+    return new Jedis(REAL.uri(), 30_000);
   }
 
   static class Application {

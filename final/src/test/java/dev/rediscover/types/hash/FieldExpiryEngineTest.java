@@ -13,10 +13,10 @@ import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbSave;
 import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.persistence.SnapshotRun;
+import dev.rediscover.rdb.MemorySink;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.types.testing.FieldTtlCommandMaker;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -213,12 +213,8 @@ final class FieldExpiryEngineTest {
     }
     Map<String, String> before = node.contents();
     node.formats().largeFrom(0);
-    var file = new ByteArrayOutputStream();
-    var out =
-        new RdbWriter((chunk, length) -> {
-          file.write(chunk, 0, length);
-          return chunk;
-        });
+    var file = new MemorySink();
+    var out = new RdbWriter(file);
     var info = new RdbInfo("7.4.0", 1, 1, false, null);
     try (var run =
         new SnapshotRun(

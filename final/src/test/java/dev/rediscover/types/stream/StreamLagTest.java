@@ -39,19 +39,17 @@ final class StreamLagTest {
     "XDEL s 2; XREADGROUP GROUP g c STREAMS s >, 5, 0",
     "XDEL s 1 2 3 4 5, 1, 0"
   })
-  void counters_matchRedis(String commands, String entriesRead, String lag) {
-    try (Wire wire = server.connect()) {
-      for (int id = 1; id <= 5; id++) {
-        run(wire, "XADD s " + id + " f v");
-      }
-      run(wire, "XGROUP CREATE s g 0");
-      run(wire, "XREADGROUP GROUP g c COUNT 1 STREAMS s >");
-      for (String command : commands.split(";", -1)) {
-        run(wire, command);
-      }
-      assertThat(field(wire, "entries-read")).isEqualTo(entriesRead);
-      assertThat(field(wire, "lag")).isEqualTo(lag);
+  void counters_matchRedis(String commands, String entriesRead, String lag, Wire wire) {
+    for (int id = 1; id <= 5; id++) {
+      run(wire, "XADD s " + id + " f v");
     }
+    run(wire, "XGROUP CREATE s g 0");
+    run(wire, "XREADGROUP GROUP g c COUNT 1 STREAMS s >");
+    for (String command : commands.split(";", -1)) {
+      run(wire, command);
+    }
+    assertThat(field(wire, "entries-read")).isEqualTo(entriesRead);
+    assertThat(field(wire, "lag")).isEqualTo(lag);
   }
 
   @Test

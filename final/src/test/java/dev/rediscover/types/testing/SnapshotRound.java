@@ -12,7 +12,7 @@ import dev.rediscover.persistence.RdbSave;
 import dev.rediscover.persistence.RdbWriter;
 import dev.rediscover.persistence.SnapshotRun;
 import dev.rediscover.rdb.CollectionFormats;
-import java.io.ByteArrayOutputStream;
+import dev.rediscover.rdb.MemorySink;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -28,7 +28,7 @@ public final class SnapshotRound {
   private final LoggedEngine node = new LoggedEngine();
   private final MadeUpTraffic traffic;
   private final BulkCommandMaker bulk;
-  private final ByteArrayOutputStream file = new ByteArrayOutputStream();
+  private final MemorySink file = new MemorySink();
   private long commands;
   private long keptBytes;
 
@@ -51,11 +51,7 @@ public final class SnapshotRound {
     CollectionFormats formats = node.formats();
     formats.largeFrom(LARGE_BYTES[random.nextInt(LARGE_BYTES.length)]);
     int patience = 2 + random.nextInt(4);
-    RdbWriter out =
-        new RdbWriter((chunk, length) -> {
-          file.write(chunk, 0, length);
-          return chunk;
-        });
+    RdbWriter out = new RdbWriter(file);
     try (SnapshotRun run =
         new SnapshotRun(
             node.engine().databases(),
