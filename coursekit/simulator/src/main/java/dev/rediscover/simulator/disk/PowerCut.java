@@ -1,30 +1,16 @@
 package dev.rediscover.simulator.disk;
 
 import dev.rediscover.simulator.PowerLoss;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /// What one power loss leaves of a disk.
-public final class PowerCut {
-  private final SplittableRandom random;
-  private final PowerLoss loss;
-  private final Map<Inode, Boolean> done = new IdentityHashMap<>();
-
-  public PowerCut(SplittableRandom random, PowerLoss loss) {
-    this.random = random;
-    this.loss = loss;
-  }
-
+public record PowerCut(SplittableRandom random, PowerLoss loss) {
   public Map<String, Inode> apply(Map<String, Inode> durableNames, List<NameChange> pending) {
     Map<String, Inode> left = names(durableNames, pending);
-    for (Inode file : left.values()) {
-      if (done.put(file, true) == null) {
-        file.becomes(content(file));
-      }
-    }
+    left.values().stream().distinct().forEach(file -> file.becomes(content(file)));
     return left;
   }
 

@@ -3,61 +3,45 @@ package dev.rediscover.simulator.run;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.SequencedCollection;
+import java.util.function.ToLongFunction;
 
 /// A hash of what passes between nodes that is the same in every process: never that of an address.
 /// What has no such hash counts by its class.
 final class ContentHash {
-  /// How a class is hashed.
-  private enum Way {
-    OWN,
-    RECORD,
-    ENUM,
-    ARRAY,
-    MANY,
-    NAME
-  }
-
-  private record Hashing(Way way, RecordComponent[] components) {}
-
-  private static final ClassValue<Hashing> HASHINGS =
+  private static final ClassValue<ToLongFunction<Object>> HASHERS =
       new ClassValue<>() {
         @Override
-        protected Hashing computeValue(Class<?> type) {
-          return new Hashing(way(type), components(type));
+        protected ToLongFunction<Object> computeValue(Class<?> type) {
+          return hasher(type);
         }
       };
 
   private ContentHash() {}
 
   static long of(Object content) {
-    if (content == null) {
-      return 0;
-    }
-    Hashing hashing = HASHINGS.get(content.getClass());
-    return switch (hashing.way()) {
-      case OWN -> content.hashCode();
-      case RECORD -> ofComponents(content, hashing.components());
-      case ENUM -> ((Enum<?>) content).name().hashCode();
-      case ARRAY -> ofArray(content);
-      case MANY -> ofAll((Iterable<?>) content);
-      case NAME -> content.getClass().getName().hashCode();
-    };
+    return content == null ? 0 : HASHERS.get(content.getClass()).applyAsLong(content);
   }
 
-  private static Way way(Class<?> type) {
+  /// How the instances of a class are hashed.
+  private static ToLongFunction<Object> hasher(Class<?> type) {
     if (isStable(type)) {
-      return Way.OWN;
+      return Object::hashCode;
     }
     if (type.isRecord()) {
-      return Way.RECORD;
+      RecordComponent[] components = type.getRecordComponents();
+      Arrays.stream(components).forEach(part -> part.getAccessor().setAccessible(true));
+      return record -> ofComponents(record, components);
     }
     if (Enum.class.isAssignableFrom(type)) {
-      return Way.ENUM;
+      return constant -> ((Enum<?>) constant).name().hashCode();
     }
     if (type.isArray()) {
-      return Way.ARRAY;
+      return ContentHash::ofArray;
     }
-    return SequencedCollection.class.isAssignableFrom(type) ? Way.MANY : Way.NAME;
+    if (SequencedCollection.class.isAssignableFrom(type)) {
+      return many -> ofAll((Iterable<?>) many);
+    }
+    return _ -> type.getName().hashCode();
   }
 
   /// Whether its own hash depends on its value alone.
@@ -70,14 +54,6 @@ final class ContentHash {
         || type == Boolean.class
         || type == Character.class
         || Number.class.isAssignableFrom(type) && type.getName().startsWith("java.lang.");
-  }
-
-  private static RecordComponent[] components(Class<?> type) {
-    RecordComponent[] components = type.isRecord() ? type.getRecordComponents() : null;
-    if (components != null) {
-      Arrays.stream(components).forEach(part -> part.getAccessor().setAccessible(true));
-    }
-    return components;
   }
 
   private static long ofComponents(Object record, RecordComponent[] components) {

@@ -4,15 +4,7 @@ import dev.rediscover.simulator.DiskWork;
 import dev.rediscover.simulator.Effects;
 
 /// Does what a node asks for.
-final class NodeEffects implements Effects {
-  private final Run run;
-  private final Node node;
-
-  NodeEffects(Run run, Node node) {
-    this.run = run;
-    this.node = node;
-  }
-
+record NodeEffects(Run run, Node node) implements Effects {
   @Override
   public void send(int to, Object content) {
     if (node.isUp()) {

@@ -15,30 +15,14 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 
 /// Starts and ends the nodes of a run, lets their disks work, and begins and ends the faults.
-final class Processes {
+record Processes(
+    Run run, Conditions conditions, Coverage coverage, Trace trace, EventQueue queue, long seed) {
   private static final long HALT_PATIENCE = 20 * Time.MILLISECOND;
   private static final long RESTART_MIN = 50 * Time.MILLISECOND;
   private static final long RESTART_MAX = 300 * Time.MILLISECOND;
   private static final long WORK_MIN = 50;
   private static final long WORK_MAX = 500;
   private static final int SLOW = 200;
-
-  private final Run run;
-  private final Conditions conditions;
-  private final Coverage coverage;
-  private final Trace trace;
-  private final EventQueue queue;
-  private final long seed;
-
-  Processes(
-      Run run, Conditions conditions, Coverage coverage, Trace trace, EventQueue queue, long seed) {
-    this.run = run;
-    this.conditions = conditions;
-    this.coverage = coverage;
-    this.trace = trace;
-    this.queue = queue;
-    this.seed = seed;
-  }
 
   // Starts.
 

@@ -17,28 +17,15 @@ public record Schedule(List<Step> steps) {
     long begin = scenario.calmTime();
     steps.addAll(Nemesis.draw(faults, scenario.faults(), nodes, begin, scenario.faultTime()));
     scenario.outages(Seed.stream(seed, "outages")).forEach(each -> steps.add(Fault.of(each)));
-    scenario.requests(requests(steps, seed, nodes));
+    scenario.requests(new Planner(steps, Seed.stream(seed, "requests"), nodes));
     steps.sort(Comparator.comparingLong(Step::at));
     return new Schedule(steps);
   }
 
-  private static Requests requests(List<Step> steps, long seed, int nodes) {
-    SplittableRandom random = Seed.stream(seed, "requests");
-    return new Requests() {
-      @Override
-      public void ask(long at, int node, Object command) {
-        steps.add(new PlannedRequest(at, node, command));
-      }
-
-      @Override
-      public RandomGenerator random() {
-        return random;
-      }
-
-      @Override
-      public int nodes() {
-        return nodes;
-      }
-    };
+  private record Planner(List<Step> steps, RandomGenerator random, int nodes) implements Requests {
+    @Override
+    public void ask(long at, int node, Object command) {
+      steps.add(new PlannedRequest(at, node, command));
+    }
   }
 }

@@ -14,35 +14,18 @@ import java.util.stream.Collectors;
 
 /// The trace viewer: one self-contained HTML file that opens at the violating step, shows each
 /// node's state and messages, and steps backward and forward through the run.
-public final class Page {
-  private final String name;
-  private final RunResult result;
-  private final Trace trace;
-  private final int nodes;
-  private final List<String> steps;
-  private final int stepsBefore;
-  private final String owner;
-
-  /// @param steps what is left of the schedule
-  /// @param stepsBefore how many steps it had
-  /// @param owner the exercise that owns the violated invariant, or an empty string
-  public Page(
-      String name,
-      RunResult result,
-      Trace trace,
-      int nodes,
-      List<String> steps,
-      int stepsBefore,
-      String owner) {
-    this.name = name;
-    this.result = result;
-    this.trace = trace;
-    this.nodes = nodes;
-    this.steps = steps;
-    this.stepsBefore = stepsBefore;
-    this.owner = owner;
-  }
-
+///
+/// @param steps what is left of the schedule
+/// @param stepsBefore how many steps it had
+/// @param owner the exercise that owns the violated invariant, or an empty string
+public record Page(
+    String name,
+    RunResult result,
+    Trace trace,
+    int nodes,
+    List<String> steps,
+    int stepsBefore,
+    String owner) {
   public void write(Path file) throws IOException {
     Files.createDirectories(file.getParent());
     // Unlike writeString, getBytes accepts half of a surrogate pair, as in a shortened text.
