@@ -11,7 +11,6 @@ import dev.rediscover.workshop.variant.ClassCopy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,12 +73,8 @@ public final class HandoutCommand {
     previous.ifPresent(_ -> repository.requireCommitted());
     String ownCohort = ReactorPom.read(course.root()).cohort();
     if (!ownCohort.isEmpty() && !cohort.isEmpty() && !cohort.equals(ownCohort)) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "this copy belongs to cohort %s: use a fresh clone for %s",
-              ownCohort,
-              cohort));
+      throw Refusal.of(
+          "this copy belongs to cohort %s: use a fresh clone for %s", ownCohort, cohort);
     }
     var settings =
         new HandoutSettings(
@@ -150,20 +145,15 @@ public final class HandoutCommand {
               + " use a new folder");
     }
     if (!old.cohort().equals(next.cohort())) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "the handout has cohort \"%s\", not \"%s\": use the copy that built it,"
-                  + " repeat its --cohort in a fresh copy, or choose a new folder",
-              old.cohort(),
-              next.cohort()));
+      throw Refusal.of(
+          "the handout has cohort \"%s\", not \"%s\": use the copy that built it,"
+              + " repeat its --cohort in a fresh copy, or choose a new folder",
+          old.cohort(), next.cohort());
     }
     if (next.week() < old.week()) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "week %d is already released, and withdrawing it would remove the students' work",
-              old.week()));
+      throw Refusal.of(
+          "week %d is already released, and withdrawing it would remove the students' work",
+          old.week());
     }
   }
 

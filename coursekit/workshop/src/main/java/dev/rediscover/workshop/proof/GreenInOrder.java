@@ -124,36 +124,30 @@ final class GreenInOrder implements Proof {
     for (TestResult test : tests(result, names)) {
       if (!test.isRed()) {
         green++;
-      } else if (test.verdict() == Verdict.NOT_DONE && exercise.startsWith(test.exercise() + ".")) {
-        problems.add(
-            Problem.at(
-                test.shortName(),
-                "is of step "
-                    + exercise
-                    + ", but needs a later step:\n"
-                    + test.firstLines(1, "    ")));
-      } else if (test.verdict() == Verdict.NOT_DONE) {
-        problems.add(
-            Problem.at(
-                test.shortName(),
-                String.format(
-                    Locale.ROOT,
-                    "is of exercise %s, but waits for %s: does its section say `Needs: %2$s`?",
-                    exercise,
-                    test.exercise())));
       } else {
-        problems.add(
-            Problem.at(
-                test.shortName(),
-                String.format(
-                    Locale.ROOT,
-                    "with %s alone it is red (%s):\n%s",
-                    done,
-                    RedForItsReason.words(test.verdict()),
-                    test.firstLines(LINES_SHOWN, "    "))));
+        problems.add(Problem.at(test.shortName(), whyRed(test, exercise, done)));
       }
     }
     return green;
+  }
+
+  private static String whyRed(TestResult test, String exercise, String done) {
+    if (test.verdict() != Verdict.NOT_DONE) {
+      return String.format(
+          Locale.ROOT,
+          "with %s alone it is red (%s):\n%s",
+          done,
+          RedForItsReason.words(test.verdict()),
+          test.firstLines(LINES_SHOWN, "    "));
+    }
+    if (exercise.startsWith(test.exercise() + ".")) {
+      return "is of step " + exercise + ", but needs a later step:\n" + test.firstLines(1, "    ");
+    }
+    return String.format(
+        Locale.ROOT,
+        "is of exercise %s, but waits for %s: does its section say `Needs: %2$s`?",
+        exercise,
+        test.exercise());
   }
 
   /// @return whether it is needed

@@ -2,12 +2,12 @@ package dev.rediscover.workshop.variant;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.Problem;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.Cohort;
 import dev.rediscover.workshop.starter.WriteStarters;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /// Makes a copy of the course a class's own, for `./course handout --cohort`.
@@ -25,11 +25,8 @@ public final class ClassCopy {
   /// @throws IllegalArgumentException if the word is none, or the copy has one already
   public static List<Problem> write(Course course, String cohort) {
     if (!cohort.matches("[\\w.-]+")) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "--cohort %s: take letters, digits, dots and hyphens, such as autumn-27",
-              cohort));
+      throw Refusal.of(
+          "--cohort %s: take letters, digits, dots and hyphens, such as autumn-27", cohort);
     }
     Path pom = course.root().resolve("pom.xml");
     String settings = Texts.read(pom);

@@ -2,6 +2,7 @@ package dev.rediscover.workshop.variant;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.question.AnswerPrefixes;
@@ -10,7 +11,6 @@ import dev.rediscover.workshop.variant.QuestionPlace.Asked;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.ToIntBiFunction;
@@ -73,12 +73,8 @@ final class Questions {
     }
     for (String old : variant.changes().keySet()) {
       if (!made.contains(old)) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "question %s has this neither in its lesson nor in its solution: %s",
-                id,
-                old));
+        throw Refusal.of(
+            "question %s has this neither in its lesson nor in its solution: %s", id, old);
       }
     }
   }
@@ -110,12 +106,8 @@ final class Questions {
       Asked asked = QuestionPlace.asked(id, text(test));
       String answer = answers.ask("dev.rediscover.prediction." + asked.type(), asked.method());
       if (!Prediction.plain(answer).matches(asked.form())) {
-        throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "the answer to question %s doesn't have the form that its test wants: %s",
-                id,
-                answer));
+        throw Refusal.of(
+            "the answer to question %s doesn't have the form that its test wants: %s", id, answer);
       }
       String hash = Prediction.hash(id, answer);
       changed.put(test, QuestionPlace.withHash(id, text(test), hash));
