@@ -1,5 +1,7 @@
 package dev.rediscover.compare;
 
+import static dev.rediscover.compare.Server.field;
+
 import java.io.IOException;
 
 /// One BGSAVE, from the command to its end.
@@ -26,20 +28,12 @@ record BackgroundSave(double millis, double memoryPercent, double forkMillis) {
     if (!field(info, "rdb_last_bgsave_status").equals("ok")) {
       throw new CannotCompare("BGSAVE has failed.");
     }
-    info = info(connection);
+    info = connection.call("INFO").toString();
     double copied = Double.parseDouble(field(info, "rdb_last_cow_size"));
     double data = Double.parseDouble(field(info, "used_memory"));
     return new BackgroundSave(
         millis,
         100 * (most - before + copied) / data,
         Double.parseDouble(field(info, "latest_fork_usec")) / 1000);
-  }
-
-  private static String info(Connection connection) throws IOException {
-    return connection.call("INFO").toString();
-  }
-
-  private static String field(String info, String name) {
-    return Server.field(info, name);
   }
 }

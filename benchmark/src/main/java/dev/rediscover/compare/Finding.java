@@ -64,23 +64,18 @@ record Finding(Quantity quantity, double[] ours, double[] redis) {
         text(ours),
         text(redis),
         ratio().text(2),
-        quantity.goal().judge(median(ours), ratio().median()));
+        quantity.goal().judge(Spread.of(ours).median(), ratio().median()));
   }
 
   private String text(double[] values) {
     return values.length == 0 ? NOT_THERE : Spread.of(values).text(quantity.decimals());
   }
 
-  private static double median(double[] values) {
-    return values.length == 0 ? Double.NaN : Spread.of(values).median();
-  }
-
   /// Of the two figures of each round: what disturbs the machine for longer than a round disturbs both.
   Spread ratio() {
-    int rounds = Math.min(ours.length, redis.length);
-    double[] ratios = new double[rounds];
+    double[] ratios = new double[Math.min(ours.length, redis.length)];
     Arrays.setAll(ratios, i -> ours[i] / redis[i]);
-    return rounds == 0 ? new Spread(Double.NaN, Double.NaN, Double.NaN) : Spread.of(ratios);
+    return Spread.of(ratios);
   }
 
   Map<String, Object> figures() {

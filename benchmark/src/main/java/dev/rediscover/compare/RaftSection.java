@@ -245,6 +245,6 @@ final class RaftSection implements Section {
   }
 
   private static Spread spread(List<Double> values) {
-    return values.isEmpty() ? Spread.of(Double.NaN) : Spread.of(values, Double::doubleValue);
+    return Spread.of(values, Double::doubleValue);
   }
 }

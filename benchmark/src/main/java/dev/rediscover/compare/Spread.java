@@ -7,13 +7,13 @@ import java.util.function.ToDoubleFunction;
 /// The median of several measurements and how far they lie apart.
 record Spread(double median, double min, double max) {
 
-  /// Of at least one value; NaN values (not measured) make all three NaN.
+  /// All three are NaN if there is no value, or if one is NaN (not measured).
   static Spread of(double... values) {
     double[] sorted = values.clone();
     Arrays.sort(sorted);
     int half = sorted.length / 2;
     // NaN sorts last.
-    if (Double.isNaN(sorted[sorted.length - 1])) {
+    if (sorted.length == 0 || Double.isNaN(sorted[sorted.length - 1])) {
       return new Spread(Double.NaN, Double.NaN, Double.NaN);
     }
     double median = sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A start that finds a million keys on the disk, as a snapshot or as a log of what wrote them.
-final class StartTrial implements Trial {
+record StartTrial(Lab lab, Contestant contestant, Path folder) implements Trial {
   private static final int BATCH = 1000;
 
   static final Kind SNAPSHOT =
@@ -34,16 +34,6 @@ final class StartTrial implements Trial {
             }
             return new StartTrial(lab, LogSettings.of(contestant, "everysec"), folder);
           });
-
-  private final Lab lab;
-  private final Contestant contestant;
-  private final Path folder;
-
-  private StartTrial(Lab lab, Contestant contestant, Path folder) {
-    this.lab = lab;
-    this.contestant = contestant;
-    this.folder = folder;
-  }
 
   private static List<Quantity> quantities(String what) {
     return List.of(
