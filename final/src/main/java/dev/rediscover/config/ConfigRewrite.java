@@ -194,19 +194,12 @@ public final class ConfigRewrite {
   }
 
   private void add() {
-    boolean marked = lines.contains(MARK);
-    if (!marked && !users.isEmpty()) {
-      lines.add(MARK);
-      marked = true;
+    if (!users.isEmpty()) {
+      append(form.users(users));
     }
-    addUsers();
     for (Setting<?> setting : config.byName().values()) {
       if (!setting.isDefault() && !isLeftOut(setting) && written.add(setting)) {
-        if (!marked) {
-          lines.add(MARK);
-          marked = true;
-        }
-        lines.add(form.line(setting.name(), setting));
+        append(List.of(form.line(setting.name(), setting)));
       }
     }
   }

@@ -23,16 +23,12 @@ public final class GeneralConfig {
       settings.ifAllowed("dir", SettingKind.folder(), "", "data directory").staysWhileLoading();
 
   public final Setting<LogLevel> loglevel =
-      settings.anyTime(
-          "loglevel",
-          SettingKind.oneOf(List.of(LogLevel.values()), LogLevel::redisName),
-          "notice",
-          "log verbosity");
+      settings.anyTime("loglevel", SettingKind.oneOf(LogLevel.values()), "notice", "log verbosity");
 
   public final Setting<LogFormat> logFormat =
       settings.anyTime(
           "log-format",
-          SettingKind.oneOf(LogFormat.class, LogFormat::settingValue),
+          SettingKind.oneOf(LogFormat.values()),
           "legacy",
           "format of log lines; legacy is plain text");
 

@@ -1,6 +1,5 @@
 package dev.rediscover.config;
 
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// The values of `log-format`, which are those of Valkey.
@@ -11,9 +10,5 @@ public enum LogFormat {
   /// One line of `key=value` pairs for each event.
   LOGFMT,
   /// One line with a JSON object for each event.
-  JSON;
-
-  String settingValue() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+  JSON
 }

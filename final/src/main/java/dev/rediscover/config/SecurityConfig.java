@@ -37,20 +37,20 @@ public final class SecurityConfig {
   public final Setting<AccessLevel> enableDebugCommand =
       settings.atStart(
           "enable-debug-command",
-          SettingKind.oneOf(AccessLevel.class, AccessLevel::redisName),
+          SettingKind.oneOf(AccessLevel.values()),
           "no",
           "allow DEBUG; local allows it for local clients only");
 
   public final Setting<AccessLevel> enableModuleCommand =
       settings.atStart(
           "enable-module-command",
-          SettingKind.oneOf(AccessLevel.class, AccessLevel::redisName),
+          SettingKind.oneOf(AccessLevel.values()),
           "no",
           "allow MODULE LOAD and UNLOAD; local allows them for local clients only");
   public final Setting<AccessLevel> enableProtectedConfigs =
       settings.atStart(
           "enable-protected-configs",
-          SettingKind.oneOf(AccessLevel.class, AccessLevel::redisName),
+          SettingKind.oneOf(AccessLevel.values()),
           "no",
           "allow CONFIG SET of dir and dbfilename; local allows it for local clients only");
 }

@@ -5,7 +5,6 @@ import dev.rediscover.bytes.Slice;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -217,10 +216,9 @@ public record SettingKind<T>(String label, Parser<T> parser, Function<T, String>
     return oneOf(words, word -> word);
   }
 
-  /// One of some words.
-  public static <E extends Enum<E>> SettingKind<E> oneOf(
-      Class<E> words, Function<E, String> redisName) {
-    return oneOf(Arrays.asList(words.getEnumConstants()), redisName);
+  /// One of these constants, by its name in lower case.
+  static <E extends Enum<E>> SettingKind<E> oneOf(E[] constants) {
+    return oneOf(List.of(constants), constant -> constant.name().toLowerCase(Locale.ROOT));
   }
 
   /// One of some words, told in this order if it is none of them.
