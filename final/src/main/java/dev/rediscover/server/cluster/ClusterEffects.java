@@ -19,33 +19,16 @@ import org.slf4j.LoggerFactory;
 /// Does what a [Membership] decides, with the sockets, the disk, the replication and the keys of this server.
 ///
 /// Thread: engine.
-public final class ClusterEffects implements MembershipEffects {
+public record ClusterEffects(
+    NodeContext context,
+    Pause pause,
+    Channels channels,
+    FaultInjection faultInjection,
+    Replication replication,
+    BusSockets sockets,
+    MapOnDisk disk)
+    implements MembershipEffects {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEffects.class);
-
-  private final NodeContext context;
-  private final Pause pause;
-  private final Channels channels;
-  private final FaultInjection faultInjection;
-  private final Replication replication;
-  private final BusSockets sockets;
-  private final MapOnDisk disk;
-
-  public ClusterEffects(
-      NodeContext context,
-      Pause pause,
-      Channels channels,
-      FaultInjection faultInjection,
-      Replication replication,
-      BusSockets sockets,
-      MapOnDisk disk) {
-    this.context = context;
-    this.pause = pause;
-    this.channels = channels;
-    this.faultInjection = faultInjection;
-    this.replication = replication;
-    this.sockets = sockets;
-    this.disk = disk;
-  }
 
   @Override
   public String hostOf(ClusterNode node) {

@@ -19,16 +19,8 @@ import java.util.List;
 /// What CLUSTER answers to questions: INFO, NODES, SLOTS, SHARDS, LINKS.
 ///
 /// Thread: engine.
-final class ClusterReplies {
+record ClusterReplies(ClusterBus node, Config config) {
   private static final String TEXT = "txt";
-
-  private final ClusterBus node;
-  private final Config config;
-
-  ClusterReplies(ClusterBus node, Config config) {
-    this.node = node;
-    this.config = config;
-  }
 
   private ClusterMap map() {
     return node.membership().map();

@@ -18,15 +18,7 @@ import java.util.List;
 /// The file that users are kept in, if the setting `aclfile` names one.
 ///
 /// Thread: engine.
-public final class AclFile {
-  private final Config config;
-  private final Users users;
-
-  public AclFile(Config config, Users users) {
-    this.config = config;
-    this.users = users;
-  }
-
+public record AclFile(Config config, Users users) {
   /// Whether there is to be one.
   public boolean isWanted() {
     return !config.security.aclfile.get().isEmpty();

@@ -15,19 +15,10 @@ import org.slf4j.LoggerFactory;
 /// DEBUG RELOAD, LOADAOF and AOF-FLUSH-SLEEP: is in the files what the node holds?
 ///
 /// Thread: engine.
-public final class DebugStorage {
+///
+/// @param snapshot where the node's snapshot is now
+public record DebugStorage(Reload reload, AppendOnlyFile log, Supplier<SnapshotSettings> snapshot) {
   private static final Logger LOG = LoggerFactory.getLogger(DebugStorage.class);
-
-  private final Reload reload;
-  private final AppendOnlyFile log;
-  private final Supplier<SnapshotSettings> snapshot;
-
-  /// @param snapshot where the node's snapshot is now
-  public DebugStorage(Reload reload, AppendOnlyFile log, Supplier<SnapshotSettings> snapshot) {
-    this.reload = reload;
-    this.log = log;
-    this.snapshot = snapshot;
-  }
 
   public void reload(Call call, RespWriter reply) {
     boolean save = true;

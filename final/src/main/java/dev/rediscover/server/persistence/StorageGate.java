@@ -16,7 +16,8 @@ import dev.rediscover.storage.RdbSaver;
 /// Refuses what can't be done while the data are loaded, and writes while they can't be saved.
 ///
 /// Thread: engine.
-public final class StorageGate implements FeatureGate.Checks {
+public record StorageGate(Loading loading, RdbSaver snapshots, LogOutput log, Config config)
+    implements FeatureGate.Checks {
   /// What those hear who have to wait for the data.
   public static final String LOADING = "LOADING Redis is loading the dataset in memory";
 
@@ -27,18 +28,6 @@ public final class StorageGate implements FeatureGate.Checks {
           + " option). Please check the Redis logs for details about the RDB error.";
 
   static final String CANNOT_LOG = "MISCONF Errors writing to the AOF file: ";
-
-  private final Loading loading;
-  private final RdbSaver snapshots;
-  private final LogOutput log;
-  private final Config config;
-
-  StorageGate(Loading loading, RdbSaver snapshots, LogOutput log, Config config) {
-    this.loading = loading;
-    this.snapshots = snapshots;
-    this.log = log;
-    this.config = config;
-  }
 
   @Override
   public boolean pass(Call call, RespWriter reply) {
@@ -63,7 +52,6 @@ public final class StorageGate implements FeatureGate.Checks {
 
   /// PING is refused with them, so that whoever watches the server hears of it.
   private static boolean isWrite(Call call) {
-
     return call.command().is(CommandFlag.WRITE)
         || CommandTraits.has(call, Trait.REPORTS_DISK_ERRORS)
         || CommandTraits.has(call, Trait.EXECUTES_TRANSACTION)

@@ -2,7 +2,6 @@ package dev.rediscover.server.plugin;
 
 import dev.rediscover.command.Call;
 import dev.rediscover.command.ModuleHandler;
-import dev.rediscover.plugin.CommandHandler;
 import dev.rediscover.plugin.CommandOption;
 import dev.rediscover.plugin.PluginReply;
 import dev.rediscover.resp.RespError;
@@ -16,22 +15,9 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Thread: engine.
 @NullMarked
-final class PluginCommand implements ModuleHandler {
-  private final LoadedPlugin plugin;
-  private final CommandSpec spec;
-  private final CommandHandler handler;
-  private final NodeContext node;
-  private final PluginWrites writes;
-
-  PluginCommand(
-      LoadedPlugin plugin, PluginParts.Registered command, NodeContext node, PluginWrites writes) {
-    this.plugin = plugin;
-    this.spec = command.spec();
-    this.handler = command.handler();
-    this.node = node;
-    this.writes = writes;
-  }
-
+record PluginCommand(
+    LoadedPlugin plugin, PluginParts.Registered command, NodeContext node, PluginWrites writes)
+    implements ModuleHandler {
   @Override
   public String module() {
     return plugin.name();
@@ -39,7 +25,7 @@ final class PluginCommand implements ModuleHandler {
 
   @Override
   public List<String> customCategories() {
-    return spec.customCategories();
+    return command.spec().customCategories();
   }
 
   /// The reply is written before the commit, so an invalid reply fails the command like any other
@@ -49,7 +35,7 @@ final class PluginCommand implements ModuleHandler {
     var context = new PluginCall(call, node, plugin.parts().types());
     try {
       plugin.guard().call(call.command().name(), () -> execute(context, reply));
-      writes.commit(call, context.close(), !spec.has(CommandOption.NONDETERMINISTIC));
+      writes.commit(call, context.close(), !command.spec().has(CommandOption.NONDETERMINISTIC));
     } catch (RespError failure) {
       writes.salvage(call, context.close());
       throw failure;
@@ -57,7 +43,8 @@ final class PluginCommand implements ModuleHandler {
   }
 
   private PluginReply execute(PluginCall context, RespWriter reply) throws Exception {
-    PluginReply result = Objects.requireNonNull(handler.execute(context), "it returned no reply");
+    PluginReply result =
+        Objects.requireNonNull(command.handler().execute(context), "it returned no reply");
     ReplyEncoder.write(result, reply);
     return result;
   }

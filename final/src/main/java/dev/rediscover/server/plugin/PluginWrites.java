@@ -29,16 +29,8 @@ import org.slf4j.MarkerFactory;
 ///
 /// Thread: engine.
 @NullMarked
-final class PluginWrites {
+record PluginWrites(DumpPayload payloads, MemoryBudget budget) {
   private static final Logger LOG = LoggerFactory.getLogger(PluginWrites.class);
-
-  private final DumpPayload payloads;
-  private final MemoryBudget budget;
-
-  PluginWrites(DumpPayload payloads, MemoryBudget budget) {
-    this.payloads = payloads;
-    this.budget = budget;
-  }
 
   /// Commits a command that has succeeded.
   ///

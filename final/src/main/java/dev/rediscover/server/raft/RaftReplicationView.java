@@ -17,19 +17,11 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Thread: engine.
 @NullMarked
-final class RaftReplicationView implements ReportedRole {
+record RaftReplicationView(RaftMode raft, long electionTimeoutMillis) implements ReportedRole {
   private static final LogState CLOSED = new LogState(false, 0, 0, 0, 0, List.of());
 
   /// Stands for the leader while there is none.
   private static final Member UNKNOWN = new Member("?", 0);
-
-  private final RaftMode raft;
-  private final long electionTimeoutMillis;
-
-  RaftReplicationView(RaftMode raft, long electionTimeoutMillis) {
-    this.raft = raft;
-    this.electionTimeoutMillis = electionTimeoutMillis;
-  }
 
   @Override
   public boolean isReplica() {

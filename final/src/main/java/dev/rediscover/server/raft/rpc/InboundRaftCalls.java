@@ -25,15 +25,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread: gRPC's, one at a time for each call.
 @NullMarked
-final class InboundRaftCalls implements ServerInterceptor {
-  private final RaftCallPolicy policy;
-  private final BooleanSupplier isAccepting;
-
-  InboundRaftCalls(RaftCallPolicy policy, BooleanSupplier isAccepting) {
-    this.policy = policy;
-    this.isAccepting = isAccepting;
-  }
-
+record InboundRaftCalls(RaftCallPolicy policy, BooleanSupplier isAccepting)
+    implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata request, ServerCallHandler<Q, A> next) {

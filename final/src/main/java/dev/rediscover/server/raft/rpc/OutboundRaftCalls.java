@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread: any.
 @NullMarked
-final class OutboundRaftCalls implements ClientInterceptor {
+record OutboundRaftCalls(RaftCallPolicy policy, RaftPeer peer, AppendExecutors executors)
+    implements ClientInterceptor {
   /// An AppendEntries request, with the follower's match index at the time.
   private record Sent(
       long term,
@@ -41,16 +42,6 @@ final class OutboundRaftCalls implements ClientInterceptor {
       long previousIndex,
       long matchIndex,
       @Nullable RewindingLogAppender appender) {}
-
-  private final RaftCallPolicy policy;
-  private final RaftPeer peer;
-  private final AppendExecutors executors;
-
-  OutboundRaftCalls(RaftCallPolicy policy, RaftPeer peer, AppendExecutors executors) {
-    this.executors = executors;
-    this.policy = policy;
-    this.peer = peer;
-  }
 
   @Override
   public <Q, A> ClientCall<Q, A> interceptCall(

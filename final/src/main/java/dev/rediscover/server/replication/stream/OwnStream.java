@@ -9,16 +9,9 @@ import java.util.function.BooleanSupplier;
 /// what its own clients write stays here.
 ///
 /// Thread: engine.
-public final class OwnStream implements WriteLog {
-  private final WriteStream stream;
-  private final BooleanSupplier leads;
-
-  /// @param leads whether this node is a primary
-  public OwnStream(WriteStream stream, BooleanSupplier leads) {
-    this.stream = stream;
-    this.leads = leads;
-  }
-
+///
+/// @param leads whether this node is a primary
+public record OwnStream(WriteStream stream, BooleanSupplier leads) implements WriteLog {
   @Override
   public boolean isOn() {
     return stream.isOn() && leads.getAsBoolean();
