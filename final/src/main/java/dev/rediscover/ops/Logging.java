@@ -3,10 +3,8 @@ package dev.rediscover.ops;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
-import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.rediscover.config.Config;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,10 +15,21 @@ import org.slf4j.LoggerFactory;
 /// In code and not in XML, because reading XML would take a third of the server's start.
 ///
 /// Thread: any.
-public final class Logging extends ContextAwareBase implements Configurator {
-  /// Called once, by `ProcessLogging`.
-  @Override
-  public ExecutionStatus configure(LoggerContext loggers) {
+public final class Logging {
+  private Logging() {}
+
+  /// Replaces Logback's configuration for the whole JVM, and leaves another SLF4J provider alone.
+  /// Only a `main` method may do that: a service file or a `logback.xml` in the jar would also
+  /// configure every application that embeds the server.
+  public static void install() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
+      loggers.reset();
+      configure(loggers);
+    }
+  }
+
+  /// Sends the log to standard output.
+  public static void configure(LoggerContext loggers) {
     ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
     console.setContext(loggers);
     console.setEncoder(new LogEncoder());
@@ -28,7 +37,6 @@ public final class Logging extends ContextAwareBase implements Configurator {
     Logger root = loggers.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.addAppender(console);
     root.setLevel(Level.INFO);
-    return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
   /// Lets the settings `loglevel` and `logfile` decide what is logged, and where.

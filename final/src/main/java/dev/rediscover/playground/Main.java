@@ -3,8 +3,8 @@ package dev.rediscover.playground;
 import dev.rediscover.acl.Visitors;
 import dev.rediscover.config.SecretArguments;
 import dev.rediscover.ops.CacheRecorder;
+import dev.rediscover.ops.Logging;
 import dev.rediscover.ops.ProcessLocale;
-import dev.rediscover.ops.ProcessLogging;
 import dev.rediscover.web.Access;
 import dev.rediscover.web.AdminPort;
 import dev.rediscover.web.ClusterApi;
@@ -35,7 +35,7 @@ public final class Main {
         arguments, new PrintWriter(System.out, true, StandardCharsets.UTF_8))) {
       return;
     }
-    ProcessLogging.install();
+    Logging.install();
     try {
       String[] words = SecretArguments.reveal(arguments);
       ProcessLocale.requireDecoded(words);

@@ -6,7 +6,6 @@ import dev.rediscover.connection.FaultLog;
 import dev.rediscover.ops.CacheRecorder;
 import dev.rediscover.ops.Logging;
 import dev.rediscover.ops.ProcessLocale;
-import dev.rediscover.ops.ProcessLogging;
 import dev.rediscover.ops.StructuredLog;
 import dev.rediscover.server.persistence.SharedDataDirectory;
 import dev.rediscover.server.process.CommandLineFlags;
@@ -35,7 +34,7 @@ public final class Main {
     ProcessLocale.install();
     Preloader.start();
     Config config = new Config();
-    ProcessLogging.install();
+    Logging.install();
     StructuredLog.install(config);
     try {
       String[] words = SecretArguments.reveal(arguments);

@@ -6,7 +6,6 @@ import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.RedisEngine;
 import dev.rediscover.server.raft.log.AgreedLog;
 import dev.rediscover.server.raft.log.AgreedLogs;
-import dev.rediscover.server.raft.log.Identity;
 import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.rpc.LoopbackRule;
 import dev.rediscover.server.raft.rpc.RaftSecret;
@@ -15,7 +14,6 @@ import dev.rediscover.server.raft.rpc.RaftTransport;
 import dev.rediscover.server.raft.storage.RaftFolder;
 import dev.rediscover.server.tls.Encryption;
 import dev.rediscover.storage.EngineLoop;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.FileSystemException;
@@ -98,8 +96,7 @@ final class OpenLog {
         new LogSettings(
             config.raft.raftEntriesKept.get(),
             config.raft.raftReadLease.get(),
-            config.raft.raftElectionTimeout.get().intValue(),
-            identity());
+            config.raft.raftElectionTimeout.get().intValue());
     List<Member> members = config.raft.raftJoin.get() ? List.of() : config.raft.raftMembers.get();
     var secret =
         new RaftSecret(config.raftAuth.raftSecret.get(), config.raftAuth.raftSecretRequired.get());
@@ -108,7 +105,7 @@ final class OpenLog {
     var address = new OwnAddressWatch();
     ownAddress = address;
     AgreedLogs.Customizer tls =
-        settings.identity() != null
+        config.tls.tlsCluster.get()
             ? new RaftTls(encryption.keys(), encryption.trusted(), encryption.policy())
             : new AgreedLogs.Customizer() {};
     inBackground(() -> {
@@ -223,15 +220,5 @@ final class OpenLog {
       }
       CompletableFuture.runAsync(() -> {}, loop::execute).join();
     } while (!workers.isEmpty());
-  }
-
-  /// This member's certificate, or null without TLS. [RaftTls] overrides it on the Raft port.
-  private Identity identity() {
-    return config.tls.tlsCluster.get()
-        ? new Identity(
-            new File(config.tls.tlsCertFile.get()),
-            new File(config.tls.tlsKeyFile.get()),
-            encryption.trusted())
-        : null;
   }
 }

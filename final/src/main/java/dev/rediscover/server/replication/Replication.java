@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// time, the settings and the end of each turn, and knows which of the two roles the node has.
 ///
 /// Thread: engine.
-public final class Replication implements FailoverNode, FollowingNode {
+public final class Replication {
   private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
 
   private final NodeContext context;
@@ -230,8 +230,8 @@ public final class Replication implements FailoverNode, FollowingNode {
     return place.point(following != null);
   }
 
-  @Override
-  public void updateGate() {
+  /// The link is up or down: what clients may do may be something else now.
+  void updateGate() {
     gate.update(following, replicas.primary(), now());
   }
 
@@ -241,8 +241,7 @@ public final class Replication implements FailoverNode, FollowingNode {
   }
 
   /// Follows a replica of this node, which is to be the primary.
-  @Override
-  public void handOver(String host, int port) {
+  void handOver(String host, int port) {
     follow(host, port, true);
   }
 
@@ -280,7 +279,7 @@ public final class Replication implements FailoverNode, FollowingNode {
     following.tick(now());
   }
 
-  @Override
+  /// Is a primary, again or from now on.
   public void lead() {
     LOG.info("This node is now a primary");
     boolean hasHistory = following == null || following.hasHistory();
@@ -314,60 +313,32 @@ public final class Replication implements FailoverNode, FollowingNode {
     stream.history().replace(Ids.next());
   }
 
-  /// How far FAILOVER has come, as INFO calls it.
-  public String failoverState() {
-    return failover.state().text();
+  Failover failover() {
+    return failover;
   }
 
-  /// Whether FAILOVER is under way.
-  public boolean failsOver() {
-    return failover.state() != Failover.State.NONE;
-  }
-
-  /// Hands over to a replica: FAILOVER.
-  public void failOver(FailoverOptions options) {
-    failover.begin(options);
-  }
-
-  /// Gives that up.
-  public void abortFailover() {
-    failover.abort("requested with FAILOVER ABORT");
-  }
-
-  @Override
-  public void isAccepted() {
-    failover.done();
-  }
-
-  @Override
-  public boolean hasReplicas() {
+  /// Whether this node has replicas of its own.
+  boolean hasReplicas() {
     return !replicas.primary().replicas().isEmpty();
   }
 
-  @Override
-  public void dropReplicas(String reason) {
+  /// Disconnects them, which frees the part of the backlog that they have not read.
+  void dropReplicas(String reason) {
     replicas.primary().closeAll(reason);
   }
 
-  @Override
-  public void transactionTorn() {
+  /// Only the first writes of a transaction were applied, so clients must not read the data set.
+  void transactionTorn() {
     gate.setTorn(true);
   }
 
-  @Override
-  public void fullResyncCompleted() {
+  /// A full resync has replaced the dataset, and no later command has been applied yet.
+  void fullResyncCompleted() {
     gate.setTorn(false);
     fullResyncListeners.forEach(Runnable::run);
   }
 
-  /// The primary does not want to be followed, or is not there.
-  @Override
-  public void isRefused(String reason) {
-    failover.refused(reason);
-  }
-
-  @Override
-  public EventLoop loop() {
+  EventLoop loop() {
     return loop;
   }
 
@@ -394,7 +365,7 @@ public final class Replication implements FailoverNode, FollowingNode {
     }
   }
 
-  @Override
+  /// The stream of writes that replicas follow.
   public WriteStream stream() {
     return stream;
   }

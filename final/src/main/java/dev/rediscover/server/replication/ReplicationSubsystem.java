@@ -40,7 +40,7 @@ public final class ReplicationSubsystem implements Subsystem {
   @Override
   public void addCommands(CommandTable table) {
     new ReplicationCommands(replication).addTo(table);
-    ReplicaCommands.addTo(table, replication);
+    new ReplicaCommands(replication).addTo(table);
     waitAof.addTo(table);
   }
 

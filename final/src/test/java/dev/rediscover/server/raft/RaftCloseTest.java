@@ -92,7 +92,8 @@ class RaftCloseTest {
     Member self = new Member("127.0.0.1", RaftGroup.freePort());
     Idle idle = new Idle();
     Path current;
-    try (AgreedLogs logs = AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> idle)) {
+    try (AgreedLogs logs =
+        AgreedLogs.open(self, folder, LogSettings.DEFAULT, new Cuts(), _ -> idle, List.of())) {
       current =
           logs.join(0, List.of())
               .division()
@@ -103,7 +104,8 @@ class RaftCloseTest {
     }
     Files.writeString(current.resolve("log_0-1"), "not a log segment");
 
-    assertThatThrownBy(() -> AgreedLogs.open(self, folder, LogSettings.DEFAULT, _ -> idle))
+    assertThatThrownBy(() ->
+            AgreedLogs.open(self, folder, LogSettings.DEFAULT, new Cuts(), _ -> idle, List.of()))
         .hasMessageContaining("Failed to initRaftLog");
     Poll.soon("the eviction thread ends", () -> !hasEvictionThread(self));
   }

@@ -11,6 +11,7 @@ public final class TestLogging extends ContextAwareBase implements Configurator 
   @Override
   public ExecutionStatus configure(LoggerContext loggers) {
     RatisLogging.quiet(loggers);
-    return new Logging().configure(loggers);
+    Logging.configure(loggers);
+    return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 }

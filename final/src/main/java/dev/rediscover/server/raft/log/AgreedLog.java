@@ -60,28 +60,20 @@ public final class AgreedLog {
     try {
       return beforeRead
           .apply(division())
-          .thenCompose(
-              _ -> ask(client, CallIds.next(), Message.EMPTY, RaftClientRequest.readRequestType()))
-          .thenAccept(_ -> {});
+          .thenCompose(_ -> answered(() -> server.submitClientRequestAsync(readRequest())));
     } catch (IOException closed) {
       return CompletableFuture.failedFuture(closed);
     }
   }
 
-  private CompletableFuture<RaftClientReply> ask(
-      ClientId who, long number, Message message, RaftClientRequest.Type type) {
-    return answered(() -> server.submitClientRequestAsync(request(who, number, message, type)));
-  }
-
-  private RaftClientRequest request(
-      ClientId who, long number, Message message, RaftClientRequest.Type type) {
+  private RaftClientRequest readRequest() {
     return RaftClientRequest.newBuilder()
-        .setClientId(who)
+        .setClientId(client)
         .setServerId(server.getId())
         .setGroupId(group)
-        .setCallId(number)
-        .setMessage(message)
-        .setType(type)
+        .setCallId(CallIds.next())
+        .setMessage(Message.EMPTY)
+        .setType(RaftClientRequest.readRequestType())
         .build();
   }
 
@@ -90,14 +82,9 @@ public final class AgreedLog {
     CompletableFuture<RaftClientReply> ask() throws IOException;
   }
 
-  private static CompletableFuture<RaftClientReply> answered(Question question) {
+  private static CompletableFuture<Void> answered(Question question) {
     try {
-      return question
-          .ask()
-          .thenApply(reply -> {
-            check(reply);
-            return reply;
-          });
+      return question.ask().thenAccept(AgreedLog::check);
     } catch (IOException failed) {
       return CompletableFuture.failedFuture(failed);
     }
@@ -119,14 +106,14 @@ public final class AgreedLog {
             CallIds.next(),
             RaftPeerId.valueOf(to.id()),
             HAND_OVER_MILLIS);
-    return answered(() -> server.transferLeadershipAsync(request)).thenAccept(_ -> {});
+    return answered(() -> server.transferLeadershipAsync(request));
   }
 
   /// Says who belongs to the group from now on. Whoever is new gets what it lacks first. Only the leader can.
   public CompletableFuture<Void> change(List<Member> members) {
     List<RaftPeer> peers = members.stream().map(AgreedLog::peer).toList();
     var request = new SetConfigurationRequest(client, server.getId(), group, CallIds.next(), peers);
-    return answered(() -> server.setConfigurationAsync(request)).thenAccept(_ -> {});
+    return answered(() -> server.setConfigurationAsync(request));
   }
 
   /// Asks for a snapshot now, whatever the log's length is.
@@ -136,7 +123,7 @@ public final class AgreedLog {
     var request =
         SnapshotManagementRequest.newCreate(
             client, server.getId(), group, CallIds.next(), SNAPSHOT_MILLIS, 1);
-    return answered(() -> server.snapshotManagementAsync(request)).thenAccept(_ -> {});
+    return answered(() -> server.snapshotManagementAsync(request));
   }
 
   /// Ratis' own view of this member, for what this class doesn't offer.

@@ -83,24 +83,8 @@ public final class AgreedLogs implements AutoCloseable {
   /// snapshots.
   ///
   /// @param folder where the logs are kept
-  /// @param engines is asked once for each group, at the latest when this server joins it
-  public static AgreedLogs open(
-      Member self, Path folder, LogSettings settings, IntFunction<RedisEngine> engines)
-      throws IOException {
-    return open(self, folder, settings, new Cuts(), engines);
-  }
-
-  /// As [#open(Member, Path, LogSettings, IntFunction)].
-  ///
   /// @param cuts members that this server doesn't hear
-  public static AgreedLogs open(
-      Member self, Path folder, LogSettings settings, Cuts cuts, IntFunction<RedisEngine> engines)
-      throws IOException {
-    return open(self, folder, settings, cuts, engines, List.of());
-  }
-
-  /// As [#open(Member, Path, LogSettings, Cuts, IntFunction)].
-  ///
+  /// @param engines is asked once for each group, at the latest when this server joins it
   /// @param customizers applied in order, so the last one wraps the state machine outermost
   public static AgreedLogs open(
       Member self,
@@ -114,9 +98,6 @@ public final class AgreedLogs implements AutoCloseable {
     Parameters parameters = guard.parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (builder, types) -> cuts.customize(guard.customize(builder, types), types));
-    if (settings.identity() != null) {
-      GrpcConfigKeys.TLS.setConf(parameters, settings.identity().forRatis());
-    }
     RaftProperties properties = properties(self, folder, settings);
     customizers.forEach(customizer -> customizer.configure(properties, parameters));
     Files.createDirectories(folder);
@@ -204,7 +185,7 @@ public final class AgreedLogs implements AutoCloseable {
   ///     there: see [AgreedLog#change(List)]
   public AgreedLog join(int group, List<Member> members) throws IOException {
     RaftGroupId id = GroupIds.of(group);
-    if (isIn(group)) {
+    if (groups().contains(group)) {
       // It was killed before it had heard of the other members.
       boolean isAlone = server.getDivision(id).getGroup().getPeers().isEmpty();
       if (!isAlone || members.isEmpty()) {
@@ -231,11 +212,6 @@ public final class AgreedLogs implements AutoCloseable {
   /// Completes with instructions if this server cannot follow a leader: see [CommitGuard#watch].
   public CompletableFuture<String> conflict() {
     return conflict;
-  }
-
-  /// Whether this server belongs to a group.
-  public boolean isIn(int group) {
-    return groups().contains(group);
   }
 
   /// The groups that this server belongs to, by number.

@@ -6,9 +6,7 @@ package dev.rediscover.server.raft.log;
 /// @param hasLease whether a leader answers reads by the clock for a while after a majority was heard, or asks a
 ///     majority for each.
 /// @param patienceMillis how long a follower waits for its leader at least before it stands for election
-/// @param identity what it shows the others if they encrypt what they tell each other; null: they don't
-public record LogSettings(
-    long entriesKept, boolean hasLease, int patienceMillis, Identity identity) {
+public record LogSettings(long entriesKept, boolean hasLease, int patienceMillis) {
   /// A busy machine must not lose its leader: Ratis' own 150 ms are too short for that.
-  public static final LogSettings DEFAULT = new LogSettings(100_000, true, 700, null);
+  public static final LogSettings DEFAULT = new LogSettings(100_000, true, 700);
 }

@@ -1,5 +1,6 @@
 package dev.rediscover.server.raft.log;
 
+import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.RedisEngine;
 import dev.rediscover.lessons.fixture.Poll;
@@ -90,7 +91,9 @@ final class ThreeServers implements AutoCloseable {
             members.get(server),
             folder.resolve("" + server),
             settings,
-            group -> own.computeIfAbsent(group, _ -> new Text()));
+            new Cuts(),
+            group -> own.computeIfAbsent(group, _ -> new Text()),
+            List.of());
     return servers[server];
   }
 

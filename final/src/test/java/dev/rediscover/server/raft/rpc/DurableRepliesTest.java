@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class DurableRepliesTest {
   /// The follower must not start an election.
-  private static final LogSettings SETTINGS = new LogSettings(1_000, false, 600_000, null);
+  private static final LogSettings SETTINGS = new LogSettings(1_000, false, 600_000);
 
   private final Member leader = new Member("127.0.0.1", FreePorts.next());
   private final Member follower = new Member("127.0.0.1", FreePorts.next());

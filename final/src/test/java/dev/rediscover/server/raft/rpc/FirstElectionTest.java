@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Real Ratis nodes whose election timers never fire, so only a [FirstElection] can elect a leader.
 @Timeout(120)
 class FirstElectionTest {
-  private static final LogSettings SETTINGS = new LogSettings(1_000, true, 600_000, null);
+  private static final LogSettings SETTINGS = new LogSettings(1_000, true, 600_000);
 
   private record Node(AgreedLogs logs, RaftTransport transport, Division division) {}
 
