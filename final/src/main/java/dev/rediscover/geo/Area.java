@@ -4,15 +4,18 @@ package dev.rediscover.geo;
 ///
 /// Thread: any.
 public sealed interface Area {
-  /// What [#distance(Position)] gives for a place outside: NaN. Ask with [Double#isNaN(double)].
+  /// What [#haversine(Position)] gives for a place outside: NaN. Ask with [Double#isNaN(double)].
   double OUTSIDE = Double.NaN;
 
-  /// A circle, its radius in metres.
-  record Circle(Position middle, double radius) implements Area {
+  /// A circle, its radius in metres. `limit` is the radius' haversine.
+  record Circle(Position middle, double radius, double limit) implements Area {
+    public Circle(Position middle, double radius) {
+      this(middle, radius, Distance.haversine(radius));
+    }
+
     @Override
-    public double distance(Position position) {
-      double distance = Distance.between(middle, position);
-      return distance > radius ? OUTSIDE : distance;
+    public double haversine(Position position) {
+      return Distance.within(middle, position, radius, limit);
     }
 
     @Override
@@ -31,17 +34,22 @@ public sealed interface Area {
     }
   }
 
-  /// A box, its sides in metres. They go from north to south and from west to east.
-  record Box(Position middle, double width, double height) implements Area {
+  /// A box, its sides in metres. They go from north to south and from west to east. `limit` is
+  /// the haversine of half the width.
+  record Box(Position middle, double width, double height, double limit) implements Area {
+    public Box(Position middle, double width, double height) {
+      this(middle, width, height, Distance.haversine(width / 2));
+    }
+
     @Override
-    public double distance(Position position) {
+    public double haversine(Position position) {
       if (Distance.along(position.latitude(), middle.latitude()) > halfHeight()) {
         return OUTSIDE;
       }
       Position below = new Position(middle.longitude(), position.latitude());
-      return Distance.between(position, below) > halfWidth()
+      return Double.isNaN(Distance.within(position, below, halfWidth(), limit))
           ? OUTSIDE
-          : Distance.between(middle, position);
+          : Distance.haversine(middle, position);
     }
 
     @Override
@@ -63,8 +71,8 @@ public sealed interface Area {
   /// Where it is.
   Position middle();
 
-  /// How far a place is from the middle, or [#OUTSIDE].
-  double distance(Position position);
+  /// The estimated haversine of a place's distance from the middle, or [#OUTSIDE].
+  double haversine(Position position);
 
   /// Metres from the middle to the eastern edge.
   double halfWidth();

@@ -28,7 +28,7 @@ final class CoverTest {
           new Position(
               middle.longitude() + (random.nextDouble() * 2 - 1) * degrees,
               middle.latitude() + (random.nextDouble() * 2 - 1) * degrees);
-      if (place.isOnTheMap() && !Double.isNaN(area.distance(place))) {
+      if (place.isOnTheMap() && !Double.isNaN(area.haversine(place))) {
         long number = Cell.around(place, Cell.STEPS_MAX).first();
         assertThat(cells.stream().filter(cell -> cell.first() <= number && number < cell.end()))
             .as("cells of %s in %s", place, area)

@@ -1,5 +1,6 @@
 package dev.rediscover.types.geo;
 
+import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.ScoredMembers;
 import dev.rediscover.collection.SortedSetValue;
@@ -11,13 +12,14 @@ import dev.rediscover.resp.RespWriter;
 import dev.rediscover.types.DoubleReply;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /// How clients write places, lengths and units, and how they are told them.
 ///
 /// Thread: engine.
 final class GeoWords {
-  private static final int COORDINATE_DIGITS = 17;
+  private static final long COORDINATE_PARTS = 100_000_000_000_000_000L;
   private static final int MESSAGE_DIGITS = 6;
 
   /// Distances are shown with four digits behind the point.
@@ -84,21 +86,45 @@ final class GeoWords {
   /// A distance in the client's unit, as a text in both protocols.
   static void distance(RespWriter reply, double distance) {
     long parts = (long) Math.rint(distance * DISTANCE_PARTS);
-    String fraction = Long.toString(DISTANCE_PARTS + parts % DISTANCE_PARTS).substring(1);
-    reply.bulk(parts / DISTANCE_PARTS + "." + fraction);
+    reply.bulk(decimal(parts / DISTANCE_PARTS, DISTANCE_PARTS + parts % DISTANCE_PARTS));
+  }
+
+  /// Writes a fixed-point number, after a byte that is left free for a sign.
+  ///
+  /// @param fraction its digits after a leading 1, which the point replaces
+  private static Slice decimal(long whole, long fraction) {
+    byte[] text = new byte[2 * Numbers.MAX_DIGITS];
+    int point = Numbers.write(whole, text, 1);
+    int end = Numbers.write(fraction, text, point);
+    text[point] = '.';
+    return Slice.of(text, 1, end - 1);
   }
 
   /// Longitude and latitude.
   static void position(RespWriter reply, Position position) {
     reply.array(2);
-    coordinate(reply, position.longitude());
-    coordinate(reply, position.latitude());
+    DoubleReply.write(coordinate(position.longitude()), reply);
+    DoubleReply.write(coordinate(position.latitude()), reply);
   }
 
   /// Degrees with 17 digits behind the point, not 17 in all as other numbers have.
-  private static void coordinate(RespWriter reply, double degrees) {
-    BigDecimal shown = new BigDecimal(degrees).setScale(COORDINATE_DIGITS, RoundingMode.HALF_EVEN);
-    String text = shown.signum() == 0 ? "0" : shown.stripTrailingZeros().toPlainString();
-    DoubleReply.write(text, reply);
+  static String coordinate(double degrees) {
+    long whole = (long) Math.abs(degrees);
+    double fraction = Math.abs(degrees) - whole;
+    // The product and its rounding error are exact together, and ties go to the even digit.
+    double product = fraction * COORDINATE_PARTS;
+    double error = Math.fma(fraction, COORDINATE_PARTS, -product);
+    boolean isFalseTie = error != 0 && product - Math.floor(product) == 0.5;
+    long parts = (long) Math.rint(isFalseTie ? product + Math.copySign(0.5, error) : product);
+    Slice digits = decimal(whole, COORDINATE_PARTS + parts + (long) Math.rint(error));
+    byte[] text = digits.array();
+    int end = digits.length();
+    while (text[end] == '0') {
+      end--;
+    }
+    end -= text[end] == '.' ? 1 : 0;
+    text[0] = '-';
+    int from = degrees < 0 && (whole > 0 || parts > 0) ? 0 : 1;
+    return new String(text, from, end + 1 - from, StandardCharsets.ISO_8859_1);
   }
 }
