@@ -1,6 +1,7 @@
 package dev.rediscover.types.sort;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.collection.CollectionValue;
 import dev.rediscover.collection.ListValue;
 import dev.rediscover.collection.SetValue;
 import dev.rediscover.collection.SortedSetValue;
@@ -17,11 +18,18 @@ import java.util.List;
 ///
 /// Thread: engine.
 final class Sorting {
-  private static final Comparator<Slice> MISSING_FIRST =
-      Comparator.nullsFirst(Comparator.naturalOrder());
-
-  /// An element and what it is sorted by.
-  private record Weighed(Slice element, double number, Slice text) {}
+  /// An element and what it is sorted by: a number, and among equal numbers a text, null first.
+  private record Weighed(Slice element, double number, Slice text) implements Comparable<Weighed> {
+    @Override
+    public int compareTo(Weighed other) {
+      if (number != other.number) {
+        return number < other.number ? -1 : 1;
+      }
+      return text == null || other.text == null
+          ? Boolean.compare(text != null, other.text != null)
+          : text.compareTo(other.text);
+    }
+  }
 
   private Sorting() {}
 
@@ -35,60 +43,72 @@ final class Sorting {
     if (handle == Keyspace.NONE) {
       return List.of();
     }
-    List<Slice> elements = new ArrayList<>();
-    boolean isSet = false;
-    switch (keyspace.object(handle)) {
-      case ListValue list -> addInOrder(list, options, elements);
-      case SortedSetValue set -> addInOrder(set, options, elements);
-      case SetValue set -> {
-        isSet = true;
-        set.forEach(one -> elements.add(one.copy()));
-      }
-      case null, default -> throw StoreException.wrongType();
+    if (!(keyspace.object(handle) instanceof CollectionValue value)) {
+      throw StoreException.wrongType();
     }
+    int size = Math.toIntExact(value.size());
+    int from = Math.clamp(options.offset(), 0, size);
+    int to = options.count() < 0 ? size : from + (int) Math.min(size - from, options.count());
+    if (options.unsorted() && !(value instanceof SetValue)) {
+      return elements(value, from, to, options.descending());
+    }
+    List<Slice> elements = elements(value, 0, size, false);
     // A set has no order of its own: what is kept, or goes on in a script, must not depend on
     // chance, also among elements that weigh the same.
     boolean isKept = options.target() != null || call.session().isScript();
-    if (isSet && isKept) {
+    boolean mayTie = options.unsorted() || (options.alphabetic() && options.by() != null);
+    if (value instanceof SetValue && isKept && mayTie) {
       elements.sort(options.descending() ? Comparator.reverseOrder() : null);
     }
     if (!options.unsorted()) {
-      sort(call, options, elements);
+      sort(call, options, elements, to);
     }
-    return limited(options, elements);
+    return elements.subList(from, to);
   }
 
-  private static void addInOrder(ListValue list, SortOptions options, List<Slice> elements) {
-    if (options.unsorted() && options.descending()) {
-      list.forEachBackwards(list.size() - 1, list.size(), one -> elements.add(one.copy()));
-    } else {
-      list.forEach(0, list.size(), one -> elements.add(one.copy()));
+  /// Copies a range of a list or sorted set, counted from either end, or all of a set.
+  private static List<Slice> elements(CollectionValue value, int from, int to, boolean backwards) {
+    List<Slice> elements = new ArrayList<>(to - from);
+    long first = backwards ? value.size() - to : from;
+    switch (value) {
+      case ListValue list -> list.forEach(first, to - from, one -> elements.add(one.copy()));
+      case SortedSetValue set ->
+          set.range(first, first + to - from, (member, _) -> elements.add(member.copy()));
+      case SetValue set -> set.forEach(one -> elements.add(one.copy()));
+      default -> throw StoreException.wrongType();
     }
+    return backwards ? elements.reversed() : elements;
   }
 
-  private static void addInOrder(SortedSetValue set, SortOptions options, List<Slice> elements) {
-    SortedSetValue.Visitor add = (member, _) -> elements.add(member.copy());
-    if (options.unsorted() && options.descending()) {
-      set.rangeBackwards(0, set.size(), add);
-    } else {
-      set.range(0, set.size(), add);
-    }
-  }
-
-  private static void sort(Call call, SortOptions options, List<Slice> elements) {
-    List<Weighed> weighed = new ArrayList<>(elements.size());
-    for (Slice element : elements) {
-      Slice by = options.by() == null ? element : options.by().lookUp(call, element);
-      Slice text = by == null ? null : by.copy();
-      weighed.add(new Weighed(element, options.alphabetic() ? 0 : number(text), text));
-    }
+  /// Puts the first `wanted` elements of a stable sort at the start of the list, in O(N log wanted).
+  private static void sort(Call call, SortOptions options, List<Slice> elements, int wanted) {
     Comparator<Weighed> order =
-        options.alphabetic()
-            ? Comparator.comparing(Weighed::text, MISSING_FIRST)
-            : Comparator.comparingDouble(Weighed::number).thenComparing(Weighed::element);
-    weighed.sort(options.descending() ? order.reversed() : order);
-    elements.clear();
-    weighed.forEach(one -> elements.add(one.element()));
+        options.descending() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    List<Weighed> best = new ArrayList<>();
+    Weighed cutoff = null;
+    for (Slice element : elements) {
+      Weighed one = weigh(call, options, element);
+      if (cutoff == null || order.compare(one, cutoff) < 0) {
+        best.add(one);
+      }
+      if (best.size() > 2L * wanted) {
+        best.sort(order);
+        cutoff = best.get(wanted);
+        best.subList(wanted, best.size()).clear();
+      }
+    }
+    best.sort(order);
+    for (int i = 0; i < wanted; i++) {
+      elements.set(i, best.get(i).element());
+    }
+  }
+
+  private static Weighed weigh(Call call, SortOptions options, Slice element) {
+    Slice by = options.by() == null ? element : options.by().lookUp(call, element);
+    if (!options.alphabetic()) {
+      return new Weighed(element, number(by), element);
+    }
+    return new Weighed(element, 0, by == null || options.by() == null ? by : by.copy());
   }
 
   private static double number(Slice text) {
@@ -113,15 +133,5 @@ final class Sorting {
       from++;
     }
     return Slice.of(text.array(), text.offset() + from, end - from);
-  }
-
-  private static List<Slice> limited(SortOptions options, List<Slice> elements) {
-    long from = Math.max(0, options.offset());
-    if (from >= elements.size() || options.count() == 0) {
-      return List.of();
-    }
-    long left = elements.size() - from;
-    long count = options.count() < 0 ? left : Math.min(left, options.count());
-    return elements.subList((int) from, (int) (from + count));
   }
 }
