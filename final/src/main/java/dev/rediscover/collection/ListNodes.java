@@ -8,7 +8,7 @@ import java.util.Arrays;
 /// row of numbers is summed up and no node is touched but the one that has it.
 ///
 /// A snapshot takes the nodes as they are with [#keep()], without a look at any of them. From then on a
-/// node is copied before its first change.
+/// node is copied before its first change. A [#copy()] shares the nodes in the same way.
 ///
 /// Thread: engine.
 /// Invariant: `elements` and `nodeBytes` are the sums over all nodes of what was noted of them.
@@ -24,11 +24,14 @@ final class ListNodes {
   private int[] counts = new int[NODES_MIN];
   private int[] heapBytes = new int[NODES_MIN];
 
-  /// Whether a snapshot may still read the node.
+  /// Whether a snapshot or another list may still read the node.
   private boolean[] kept = new boolean[NODES_MIN];
 
   /// Bytes of the nodes that were copied for it, or that the list no longer has.
   private long copiedBytes;
+
+  /// Whether another list may have some of the same nodes.
+  private boolean isShared;
 
   private int head;
   private int size;
@@ -77,7 +80,22 @@ final class ListNodes {
 
   /// Nobody reads what [#keep()] gave any more.
   void letGo() {
-    Arrays.fill(kept, false);
+    if (!isShared) {
+      Arrays.fill(kept, false);
+    }
+  }
+
+  /// Returns the same nodes for another list. Each list counts all of their bytes.
+  ListNodes copy() {
+    ListNodes copy = new ListNodes();
+    for (int node = 0; node < size; node++) {
+      copy.insert(node, get(node));
+    }
+    Arrays.fill(kept, true);
+    Arrays.fill(copy.kept, true);
+    isShared = true;
+    copy.isShared = true;
+    return copy;
   }
 
   /// Notes that the list was deleted, so that only a snapshot can still hold its nodes.

@@ -58,15 +58,8 @@ public final class ListValue implements CollectionValue {
   @Override
   public ListValue copy() {
     ListValue copy = new ListValue();
-    if (nodes == null) {
-      copy.only = only.copy();
-      return copy;
-    }
-    copy.only = null;
-    copy.nodes = new ListNodes();
-    for (int i = 0; i < nodes.size(); i++) {
-      copy.nodes.insert(i, nodes.get(i).copy());
-    }
+    copy.only = nodes == null ? only.copy() : null;
+    copy.nodes = nodes == null ? null : nodes.copy();
     return copy;
   }
 
@@ -245,27 +238,15 @@ public final class ListValue implements CollectionValue {
   /// @param from an index that is there, unless `count` is 0
   /// @param count at most as many as there are from there on
   public void forEach(long from, long count, Visitor visitor) {
-    if (count <= 0) {
-      return;
-    }
-    Slice element = new Slice();
-    byte[] digits = new byte[Numbers.MAX_DIGITS];
-    long place = locate(from);
-    int node = ListNodes.nodeOf(place);
-    int at = position(place);
-    Listpack pack = node(node);
-    for (long left = count; left > 0; left--) {
-      if (at == Listpack.NOWHERE) {
-        pack = node(++node);
-        at = pack.first();
-      }
-      visitor.element(pack.get(at, element, digits));
-      at = pack.next(at);
-    }
+    forEach(from, count, false, visitor);
   }
 
   /// As [#forEach(long, long, Visitor)], but towards the first element.
   public void forEachBackwards(long from, long count, Visitor visitor) {
+    forEach(from, count, true, visitor);
+  }
+
+  private void forEach(long from, long count, boolean backwards, Visitor visitor) {
     if (count <= 0) {
       return;
     }
@@ -277,11 +258,11 @@ public final class ListValue implements CollectionValue {
     Listpack pack = node(node);
     for (long left = count; left > 0; left--) {
       if (at == Listpack.NOWHERE) {
-        pack = node(--node);
-        at = pack.last();
+        pack = node(backwards ? --node : ++node);
+        at = backwards ? pack.last() : pack.first();
       }
       visitor.element(pack.get(at, element, digits));
-      at = pack.previous(at);
+      at = backwards ? pack.previous(at) : pack.next(at);
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /// front, so the row is an array with room at both ends; a block is found by halving.
 ///
 /// A snapshot takes the blocks as they are with [#keep()], without a look into any of them. From then on a
-/// block is copied before its first change.
+/// block is copied before its first change. A [#copy()] shares the blocks in the same way.
 ///
 /// Thread: engine.
 /// Invariant: `bytes` is the sum of what was noted of each block, in `blockBytes`.
@@ -24,7 +24,7 @@ final class StreamBlocks {
   private StreamBlock[] blocks = new StreamBlock[ROOM_MIN];
   private int[] blockBytes = new int[ROOM_MIN];
 
-  /// Whether a snapshot may still read the block.
+  /// Whether a snapshot or another stream may still read the block.
   private boolean[] kept = new boolean[ROOM_MIN];
 
   private int first;
@@ -33,6 +33,9 @@ final class StreamBlocks {
 
   /// How many read what [#keep()] gave: a snapshot, and the way to another server.
   private int readers;
+
+  /// Whether another stream may have some of the same blocks.
+  private boolean isShared;
 
   private long copiedBytes;
 
@@ -135,12 +138,17 @@ final class StreamBlocks {
     kept[slot] = false;
   }
 
-  /// Equal blocks that share nothing with these.
+  /// Returns the same blocks for another stream. Each stream counts all of their bytes.
   StreamBlocks copy() {
     StreamBlocks copy = new StreamBlocks();
     for (int i = first; i < end; i++) {
-      copy.add(blocks[i].copy());
+      // The last block has spare room, which the copy does not need.
+      copy.add(i == end - 1 ? blocks[i].copy() : blocks[i]);
+      kept[i] |= i < end - 1;
+      copy.kept[i - first] = i < end - 1;
     }
+    isShared = true;
+    copy.isShared = true;
     return copy;
   }
 
@@ -154,7 +162,7 @@ final class StreamBlocks {
 
   /// Somebody reads what [#keep()] gave no longer.
   void letGo() {
-    if (--readers == 0) {
+    if (--readers == 0 && !isShared) {
       Arrays.fill(kept, false);
     }
   }
