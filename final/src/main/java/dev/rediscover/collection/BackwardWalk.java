@@ -1,6 +1,5 @@
 package dev.rediscover.collection;
 
-import dev.rediscover.bytes.Slice;
 import java.util.function.IntConsumer;
 
 /// A walk through a large sorted set from its last member to the first, with pauses in which it may change.
@@ -28,7 +27,7 @@ public final class BackwardWalk {
     int to = set.countBefore(edge);
     int from = Math.max(0, to - most);
     if (from < to) {
-      set.handlesBackwards(from, to, visitor);
+      set.handles(from, to, true, visitor);
       edge = set.edgeBefore(from);
     }
     return from > 0;

@@ -1,13 +1,14 @@
 package dev.rediscover.collection;
 
-import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.store.BulkTables;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Packable;
 import dev.rediscover.store.RecordCompaction;
 import dev.rediscover.store.ValueType;
-import java.util.OptionalLong;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /// Fields and their values: what HSET writes.
@@ -26,8 +27,10 @@ public final class HashValue implements CollectionValue, Packable {
   /// The deadline of a field that has none.
   public static final long NO_DEADLINE = DeadlineHeap.NONE;
 
+  /// The ID of a missing field.
+  public static final int NO_ID = -1;
+
   private static final int OBJECT_BYTES = 16;
-  private static final int NO_ID = -1;
 
   private static final Format PACKED =
       new Format(
@@ -69,10 +72,13 @@ public final class HashValue implements CollectionValue, Packable {
       return null;
     }
     HashValue hash = new HashValue(pairs.array());
-    if (hash.size() > growth.limits().hashEntries()) {
-      return hash.expandUnlessDouble(growth.keyspace()) ? hash : null;
+    long fields = hash.size();
+    hash.expect(fields, growth);
+    if (hash.isCompact() ? MemberFilter.hasDuplicate(pairs) : hash.size() < fields) {
+      hash.release(Integer.MAX_VALUE);
+      return null;
     }
-    return PairCheck.hasDouble(pairs, growth.keyspace()) ? null : hash;
+    return hash;
   }
 
   /// Points `into` at the bytes of the compact layout, until the next change.
@@ -136,8 +142,10 @@ public final class HashValue implements CollectionValue, Packable {
     HashValue copy = new HashValue(isCompact() ? pack().copy().array() : table().sibling(0));
     if (!isCompact()) {
       Dict target = copy.table();
-      forEachWithDeadline(
-          (field, value, deadline) -> copy.setDeadline(target.insert(field, value), deadline));
+      Dict source = table();
+      IntConsumer add =
+          id -> copy.setDeadline(BulkTables.copy(source, id, target), deadlineOfId(id));
+      BulkTables.presized(target, size(), () -> source.forEach(add));
     } else if (deadlines != null) {
       for (int id = (int) size() - 1; id >= 0; id--) {
         copy.setDeadline(id, deadlineOfId(id));
@@ -210,7 +218,7 @@ public final class HashValue implements CollectionValue, Packable {
       expand(keyspace);
     }
     if (!isCompact()) {
-      return putInTable(field, value);
+      return put(table(), field, value);
     }
     Listpack changed = pack();
     int at = find(changed, field);
@@ -227,8 +235,7 @@ public final class HashValue implements CollectionValue, Packable {
     return at == Listpack.NOWHERE;
   }
 
-  private boolean putInTable(Slice field, Slice value) {
-    Dict table = table();
+  private static boolean put(Dict table, Slice field, Slice value) {
     int handle = table.find(field);
     if (handle != Dict.NONE) {
       table.setValue(handle, value);
@@ -241,7 +248,7 @@ public final class HashValue implements CollectionValue, Packable {
   private void expand(Keyspace keyspace) {
     Dict large = keyspace.newTable(0);
     if (deadlines == null) {
-      forEach(large::insert);
+      forEach((field, value) -> put(large, field, value));
     } else {
       DeadlineHeap byHandle = new DeadlineHeap();
       forEachWithDeadline((field, value, deadline) -> {
@@ -253,22 +260,6 @@ public final class HashValue implements CollectionValue, Packable {
       deadlines.renumber(byHandle);
     }
     fields = large;
-  }
-
-  private boolean expandUnlessDouble(Keyspace keyspace) {
-    long pairs = size();
-    Dict large = keyspace.newTable(0);
-    forEach((field, value) -> {
-      if (large.find(field) == Dict.NONE) {
-        large.insert(field, value);
-      }
-    });
-    fields = large;
-    if (large.size() < pairs) {
-      release(Integer.MAX_VALUE);
-      return false;
-    }
-    return true;
   }
 
   /// Takes a field out.
@@ -359,7 +350,11 @@ public final class HashValue implements CollectionValue, Packable {
   ///
   /// @param deadline positive Unix time in milliseconds, or [#NO_DEADLINE] to remove it
   public void setDeadline(Slice field, long deadline) {
-    int id = idOf(field);
+    setDeadlineOfId(idOf(field), deadline);
+  }
+
+  /// As [#setDeadline(Slice, long)], for the field with this ID.
+  public void setDeadlineOfId(int id, long deadline) {
     if (fields instanceof Dict table) {
       // A running snapshot saves the field with its old deadline first.
       table.changing(id);
@@ -381,21 +376,13 @@ public final class HashValue implements CollectionValue, Packable {
     }
   }
 
-  private int idOf(Slice field) {
+  /// A field's ID, or [#NO_ID]. It is valid until a field is added or removed.
+  public int idOf(Slice field) {
     if (fields instanceof Dict table) {
       int handle = table.find(field);
       return handle == Dict.NONE ? NO_ID : handle;
     }
-    Listpack all = pack();
-    OptionalLong number = Numbers.parseLong(field);
-    int id = 0;
-    for (int at = all.first(); at != Listpack.NOWHERE; at = all.next(all.next(at))) {
-      if (all.equals(at, field, number)) {
-        return id;
-      }
-      id++;
-    }
-    return NO_ID;
+    return pack().indexOfPair(field);
   }
 
   /// See [FieldDeadlines#attach(DeadlineHeap, int)].
@@ -431,8 +418,14 @@ public final class HashValue implements CollectionValue, Packable {
         visitor.field(field, all.get(at, value));
       }
     } else {
-      table.forEach(handle -> visitor.field(table.key(handle, field), table.value(handle, value)));
+      table.forEach(byHandle(table, visitor));
     }
+  }
+
+  private static IntConsumer byHandle(Dict table, Visitor visitor) {
+    Slice field = new Slice();
+    Slice value = new Slice();
+    return handle -> visitor.field(table.key(handle, field), table.value(handle, value));
   }
 
   /// Shows some fields, all of a compact hash, and says where to go on: see [Dict#scan].
@@ -444,25 +437,23 @@ public final class HashValue implements CollectionValue, Packable {
       forEach(visitor);
       return 0;
     }
-    Slice field = new Slice();
-    Slice value = new Slice();
-    return table.scan(
-        cursor, handle -> visitor.field(table.key(handle, field), table.value(handle, value)));
+    return table.scan(cursor, byHandle(table, visitor));
   }
 
-  /// Shows a field picked at random.
-  public void random(RandomGenerator random, Visitor visitor) {
-    Dict table = table();
+  /// Returns an action that shows a random field each time it runs, until the hash changes.
+  public Runnable picker(RandomGenerator random, Visitor visitor) {
     Slice field = new Slice();
     Slice value = new Slice();
-    if (table == null) {
-      Listpack all = pack();
-      int at = all.at(2 * random.nextInt((int) size()));
-      visitor.field(all.get(at, field), all.get(all.next(at), value));
-    } else {
-      int handle = table.random(random);
-      visitor.field(table.key(handle, field), table.value(handle, value));
+    if (fields instanceof Dict table) {
+      IntConsumer show = byHandle(table, visitor);
+      return () -> show.accept(table.random(random));
     }
+    Listpack all = pack();
+    IntSupplier positions = Sampling.positions(all, 2, random);
+    return () -> {
+      int at = positions.getAsInt();
+      visitor.field(all.get(at, field), all.get(all.next(at), value));
+    };
   }
 
   /// Shows `count` different fields picked at random, at most all there are.
@@ -477,12 +468,6 @@ public final class HashValue implements CollectionValue, Packable {
       });
       return;
     }
-    Slice field = new Slice();
-    Slice value = new Slice();
-    Sampling.of(
-        table,
-        count,
-        random,
-        handle -> visitor.field(table.key(handle, field), table.value(handle, value)));
+    Sampling.of(table, count, random, byHandle(table, visitor));
   }
 }

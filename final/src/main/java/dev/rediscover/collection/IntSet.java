@@ -134,11 +134,13 @@ public final class IntSet {
 
   /// Where a number is, or -1 minus where it belongs.
   private int find(long number) {
-    int low = 0;
-    int high = count() - 1;
+    int width = width();
+    // A number outside the range needs no search.
+    int high = count() > 0 && get(0, width) <= number ? count() - 1 : -1;
+    int low = high >= 0 && get(high, width) < number ? high + 1 : 0;
     while (low <= high) {
       int middle = (low + high) >>> 1;
-      long there = get(middle);
+      long there = get(middle, width);
       if (there == number) {
         return middle;
       }

@@ -162,17 +162,9 @@ public final class Listpack {
   /// The position of the entry at `index`, counted from 0, or from the end if negative (-1 is the
   /// last); [#NOWHERE] if there is none.
   public int at(int index) {
-    int at;
-    if (index >= 0) {
-      at = first();
-      for (int i = 0; i < index && at != NOWHERE; i++) {
-        at = next(at);
-      }
-    } else {
-      at = last();
-      for (int i = -1; i > index && at != NOWHERE; i--) {
-        at = previous(at);
-      }
+    int at = index >= 0 ? first() : last();
+    for (int left = index >= 0 ? index : -1 - index; left > 0 && at != NOWHERE; left--) {
+      at = index >= 0 ? next(at) : previous(at);
     }
     return at;
   }
@@ -233,15 +225,42 @@ public final class Listpack {
   ///     where keys and values lie by turns
   /// @return its position, or [#NOWHERE]
   public int find(Slice text, int from, int skip) {
+    return (int) search(text, from, skip);
+  }
+
+  /// The index of the first pair that begins with these bytes, or -1.
+  int indexOfPair(Slice text) {
+    return (int) (search(text, first(), 1) >> Integer.SIZE);
+  }
+
+  /// Returns a match's position in the low half and the number of entries compared before it in the
+  /// high half, or -1.
+  private long search(Slice text, int from, int skip) {
     OptionalLong number = Numbers.parseLong(text);
-    int at = from;
-    while (at != NOWHERE && !equals(at, text, number)) {
-      at = next(at);
-      for (int i = 0; i < skip && at != NOWHERE; i++) {
-        at = next(at);
+    int body = ListpackEntry.bodyBytes(text, number);
+    int wanted = ListpackEntry.lengthWith(body);
+    // Nearly all entries differ in their length or in one byte: a text's last, a number's lowest.
+    int probeAt = number.isEmpty() ? body - 1 : Math.min(1, body - 1);
+    byte probe = text.isEmpty() ? (byte) 0x80 : text.at(text.length() - 1);
+    probe = number.isEmpty() ? probe : (byte) number.getAsLong();
+    byte[] array = bytes;
+    int end = from == NOWHERE ? NOWHERE : end() - 1;
+    long index = 0;
+    for (int at = from; at < end; index++) {
+      int length = ListpackEntry.lengthAt(array, at);
+      if (length != wanted) {
+        at += length;
+      } else if (array[at + probeAt] == probe && equals(at, text, number)) {
+        return index << Integer.SIZE | at;
+      } else {
+        // Unlike `length`, this is known before the entry's first byte has been loaded.
+        at += wanted;
+      }
+      for (int i = 0; i < skip && at < end; i++) {
+        at += ListpackEntry.lengthAt(array, at);
       }
     }
-    return at;
+    return NOWHERE;
   }
 
   /// Adds an entry behind the last one.

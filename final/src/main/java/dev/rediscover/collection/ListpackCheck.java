@@ -39,11 +39,16 @@ final class ListpackCheck {
     boolean ours = true;
     Slice text = new Slice();
     for (int at = ListpackHeader.BYTES; at < end; count++) {
-      int length = entryLength(bytes, at, end);
-      if (length < 0) {
+      int type = bytes[at] & 0xff;
+      // Small numbers and short texts, which are nearly all entries, need only their backward
+      // length.
+      int length = type < 0xc0 ? ListpackEntry.lengthAt(bytes, at) : entryLength(bytes, at, end);
+      if (length < 0
+          || (type < 0xc0 && (length > end - at || bytes[at + length - 1] != length - 1))) {
         return Verdict.DAMAGED;
       }
-      ours = ours && isOurs(bytes, at, text);
+      boolean isPlain = type < 0x80 || (type < 0xc0 && bytes[at + 1] > '9');
+      ours = ours && (isPlain || isOurs(bytes, at, text));
       at += length;
     }
     int told = ListpackHeader.count(bytes, 0);
@@ -53,15 +58,14 @@ final class ListpackCheck {
     return ours ? Verdict.OURS : Verdict.FOREIGN;
   }
 
-  /// Bytes of the entry at `at`, or -1 if it is none that ends before `end`.
+  /// Bytes of the entry at `at`, whose type is at least 0xc0, or -1 if it is not valid before `end`.
   private static int entryLength(byte[] bytes, int at, int end) {
     int type = bytes[at] & 0xff;
     if (type > LAST_TYPE) {
       return -1;
     }
-    // Those that tell their length in more bytes than one: they must be there.
-    boolean isLong = type >= 0xc0;
-    if (isLong && end - at <= (type == 0xf0 ? HEAD_BYTES_MAX : 2)) {
+    // The bytes that hold its length must be there.
+    if (end - at <= (type == 0xf0 ? HEAD_BYTES_MAX : 2)) {
       return -1;
     }
     long body = ListpackEntry.bodyAt(bytes, at);

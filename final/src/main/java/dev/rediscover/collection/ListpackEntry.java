@@ -26,6 +26,9 @@ final class ListpackEntry {
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
   private ListpackEntry() {}
 
   /// Points `into` at a text.
@@ -84,13 +87,9 @@ final class ListpackEntry {
       int raw = (type & 0x1f) << 8 | bytes[at + 1] & 0xff;
       return raw << 19 >> 19;
     }
+    // The word that ends with the number's last byte begins no earlier than the listpack's header.
     int size = numberBytes(type);
-    long value = 0;
-    for (int i = size; i >= 1; i--) {
-      value = value << 8 | bytes[at + i] & 0xff;
-    }
-    int unused = Long.SIZE - 8 * size;
-    return value << unused >> unused;
+    return (long) LONG.get(bytes, at + 1 + size - Long.BYTES) >> (Long.SIZE - 8 * size);
   }
 
   /// Writes an entry.
@@ -113,9 +112,9 @@ final class ListpackEntry {
       // Small numbers and short texts: nearly all.
       return type < 0x80 ? 2 : 2 + (type & 0x3f);
     }
-    int body =
-        isNumber(bytes, at) ? numberBody(bytes, at) : headBytes(bytes, at) + textBytes(bytes, at);
-    return lengthWith(body);
+    return type < 0xe0
+        ? 3
+        : type > 0xf0 ? 2 + numberBytes(type) : lengthWith((int) bodyAt(bytes, at));
   }
 
   /// Bytes of the body of the entry at `at`, whose length is there but nothing else may be: negative

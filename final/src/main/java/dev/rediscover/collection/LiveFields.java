@@ -6,6 +6,7 @@ import dev.rediscover.store.Keyspace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.NullMarked;
 public final class LiveFields {
   /// If fewer than one field in this many is live, random picks would miss too often.
   private static final int SPARSE_ONE_IN = 32;
-
-  /// A sample of more than one field in this many is taken in a single pass.
-  private static final int PASS_ONE_IN = 3;
 
   private final HashValue hash;
   private final long nowMillis;
@@ -66,13 +64,11 @@ public final class LiveFields {
     return !isHidden(field) && hash.get(field, into);
   }
 
-  public boolean has(Slice field) {
-    return !isHidden(field) && hash.has(field);
-  }
-
-  /// The deadline of a field for which [#has(Slice)] holds, or [HashValue#NO_DEADLINE].
-  public long deadline(Slice field) {
-    return hash.deadline(field);
+  /// The deadline of a live field, which may be [HashValue#NO_DEADLINE]; empty for any other field.
+  public OptionalLong deadline(Slice field) {
+    int id = hash.idOf(field);
+    boolean exists = id != HashValue.NO_ID && isLive(hash.deadlineOfId(id));
+    return exists ? OptionalLong.of(hash.deadlineOfId(id)) : OptionalLong.empty();
   }
 
   /// See [HashValue#forEach(Visitor)].
@@ -106,20 +102,16 @@ public final class LiveFields {
         });
   }
 
-  /// Visits a random live field. There must be one.
-  public void random(RandomGenerator random, Visitor visitor) {
-    if (hidesNothing()) {
-      hash.random(random, visitor);
-    } else {
-      visit(randomName(random), visitor);
-    }
+  /// See [HashValue#picker(RandomGenerator, Visitor)]. There must be a live field.
+  public Runnable picker(RandomGenerator random, Visitor visitor) {
+    return hidesNothing() ? hash.picker(random, visitor) : () -> visit(randomName(random), visitor);
   }
 
   /// Visits `count` distinct random live fields; `count` is at most [#size()].
   public void sample(long count, RandomGenerator random, Visitor visitor) {
     if (hidesNothing()) {
       hash.sample(count, random, visitor);
-    } else if (count * PASS_ONE_IN > size()) {
+    } else if (!Sampling.isFew(count, size())) {
       Sampling sampling = new Sampling(size(), count, random);
       forEach((field, value) -> {
         if (sampling.takesNext()) {
@@ -146,8 +138,9 @@ public final class LiveFields {
   private Slice randomName(RandomGenerator random) {
     if (size() * SPARSE_ONE_IN >= hash.size()) {
       Slice[] picked = new Slice[1];
+      Runnable pick = hash.picker(random, (field, _) -> picked[0] = field.copy());
       do {
-        hash.random(random, (field, _) -> picked[0] = field.copy());
+        pick.run();
       } while (isHidden(picked[0]));
       return picked[0];
     }

@@ -4,6 +4,7 @@ import dev.rediscover.store.Dict;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /// Picks some of many at random, none of them twice: HRANDFIELD, SRANDMEMBER, ZRANDMEMBER.
@@ -38,20 +39,47 @@ final class Sampling {
     return takes;
   }
 
+  /// Returns a source of random positions in a listpack, which walks over each entry at most once.
+  ///
+  /// @param stride 1 for any entry, 2 for the first entry of a pair
+  static IntSupplier positions(Listpack pack, int stride, RandomGenerator random) {
+    int[] positions = new int[pack.count() / stride];
+    positions[0] = pack.first();
+    int[] known = {1};
+    return () -> {
+      int index = random.nextInt(positions.length);
+      for (; known[0] <= index; known[0]++) {
+        int next = pack.next(positions[known[0] - 1]);
+        positions[known[0]] = stride == 1 ? next : pack.next(next);
+      }
+      return positions[index];
+    };
+  }
+
   /// Shows `count` records of a table.
   static void of(Dict table, long count, RandomGenerator random, IntConsumer visitor) {
-    if (count * ONE_IN > table.size()) {
-      Sampling sampling = new Sampling(table.size(), count, random);
-      table.forEach(handle -> {
-        if (sampling.takesNext()) {
-          visitor.accept(handle);
-        }
-      });
+    if (isFew(count, table.size())) {
+      distinct(count, () -> table.random(random), visitor);
       return;
     }
+    Sampling sampling = new Sampling(table.size(), count, random);
+    table.forEach(handle -> {
+      if (sampling.takesNext()) {
+        visitor.accept(handle);
+      }
+    });
+  }
+
+  /// Whether repeated draws cost less than a walk over all.
+  static boolean isFew(long count, long all) {
+    return count * ONE_IN <= all;
+  }
+
+  /// Shows the first `count` different results of a draw.
+  static void distinct(long count, IntSupplier draw, IntConsumer visitor) {
     Set<Integer> seen = new HashSet<>();
     while (seen.size() < count) {
-      int handle = table.random(random);
+      int handle = draw.getAsInt();
       if (seen.add(handle)) {
         visitor.accept(handle);
       }

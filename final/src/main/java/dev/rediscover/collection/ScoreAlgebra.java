@@ -105,18 +105,25 @@ public final class ScoreAlgebra {
     List<Input> bySize = bySize(inputs);
     Input smallest = bySize.getFirst();
     long[] count = {0};
-    if (smallest.size() > 0) {
-      smallest.members.forEachScored((member, _) -> {
-        int i = 1;
-        while (count[0] < most
-            && i < bySize.size()
-            && !Double.isNaN(bySize.get(i).members.score(member))) {
-          i++;
-        }
-        if (count[0] < most && i == bySize.size()) {
-          count[0]++;
-        }
-      });
+    ScoredMembers.Visitor counter =
+        (member, _) -> {
+          int i = 1;
+          while (count[0] < most
+              && i < bySize.size()
+              && !Double.isNaN(bySize.get(i).members.score(member))) {
+            i++;
+          }
+          if (count[0] < most && i == bySize.size()) {
+            count[0]++;
+          }
+        };
+    if (smallest.size() > most) {
+      long cursor = 0;
+      do {
+        cursor = smallest.members.scanScored(cursor, counter);
+      } while (cursor != 0 && count[0] < most);
+    } else if (smallest.size() > 0) {
+      smallest.members.forEachScored(counter);
     }
     return count[0];
   }
@@ -135,9 +142,12 @@ public final class ScoreAlgebra {
       // Half: most members are found before the last set.
       if (first.size() * (others.size() + 1) / 2 <= all) {
         first.forEachScored((member, score) -> {
-          if (others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
-            sums.add(member, score, FIRST);
+          for (ScoredMembers other : others) {
+            if (!Double.isNaN(other.score(member))) {
+              return;
+            }
           }
+          sums.add(member, score, FIRST);
         });
       } else {
         first.forEachScored((member, score) -> sums.add(member, score, FIRST));

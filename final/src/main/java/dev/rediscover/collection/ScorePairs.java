@@ -3,7 +3,6 @@ package dev.rediscover.collection;
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.ScoredMembers.Visitor;
-import java.nio.charset.StandardCharsets;
 
 /// The compact layout of a sorted set: a [Listpack] of member, score, member, score …, in order.
 ///
@@ -14,20 +13,6 @@ import java.nio.charset.StandardCharsets;
 final class ScorePairs {
   /// Up to here a whole score is spelled without an exponent.
   private static final double WHOLE_MAX = 0x1p62;
-
-  /// Numbers up to 2^53 and powers of ten up to 10^22 are exact as doubles, so their quotient is the
-  /// double nearest to the decimal (Clinger: How to read floating point numbers accurately, 1990).
-  private static final int EXACT_DIGITS_MAX = 15;
-
-  private static final double[] POWERS_OF_TEN = new double[EXACT_DIGITS_MAX + 1];
-
-  static {
-    double power = 1;
-    for (int i = 0; i <= EXACT_DIGITS_MAX; i++) {
-      POWERS_OF_TEN[i] = power;
-      power *= 10;
-    }
-  }
 
   private ScorePairs() {}
 
@@ -51,46 +36,59 @@ final class ScorePairs {
     return score == Listpack.NOWHERE ? score : pack.previous(score);
   }
 
-  /// The pair of a rank, counted from the end if negative, or [Listpack#NOWHERE].
+  /// The pair of a rank, or [Listpack#NOWHERE] for the rank behind the last.
   static int at(Listpack pack, int rank) {
-    return pack.at(2 * rank);
-  }
-
-  /// How many pairs lie before a pair; for [Listpack#NOWHERE] it is all of them.
-  static int rank(Listpack pack, int pair) {
-    int rank = 0;
-    for (int at = pack.first(); at != pair; at = next(pack, at)) {
-      rank++;
-    }
-    return rank;
+    int count = count(pack);
+    return rank == count
+        ? Listpack.NOWHERE
+        : pack.at(2 * (3 * rank > 2 * count ? rank - count : rank));
   }
 
   static double score(Listpack pack, int pair) {
     int at = pack.next(pair);
-    return pack.isNumber(at) ? pack.number(at) : parse(pack.get(at, new Slice()));
+    return pack.isNumber(at) ? pack.number(at) : ScoreText.parse(pack.get(at, new Slice()));
   }
 
-  /// The first pair behind an edge, or [Listpack#NOWHERE].
-  static int firstBehind(Listpack pack, Edge edge) {
-    Slice member = new Slice();
+  /// How many pairs lie before an edge. Skipping a pair costs less than parsing its score, so this is
+  /// a binary search, except for a lexicographic edge, by which the pairs may not be ordered.
+  static int countBefore(Listpack pack, Edge edge) {
+    int count = count(pack);
     int at = pack.first();
-    while (at != Listpack.NOWHERE) {
-      double score = score(pack, at);
-      boolean passes =
-          edge.needsMember(score) ? edge.isBehind(pack.get(at, member)) : edge.isBehind(score);
-      if (!passes) {
-        break;
-      }
-      at = next(pack, at);
+    if (count == 0 || !isBefore(pack, at, edge)) {
+      return 0;
     }
-    return at;
+    if (edge.isScored() && isBefore(pack, at(pack, count - 1), edge)) {
+      return count;
+    }
+    int low = 0;
+    for (int high = count; high - low > 1; ) {
+      int step = edge.isScored() ? (high - low) / 2 : 1;
+      int probe = at;
+      for (int i = 0; i < step; i++) {
+        probe = next(pack, probe);
+      }
+      if (isBefore(pack, probe, edge)) {
+        low += step;
+        at = probe;
+      } else {
+        high = low + step;
+      }
+    }
+    return low + 1;
+  }
+
+  private static boolean isBefore(Listpack pack, int pair, Edge edge) {
+    double score = score(pack, pair);
+    return edge.needsMember(score)
+        ? edge.isBehind(pack.get(pair, new Slice()))
+        : edge.isBehind(score);
   }
 
   /// Adds a pair where it belongs.
   ///
   /// @param member is not in the pack yet, and its bytes aren't either
   static void insert(Listpack pack, Slice member, double score) {
-    int at = firstBehind(pack, Edge.ofPlace().moveTo(score, member));
+    int at = at(pack, countBefore(pack, Edge.ofPlace().moveTo(score, member)));
     Slice spelled = spell(score);
     if (at == Listpack.NOWHERE) {
       pack.append(member);
@@ -101,25 +99,15 @@ final class ScorePairs {
     }
   }
 
-  /// Shows the pairs of some ranks, in order. There must be such pairs.
+  /// Shows the pairs of some ranks, in either order. There must be such pairs.
   ///
   /// @param to the rank behind the last one
-  static void range(Listpack pack, int from, int to, Visitor visitor) {
+  static void range(Listpack pack, int from, int to, boolean backwards, Visitor visitor) {
     Slice member = new Slice();
-    int pair = at(pack, from);
+    int pair = at(pack, backwards ? to - 1 : from);
     for (int rank = from; rank < to; rank++) {
       visitor.member(pack.get(pair, member), score(pack, pair));
-      pair = next(pack, pair);
-    }
-  }
-
-  /// Shows the pairs of some ranks, the last one first.
-  static void rangeBackwards(Listpack pack, int from, int to, Visitor visitor) {
-    Slice member = new Slice();
-    int pair = at(pack, to - 1 - count(pack));
-    for (int rank = from; rank < to; rank++) {
-      visitor.member(pack.get(pair, member), score(pack, pair));
-      pair = previous(pack, pair);
+      pair = backwards ? previous(pack, pair) : next(pack, pair);
     }
   }
 
@@ -138,33 +126,6 @@ final class ScorePairs {
     return Slice.of(Double.toString(score));
   }
 
-  private static double parse(Slice text) {
-    byte[] array = text.array();
-    int at = text.offset();
-    int end = at + text.length();
-    boolean negative = array[at] == '-';
-    if (negative) {
-      at++;
-    }
-    if (array[at] == 'i') {
-      return negative ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
-    }
-    long digits = 0;
-    int point = end;
-    for (int i = at; i < end; i++) {
-      if (array[i] == '.') {
-        point = i + 1;
-      } else if (array[i] >= '0' && array[i] <= '9' && i - at <= EXACT_DIGITS_MAX) {
-        digits = digits * 10 + array[i] - '0';
-      } else {
-        String whole = new String(array, text.offset(), text.length(), StandardCharsets.US_ASCII);
-        return Double.parseDouble(whole);
-      }
-    }
-    double number = digits / POWERS_OF_TEN[end - point];
-    return negative ? -number : number;
-  }
-
   /// Whether pairs from elsewhere are what this class keeps: each member has a score, and they are in
   /// order. Whether a member comes twice is not looked at.
   static boolean areOrdered(Listpack pack) {
@@ -175,7 +136,7 @@ final class ScorePairs {
     Slice memberBefore = new Slice();
     double before = Double.NEGATIVE_INFINITY;
     for (int at = pack.first(); at != Listpack.NOWHERE; at = next(pack, at)) {
-      if (!hasScore(pack, at)) {
+      if (!pack.isNumber(pack.next(at)) && !ScoreText.isScore(pack.get(pack.next(at), member))) {
         return false;
       }
       double score = score(pack, at);
@@ -190,24 +151,13 @@ final class ScorePairs {
     return true;
   }
 
-  private static boolean hasScore(Listpack pack, int pair) {
-    int at = pack.next(pair);
-    return pack.isNumber(at) || ScoreText.isScore(pack.get(at, new Slice()));
-  }
-
   /// Checks what must always be true; for tests.
   ///
   /// @throws AssertionError if it is not
   static void checkInvariants(Listpack pack) {
     pack.checkInvariants();
-    Edge before = Edge.START;
-    for (int at = pack.first(); at != Listpack.NOWHERE; at = next(pack, at)) {
-      double score = score(pack, at);
-      Slice member = pack.get(at, new Slice()).copy();
-      if (before.needsMember(score) ? before.isBehind(member) : before.isBehind(score)) {
-        throw new AssertionError("the pairs are not in order: " + pack);
-      }
-      before = Edge.ofPlace().moveTo(score, member);
+    if (!areOrdered(pack)) {
+      throw new AssertionError("the pairs are not in order: " + pack);
     }
   }
 }

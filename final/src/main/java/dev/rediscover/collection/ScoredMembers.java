@@ -25,4 +25,7 @@ public interface ScoredMembers {
 
   /// Shows all members. The visitor must not change them.
   void forEachScored(Visitor visitor);
+
+  /// Shows some members, or all of a compact collection, and returns the next cursor or 0.
+  long scanScored(long cursor, Visitor visitor);
 }

@@ -2,6 +2,7 @@ package dev.rediscover.collection;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.ScoredMembers.Visitor;
+import dev.rediscover.store.BulkTables;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.RecordCompaction;
@@ -26,6 +27,7 @@ final class ScoredTable {
   static final int SPARE_INTS = 2;
 
   private static final int OBJECT_BYTES = 16;
+  private static final int BATCH = 32;
 
   private static final int SCORE = Dict.SPARE;
 
@@ -84,7 +86,9 @@ final class ScoredTable {
 
   ScoredTable copy() {
     ScoredTable copy = new ScoredTable(table.sibling(SPARE_INTS));
-    range(0, size(), copy::add);
+    IntConsumer add =
+        handle -> copy.order(BulkTables.copy(table, handle, copy.table), score(table, handle));
+    BulkTables.presized(copy.table, size(), () -> handles(0, size(), false, add));
     return copy;
   }
 
@@ -113,7 +117,10 @@ final class ScoredTable {
 
   /// Adds a member that is not there yet.
   void add(Slice member, double score) {
-    int handle = table.add(member, new Slice());
+    order(table.add(member, new Slice()), score);
+  }
+
+  private void order(int handle, double score) {
     setScore(table, handle, score);
     order.insert(handle, score);
   }
@@ -149,34 +156,34 @@ final class ScoredTable {
     return order.countBefore(edge);
   }
 
-  /// Shows the members of some ranks, in order. There must be such members.
+  /// Shows the members of some ranks, in either order. There must be such members.
   ///
   /// @param to the rank behind the last one
-  void range(int from, int to, Visitor visitor) {
+  void range(int from, int to, boolean backwards, Visitor visitor) {
     Slice member = new Slice();
-    TreeWalk walk = order.from(from);
-    for (int rank = from; rank < to; rank++) {
-      visitor.member(table.key(walk.member(), member), walk.score());
-      walk.forward();
-    }
+    handles(from, to, backwards, id -> visitor.member(table.key(id, member), score(table, id)));
   }
 
-  /// Shows the members of some ranks, the last one first.
-  void rangeBackwards(int from, int to, Visitor visitor) {
-    Slice member = new Slice();
-    TreeWalk walk = order.from(to - 1);
-    for (int rank = from; rank < to; rank++) {
-      visitor.member(table.key(walk.member(), member), walk.score());
-      walk.back();
-    }
-  }
-
-  /// Shows the handles of the members of some ranks, the last one first.
-  void handlesBackwards(int from, int to, IntConsumer visitor) {
-    TreeWalk walk = order.from(to - 1);
-    for (int rank = from; rank < to; rank++) {
-      visitor.accept(walk.member());
-      walk.back();
+  /// Shows the handles of the members of some ranks. Members lie in memory in no order, so each batch
+  /// is first read in a short loop, in which the processor overlaps the cache misses.
+  void handles(int from, int to, boolean backwards, IntConsumer visitor) {
+    TreeWalk walk = order.from(backwards ? to - 1 : from);
+    int[] batch = new int[Math.min(to - from, BATCH) + 1];
+    for (int left = to - from; left > 0; left -= BATCH) {
+      int count = Math.min(left, BATCH);
+      for (int i = 1; i <= count; i++) {
+        batch[i] = walk.member();
+        // The sum only keeps the compiler from removing the loads.
+        batch[0] += table.valueLength(batch[i]);
+        if (backwards) {
+          walk.back();
+        } else {
+          walk.forward();
+        }
+      }
+      for (int i = 1; i <= count; i++) {
+        visitor.accept(batch[i]);
+      }
     }
   }
 

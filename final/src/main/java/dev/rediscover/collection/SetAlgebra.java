@@ -2,11 +2,11 @@ package dev.rediscover.collection;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Keyspace;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /// Union, intersection and difference of sets, a member at a time.
 ///
@@ -24,43 +24,64 @@ public final class SetAlgebra {
     this.keyspace = keyspace;
   }
 
-  /// Shows what is in all of the sets, until the visitor has enough.
+  /// Shows what is in all of the sets.
   ///
   /// The smallest set is walked through, the others are asked from the next larger one on: O(N * M),
   /// N being the size of the smallest, M the number of sets.
-  ///
-  /// @param visitor says whether it wants more
-  public void intersect(List<SetValue> sets, Predicate<Slice> visitor) {
+  public void intersect(List<SetValue> sets, Consumer<Slice> visitor) {
     if (sets.contains(null)) {
       return;
     }
-    SetValue[] bySize = sets.toArray(SetValue[]::new);
-    Arrays.sort(bySize, Comparator.comparingLong(SetValue::size));
-    boolean[] enough = {false};
-    bySize[0].forEach(member -> {
-      int i = 1;
-      while (i < bySize.length && !enough[0] && bySize[i].has(member)) {
-        i++;
-      }
-      if (i == bySize.length && !enough[0]) {
-        enough[0] = !visitor.test(member);
-      }
-    });
+    List<SetValue> bySize = new ArrayList<>(sets);
+    bySize.sort(Comparator.comparingLong(SetValue::size));
+    filter(bySize.removeFirst(), bySize, true, visitor);
   }
 
-  /// Shows what is in any of the sets: O(N), N being the size of all sets.
-  public void unite(List<SetValue> sets, Consumer<Slice> visitor) {
-    SetValue seen = new SetValue();
+  /// Shows the members of a set that all others have, or that all others lack.
+  private static void filter(
+      SetValue set, List<SetValue> others, boolean has, Consumer<Slice> visitor) {
+    if (others.isEmpty()) {
+      set.forEach(visitor);
+      return;
+    }
+    set.filter(
+        others.getFirst(),
+        has,
+        member -> {
+          for (int i = 1; i < others.size(); i++) {
+            if (others.get(i).has(member) != has) {
+              return;
+            }
+          }
+          visitor.accept(member);
+        });
+  }
+
+  /// Shows what is in any of the sets, and returns it as a new set, which the caller must store or
+  /// release: O(N), N being the size of all sets.
+  public SetValue unite(List<SetValue> sets, Consumer<Slice> visitor) {
+    // A set that is too large for any compact encoding is copied whole, which needs no hashing.
+    SetValue largest = null;
+    long size = Math.max(limits.intSetEntries(), limits.setEntries());
     for (SetValue set : sets) {
-      if (set != null) {
+      if (set != null && set.table() != null && set.size() > size) {
+        largest = set;
+        size = set.size();
+      }
+    }
+    SetValue union = largest == null ? new SetValue() : largest.copy();
+    union.forEach(visitor);
+    for (SetValue set : sets) {
+      if (set != null && set != largest) {
+        boolean isFirst = union.size() == 0;
         set.forEach(member -> {
-          if (seen.add(member, limits, keyspace)) {
+          if (union.add(member, isFirst, limits, keyspace)) {
             visitor.accept(member);
           }
         });
       }
     }
-    seen.release(Integer.MAX_VALUE);
+    return union;
   }
 
   /// Shows what is in the first set and in none of the others.
@@ -72,15 +93,12 @@ public final class SetAlgebra {
     if (first == null) {
       return;
     }
-    List<SetValue> others = sets.stream().skip(1).filter(set -> set != null).toList();
+    List<SetValue> others = new ArrayList<>(sets.subList(1, sets.size()));
+    others.removeIf(Objects::isNull);
     long all = first.size() + others.stream().mapToLong(SetValue::size).sum();
     // Half: most members are found before the last set.
     if (first.size() * (others.size() + 1) / 2 <= all) {
-      first.forEach(member -> {
-        if (others.stream().noneMatch(other -> other.has(member))) {
-          visitor.accept(member);
-        }
-      });
+      filter(first, others, false, visitor);
       return;
     }
     SetValue left = first.copy();

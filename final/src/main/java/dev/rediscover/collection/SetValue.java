@@ -2,6 +2,7 @@ package dev.rediscover.collection;
 
 import dev.rediscover.bytes.Numbers;
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.store.BulkTables;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Packable;
@@ -10,6 +11,7 @@ import dev.rediscover.store.RecordCompaction.MoveListener;
 import dev.rediscover.store.ValueType;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /// Members, each of them once: what SADD writes.
@@ -142,9 +144,9 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
     if (table == null) {
       return new SetValue(numbers().copy().array(), null);
     }
-    SetValue copy = new SetValue(null, table.sibling(0));
-    forEach(member -> copy.table.insert(member, NOTHING));
-    return copy;
+    Dict copy = table.sibling(0);
+    BulkTables.presized(copy, size(), () -> table.forEach(id -> BulkTables.copy(table, id, copy)));
+    return new SetValue(null, copy);
   }
 
   @Override
@@ -172,6 +174,11 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
   /// @param keyspace whose memory it takes when it becomes larger
   /// @return whether the member is new
   public boolean add(Slice member, CompactLimits limits, Keyspace keyspace) {
+    return add(member, false, limits, keyspace);
+  }
+
+  /// As [#add(Slice, CompactLimits, Keyspace)], but without a search if the member is known to be new.
+  public boolean add(Slice member, boolean isNew, CompactLimits limits, Keyspace keyspace) {
     if (numbers != null) {
       OptionalLong number = Numbers.parseLong(member);
       if (number.isPresent()) {
@@ -187,7 +194,7 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
     }
     if (pack != null) {
       Listpack members = pack();
-      if (find(members, member) != Listpack.NOWHERE) {
+      if (!isNew && find(members, member) != Listpack.NOWHERE) {
         return false;
       }
       if (members.count() < limits.setEntries() && member.length() <= limits.setValueBytes()) {
@@ -197,7 +204,7 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
       }
       expand(keyspace);
     }
-    if (table.find(member) != Dict.NONE) {
+    if (!isNew && table.find(member) != Dict.NONE) {
       return false;
     }
     table.add(member, NOTHING);
@@ -221,7 +228,7 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
 
   private void expand(Keyspace keyspace) {
     Dict large = keyspace.newTable(0);
-    forEach(member -> large.insert(member, NOTHING));
+    BulkTables.presized(large, size(), () -> forEach(member -> large.insert(member, NOTHING)));
     table = large;
     numbers = null;
     pack = null;
@@ -265,11 +272,39 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
       }
     } else if (table == null) {
       IntSet all = numbers();
+      byte[] digits = new byte[Numbers.MAX_DIGITS];
       for (int i = 0; i < all.count(); i++) {
-        visitor.accept(number(all.get(i), member));
+        visitor.accept(member.set(digits, 0, Numbers.write(all.get(i), digits, 0)));
       }
     } else {
       table.forEach(handle -> visitor.accept(table.key(handle, member)));
+    }
+  }
+
+  /// Shows the members that another set has, or those that it lacks.
+  void filter(SetValue other, boolean has, Consumer<Slice> visitor) {
+    Slice into = new Slice();
+    if (table != null && other.table != null) {
+      table.forEach(handle -> {
+        if (BulkTables.contains(other.table, table, handle) == has) {
+          visitor.accept(table.key(handle, into));
+        }
+      });
+    } else if (numbers != null && other.numbers != null) {
+      IntSet all = numbers();
+      IntSet others = other.numbers();
+      byte[] digits = new byte[Numbers.MAX_DIGITS];
+      for (int i = 0; i < all.count(); i++) {
+        if (others.has(all.get(i)) == has) {
+          visitor.accept(into.set(digits, 0, Numbers.write(all.get(i), digits, 0)));
+        }
+      }
+    } else {
+      forEach(member -> {
+        if (other.has(member) == has) {
+          visitor.accept(member);
+        }
+      });
     }
   }
 
@@ -282,6 +317,11 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
   @Override
   public void forEachScored(Visitor visitor) {
     forEach(member -> visitor.member(member, 1));
+  }
+
+  @Override
+  public long scanScored(long cursor, Visitor visitor) {
+    return scan(cursor, member -> visitor.member(member, 1));
   }
 
   private static Slice number(long number, Slice into) {
@@ -317,18 +357,33 @@ public final class SetValue implements CollectionValue, ScoredMembers, Packable 
     return number(all.get(random.nextInt(all.count())), into);
   }
 
+  /// Returns an action that shows a random member each time it runs, until the set changes.
+  public Runnable picker(RandomGenerator random, Consumer<Slice> visitor) {
+    Slice member = new Slice();
+    if (pack == null) {
+      return () -> visitor.accept(random(random, member));
+    }
+    Listpack all = pack();
+    IntSupplier positions = Sampling.positions(all, 1, random);
+    return () -> visitor.accept(all.get(positions.getAsInt(), member));
+  }
+
   /// Shows `count` different members picked at random, at most all there are.
   public void sample(long count, RandomGenerator random, Consumer<Slice> visitor) {
-    if (table == null) {
+    Slice into = new Slice();
+    if (table != null) {
+      Sampling.of(table, count, random, handle -> visitor.accept(table.key(handle, into)));
+    } else if (numbers != null && Sampling.isFew(count, size())) {
+      IntSet all = numbers();
+      Sampling.distinct(
+          count, () -> random.nextInt(all.count()), i -> visitor.accept(number(all.get(i), into)));
+    } else {
       Sampling sampling = new Sampling(size(), count, random);
       forEach(member -> {
         if (sampling.takesNext()) {
           visitor.accept(member);
         }
       });
-      return;
     }
-    Slice member = new Slice();
-    Sampling.of(table, count, random, handle -> visitor.accept(table.key(handle, member)));
   }
 }

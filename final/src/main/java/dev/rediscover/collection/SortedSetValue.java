@@ -3,6 +3,7 @@ package dev.rediscover.collection;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.store.Dict;
 import dev.rediscover.store.ValueType;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /// Members in the order of their scores: what ZADD writes.
@@ -38,11 +39,16 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
   /// @return null if they can't be a sorted set: a member without a score, or twice, a score that is not
   ///     a number, pairs that are not in order
   public static SortedSetValue of(Listpack pairs, Growth growth) {
-    if (!ScorePairs.areOrdered(pairs) || PairCheck.hasDouble(pairs, growth.keyspace())) {
+    if (!ScorePairs.areOrdered(pairs)) {
       return null;
     }
     SortedSetValue set = new SortedSetValue(pairs.array(), null);
-    set.expect(set.size(), growth);
+    long members = set.size();
+    set.expect(members, growth);
+    if (set.isCompact() ? MemberFilter.hasDuplicate(pairs) : set.size() < members) {
+      set.release(Integer.MAX_VALUE);
+      return null;
+    }
     return set;
   }
 
@@ -158,7 +164,7 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
 
   private void expand(Growth growth) {
     ScoredTable expanded = ScoredTable.beside(growth.keyspace());
-    forEachScored(expanded::add);
+    forEachScored(expanded::put);
     large = expanded;
     pack = null;
   }
@@ -204,47 +210,33 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
 
   /// The rank of a member, counted from 0, or -1 if it is none.
   public long rank(Slice member) {
-    if (!isCompact()) {
-      return large.rank(member);
-    }
-    Listpack all = pack();
-    int pair = ScorePairs.find(all, member);
-    return pair == Listpack.NOWHERE ? -1 : ScorePairs.rank(all, pair);
+    return isCompact() ? pack().indexOfPair(member) : large.rank(member);
   }
 
   /// How many members lie before an edge.
   public long countBefore(Edge edge) {
-    if (!isCompact()) {
-      return large.countBefore(edge);
-    }
-    Listpack all = pack();
-    return ScorePairs.rank(all, ScorePairs.firstBehind(all, edge));
+    return isCompact() ? ScorePairs.countBefore(pack(), edge) : large.countBefore(edge);
   }
 
-  /// Shows the members of some ranks, in order. The visitor must not change the sorted set.
+  /// Shows the members of some ranks, in order. The visitor must not change the sorted set. Its
+  /// slice is reused, but the bytes stay valid until the next change.
   ///
   /// @param from the first rank, at least 0
   /// @param to the rank behind the last one, at most the size
   public void range(long from, long to, Visitor visitor) {
-    if (from >= to) {
-      return;
-    }
-    if (isCompact()) {
-      ScorePairs.range(pack(), (int) from, (int) to, visitor);
-    } else {
-      large.range((int) from, (int) to, visitor);
-    }
+    range(from, to, false, visitor);
   }
 
   /// Shows the members of some ranks, the last one first: see [#range(long, long, Visitor)].
   public void rangeBackwards(long from, long to, Visitor visitor) {
-    if (from >= to) {
-      return;
-    }
-    if (isCompact()) {
-      ScorePairs.rangeBackwards(pack(), (int) from, (int) to, visitor);
-    } else {
-      large.rangeBackwards((int) from, (int) to, visitor);
+    range(from, to, true, visitor);
+  }
+
+  private void range(long from, long to, boolean backwards, Visitor visitor) {
+    if (from < to && isCompact()) {
+      ScorePairs.range(pack(), (int) from, (int) to, backwards, visitor);
+    } else if (from < to) {
+      large.range((int) from, (int) to, backwards, visitor);
     }
   }
 
@@ -281,7 +273,8 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
   /// Shows some members, all of a compact sorted set, and says where to go on: see [Dict#scan].
   ///
   /// @return the cursor to go on with, or 0 at the end
-  public long scan(long cursor, Visitor visitor) {
+  @Override
+  public long scanScored(long cursor, Visitor visitor) {
     if (isCompact()) {
       forEachScored(visitor);
       return 0;
@@ -289,14 +282,18 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
     return large.scan(cursor, visitor);
   }
 
-  /// Shows a member picked at random.
-  public void random(RandomGenerator random, Visitor visitor) {
-    if (isCompact()) {
-      int rank = random.nextInt((int) size());
-      range(rank, rank + 1, visitor);
-    } else {
-      large.random(random, visitor);
+  /// Returns an action that shows a random member each time it runs, until the sorted set changes.
+  public Runnable picker(RandomGenerator random, Visitor visitor) {
+    if (!isCompact()) {
+      return () -> large.random(random, visitor);
     }
+    Listpack all = pack();
+    Slice member = new Slice();
+    IntSupplier pairs = Sampling.positions(all, 2, random);
+    return () -> {
+      int pair = pairs.getAsInt();
+      visitor.member(all.get(pair, member), ScorePairs.score(all, pair));
+    };
   }
 
   /// Shows `count` different members picked at random, at most all there are.

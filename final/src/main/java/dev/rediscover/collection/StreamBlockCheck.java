@@ -7,16 +7,23 @@ package dev.rediscover.collection;
 /// Thread: any.
 final class StreamBlockCheck {
   private final Listpack pack;
+  private final StreamId base;
   private int at;
 
-  private StreamBlockCheck(Listpack pack) {
+  /// The last live entry's id, and how many live entries there were.
+  private StreamId before;
+
+  private long liveSeen;
+
+  private StreamBlockCheck(StreamId base, Listpack pack) {
+    this.base = base;
+    before = base.previous();
     this.pack = pack;
     at = pack.first();
   }
 
   static boolean isSound(StreamId base, Listpack pack) {
-    StreamBlockCheck check = new StreamBlockCheck(pack);
-    return check.hasSoundPieces() && hasSoundIds(new StreamBlock(base, pack));
+    return new StreamBlockCheck(base, pack).hasSoundPieces();
   }
 
   private boolean hasSoundPieces() {
@@ -36,14 +43,26 @@ final class StreamBlockCheck {
         return false;
       }
     }
-    return at == Listpack.NOWHERE;
+    return at == Listpack.NOWHERE && liveSeen == live;
   }
 
   private boolean hasSoundEntry(long shared, int pieces) {
     long kind = number();
-    boolean hasId = isNumber() && next() && isNumber() && next();
-    if (kind < 0 || !hasId) {
+    int millisAt = at;
+    boolean hasMillis = isNumber() && next();
+    int sequenceAt = at;
+    if (kind < 0 || !hasMillis || !isNumber() || !next()) {
       return false;
+    }
+    if ((kind & StreamBlock.DELETED) == 0) {
+      StreamId id =
+          new StreamId(
+              base.millis() + pack.number(millisAt), base.sequence() + pack.number(sequenceAt));
+      if (!id.isAfter(before) && !before.equals(StreamId.MAX)) {
+        return false;
+      }
+      before = id;
+      liveSeen++;
     }
     long rest = shared;
     if ((kind & StreamBlock.SAME_FIELDS) == 0) {
@@ -82,21 +101,5 @@ final class StreamBlockCheck {
     for (long left = pieces; left > 0 && at != Listpack.NOWHERE; left--) {
       next();
     }
-  }
-
-  /// Whether the id of each live entry is greater than that of the one before, and as many are deleted as the block
-  /// says.
-  private static boolean hasSoundIds(StreamBlock block) {
-    StreamCursor cursor = new StreamCursor(block);
-    StreamId before = block.base().previous();
-    long live = 0;
-    while (cursor.nextLive()) {
-      if (!cursor.id().isAfter(before) && !before.equals(StreamId.MAX)) {
-        return false;
-      }
-      before = cursor.id();
-      live++;
-    }
-    return live == block.live();
   }
 }

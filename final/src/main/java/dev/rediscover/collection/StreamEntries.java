@@ -92,7 +92,7 @@ final class StreamEntries {
         continue;
       }
       StreamCursor cursor = new StreamCursor(blocks.get(i));
-      while (cursor.nextLive() && !cursor.id().isAfter(to)) {
+      while (count < most && cursor.nextLive() && !cursor.id().isAfter(to)) {
         count += cursor.id().isBefore(from) ? 0 : 1;
       }
     }
@@ -151,7 +151,7 @@ final class StreamEntries {
       if (trim.most() != 0 && before - length + live > trim.most()) {
         break;
       }
-      if (trim.takesBlock(live, length, StreamCursor.last(block))) {
+      if (trim.takesBlock(live, length, block)) {
         blocks.remove(0);
         length -= live;
       } else {

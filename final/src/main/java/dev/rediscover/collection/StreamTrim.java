@@ -14,9 +14,8 @@ public record StreamTrim(long length, StreamId from, boolean wholeBlocks, long m
   ///
   /// @param live how many it has
   /// @param all how many the stream has
-  /// @param last the id of the block's last one
-  boolean takesBlock(long live, long all, StreamId last) {
-    return from == null ? all - live >= length : last.isBefore(from);
+  boolean takesBlock(long live, long all, StreamBlock block) {
+    return from == null ? all - live >= length : StreamCursor.last(block).isBefore(from);
   }
 
   /// Whether the first entry is to stay.

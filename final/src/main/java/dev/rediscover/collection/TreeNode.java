@@ -133,8 +133,12 @@ final class TreeNode {
     int high = size;
     if (edge.isScored()) {
       double score = edge.score();
-      low = firstNotBelow(score);
-      if (low == size || scores[low] > score) {
+      // Timestamps, copies and snapshots arrive in order.
+      if (size == 0 || scores[size - 1] < score) {
+        return size;
+      }
+      low = scores[0] > score ? 0 : firstNotBelow(score);
+      if (scores[low] > score) {
         return low;
       }
     }

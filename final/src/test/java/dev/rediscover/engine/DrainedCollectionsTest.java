@@ -172,8 +172,9 @@ class DrainedCollectionsTest {
     List<String> picked = new ArrayList<>();
     switch (value(node)) {
       case SetValue set -> picked.add(set.random(random, new Slice()).toString());
-      case HashValue hash -> hash.random(random, (field, _) -> picked.add(field.toString()));
-      case SortedSetValue set -> set.random(random, (member, _) -> picked.add(member.toString()));
+      case HashValue hash -> hash.picker(random, (field, _) -> picked.add(field.toString())).run();
+      case SortedSetValue set ->
+          set.picker(random, (member, _) -> picked.add(member.toString())).run();
       default -> throw new AssertionError("no table");
     }
     return picked.getFirst();

@@ -12,10 +12,12 @@ import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Values that are whole, and still not legal: one test for each way.
@@ -70,6 +72,17 @@ final class RefusedFormsTest {
           out.length(1);
           out.string(new Slice());
         });
+  }
+
+  /// Both a hash and a sorted set stay compact with 100 pairs, and become tables with 600.
+  @ParameterizedTest
+  @CsvSource({"12,100", "12,600", "13,100", "13,600"})
+  void aDuplicate_amongManyPairs_isRefused(int type, int pairs) {
+    String[] elements = new String[2 * pairs];
+    Arrays.setAll(elements, i -> i % 2 == 0 ? "m" + i : "" + i);
+    assertThat(read(type, out -> out.string(Slice.of(ziplist(elements))))).isNotNull();
+    elements[2 * pairs - 2] = "m10";
+    refused(type, out -> out.string(Slice.of(ziplist(elements))));
   }
 
   @Test

@@ -45,10 +45,15 @@ final class FieldChanges {
   ///
   /// @return false if there was nothing to do, because a field to persist has no deadline
   boolean apply(Slice field) {
+    return apply(field, deletes ? HashValue.NO_ID : hash.value().idOf(field));
+  }
+
+  /// As [#apply(Slice)], for a field whose ID is known.
+  boolean apply(Slice field, int id) {
     if (deletes) {
       hash.value().remove(field);
-    } else if (deadline != HashValue.NO_DEADLINE || hash.value().deadline(field) != deadline) {
-      hash.value().setDeadline(field, deadline);
+    } else if (deadline != HashValue.NO_DEADLINE || hash.value().deadlineOfId(id) != deadline) {
+      hash.value().setDeadlineOfId(id, deadline);
     } else {
       return false;
     }

@@ -22,6 +22,7 @@ import dev.rediscover.expiry.ExpireTime;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.types.Holder;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /// The commands that set, read and remove the TTLs of hash fields. Each replies with one integer
@@ -89,12 +90,13 @@ final class FieldTtlCommands {
       List<Slice> fields = arguments.fields();
       reply.array(fields.size());
       for (Slice field : fields) {
-        if (!hash.exists() || !hash.value().has(field)) {
+        int id = hash.exists() ? hash.value().idOf(field) : HashValue.NO_ID;
+        if (id == HashValue.NO_ID) {
           reply.integer(NO_SUCH_FIELD);
         } else if (arguments
             .condition()
-            .allow(hash.value().deadline(field), arguments.deadline())) {
-          changes.apply(field);
+            .allow(hash.value().deadlineOfId(id), arguments.deadline())) {
+          changes.apply(field, id);
           reply.integer(changes.deletes() ? DELETED : CHANGED);
         } else {
           reply.integer(CONDITION_NOT_MET);
@@ -111,8 +113,9 @@ final class FieldTtlCommands {
     List<Slice> fields = arguments.fields();
     reply.array(fields.size());
     for (Slice field : fields) {
-      if (hash.exists() && hash.value().has(field)) {
-        reply.integer(changes.apply(field) ? CHANGED : NO_TTL);
+      int id = hash.exists() ? hash.value().idOf(field) : HashValue.NO_ID;
+      if (id != HashValue.NO_ID) {
+        reply.integer(changes.apply(field, id) ? CHANGED : NO_TTL);
       } else {
         reply.integer(NO_SUCH_FIELD);
       }
@@ -128,12 +131,13 @@ final class FieldTtlCommands {
       long base = isRelative ? call.nowMillis() : 0;
       reply.array(fields.size());
       for (Slice field : fields) {
-        if (hash == null || !hash.has(field)) {
+        OptionalLong deadline = hash == null ? OptionalLong.empty() : hash.deadline(field);
+        if (deadline.isEmpty()) {
           reply.integer(NO_SUCH_FIELD);
-        } else if (hash.deadline(field) == HashValue.NO_DEADLINE) {
+        } else if (deadline.getAsLong() == HashValue.NO_DEADLINE) {
           reply.integer(NO_TTL);
         } else {
-          reply.integer(Math.ceilDiv(Math.max(0, hash.deadline(field) - base), unitMillis));
+          reply.integer(Math.ceilDiv(Math.max(0, deadline.getAsLong() - base), unitMillis));
         }
       }
     };

@@ -233,7 +233,7 @@ public final class HashCommands {
       if (hash == null || hash.size() == 0) {
         reply.nil();
       } else {
-        hash.random(call.random(), (field, _) -> reply.bulk(field));
+        hash.picker(call.random(), (field, _) -> reply.bulk(field)).run();
       }
       return;
     }
@@ -247,7 +247,7 @@ public final class HashCommands {
     count.head(reply, shown);
     HashValue.Visitor show = (field, value) -> count.pair(reply, field, value);
     if (count.mayRepeat()) {
-      count.repeat(call, reply, () -> hash.random(call.random(), show));
+      count.repeat(call, reply, hash.picker(call.random(), show));
     } else {
       hash.sample(shown, call.random(), show);
     }

@@ -9,6 +9,7 @@ import dev.rediscover.command.traits.EventClass;
 import dev.rediscover.persistence.KeptValue;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbWriter;
+import dev.rediscover.store.BulkTables;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.ValueType;
 import dev.rediscover.types.RedisType;
@@ -18,7 +19,6 @@ import dev.rediscover.types.encoding.Packs;
 import dev.rediscover.types.encoding.RestoreCost;
 import dev.rediscover.types.encoding.Unfinished;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -95,21 +95,18 @@ public final class HashType extends RedisType<HashValue> {
   }
 
   private static void readPairs(HashValue hash, RdbReader in, Growth growth) {
-    Slice field = new Slice();
-    Slice value = new Slice();
-    byte[] kept = new byte[64];
     long pairs = in.length();
     hash.expect(pairs, growth);
-    for (long left = pairs; left > 0; left--) {
-      in.string(field);
-      // Reading the value may overwrite the buffer that holds the field.
-      if (field.length() > kept.length) {
-        kept = Arrays.copyOf(kept, Math.max(field.length(), 2 * kept.length));
-      }
-      field.copyTo(kept, 0);
-      field.set(kept, 0, field.length());
-      ExpiringHashFormat.put(hash, field, in.string(value), in, growth);
-    }
+    Slice bytes = new Slice();
+    BulkTables.presized(
+        hash.table(),
+        pairs,
+        () -> {
+          for (long left = pairs; left > 0; left--) {
+            // Reading the value may overwrite the buffer that holds the field.
+            ExpiringHashFormat.put(hash, in.string(bytes).copy(), in.string(bytes), in, growth);
+          }
+        });
   }
 
   private static void addPairs(HashValue hash, Listpack pairs, RdbReader in, Growth growth) {

@@ -15,6 +15,7 @@ import static dev.rediscover.command.KeySpec.range;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.CompactLimits;
+import dev.rediscover.collection.ScoreAlgebra;
 import dev.rediscover.collection.SetAlgebra;
 import dev.rediscover.collection.SetValue;
 import dev.rediscover.command.Call;
@@ -47,15 +48,9 @@ final class SetAlgebraCommands {
   }
 
   private static final Operation DIFF = SetAlgebra::subtract;
-  private static final Operation UNION = SetAlgebra::unite;
-  private static final Operation INTER =
-      (algebra, sets, visitor) ->
-          algebra.intersect(
-              sets,
-              member -> {
-                visitor.accept(member);
-                return true;
-              });
+  private static final Operation INTER = SetAlgebra::intersect;
+  private static final Operation UNION =
+      (algebra, sets, visitor) -> algebra.unite(sets, visitor).release(Integer.MAX_VALUE);
 
   private final CompactLimits limits;
 
@@ -89,7 +84,7 @@ final class SetAlgebraCommands {
     rows.add("SUNION", -2, READ, (call, reply) -> sets.show(call, reply, UNION), READONLY)
         .doc("1.0.0", all, "Returns the union of sets.")
         .tips("nondeterministic_output_order").syntax("key ...");
-    rows.add("SUNIONSTORE", -3, STORE, (call, reply) -> sets.store(call, reply, UNION),
+    rows.add("SUNIONSTORE", -3, STORE, sets::sUnionStore,
              WRITE, DENYOOM)
         .doc("1.0.0", all, "Stores the union of sets.").syntax("destination=key key=key2 ...")
         .traits(Trait.STORES_RESULT).costs(CostModel.SUNION);
@@ -120,7 +115,15 @@ final class SetAlgebraCommands {
     operation.run(
         algebra(call),
         sets(call, 2, call.count()),
-        member -> result.add(member, limits, call.keyspace()));
+        member -> result.add(member, true, limits, call.keyspace()));
+    store(call, reply, result);
+  }
+
+  private void sUnionStore(Call call, RespWriter reply) {
+    store(call, reply, algebra(call).unite(sets(call, 2, call.count()), _ -> {}));
+  }
+
+  private static void store(Call call, RespWriter reply, SetValue result) {
     Holder.replace(call, call.word(1), result);
     reply.integer(result.size());
   }
@@ -135,9 +138,15 @@ final class SetAlgebraCommands {
       }
       limit = Arguments.atLeast(call, i + 1, 0, "ERR LIMIT can't be negative");
     }
-    long most = limit == 0 ? Long.MAX_VALUE : limit;
+    List<SetValue> sets = sets(call, keys.first(), keys.behind());
     long[] count = {0};
-    algebra(call).intersect(sets(call, keys.first(), keys.behind()), _ -> ++count[0] < most);
+    if (limit == 0) {
+      algebra(call).intersect(sets, _ -> count[0]++);
+    } else {
+      List<ScoreAlgebra.Input> inputs = new ArrayList<>();
+      sets.forEach(set -> inputs.add(new ScoreAlgebra.Input(set, 1)));
+      count[0] = ScoreAlgebra.countCommon(inputs, limit);
+    }
     reply.integer(count[0]);
   }
 }

@@ -202,7 +202,7 @@ public final class SetCommands {
       reply.array(0);
     } else if (count.mayRepeat()) {
       count.head(reply, count.count());
-      count.repeat(call, reply, () -> reply.bulk(set.random(call.random(), call.scratch())));
+      count.repeat(call, reply, set.picker(call.random(), reply::bulk));
     } else {
       long shown = Math.min(count.count(), set.size());
       reply.array((int) shown);

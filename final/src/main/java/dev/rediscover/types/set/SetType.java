@@ -5,11 +5,13 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.Growth;
 import dev.rediscover.collection.IntSet;
 import dev.rediscover.collection.Listpack;
+import dev.rediscover.collection.MemberFilter;
 import dev.rediscover.collection.SetValue;
 import dev.rediscover.command.traits.EventClass;
 import dev.rediscover.persistence.KeptValue;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbWriter;
+import dev.rediscover.store.BulkTables;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.ValueType;
 import dev.rediscover.types.RedisType;
@@ -79,20 +81,29 @@ public final class SetType extends RedisType<SetValue> {
     Slice member = new Slice();
     long members = in.length();
     set.expect(members, growth);
-    for (long left = members; left > 0; left--) {
-      add(set, in.string(member), in, growth);
-    }
+    MemberFilter seen = new MemberFilter(members);
+    BulkTables.presized(
+        set.table(),
+        members,
+        () -> {
+          for (long left = members; left > 0; left--) {
+            add(set, in.string(member), seen, in, growth);
+          }
+        });
   }
 
   private static void addMembers(SetValue set, Listpack members, RdbReader in, Growth growth) {
     Slice member = new Slice();
+    MemberFilter seen = new MemberFilter(members.count());
     for (int at = members.first(); at != Listpack.NOWHERE; at = members.next(at)) {
-      add(set, members.get(at, member), in, growth);
+      add(set, members.get(at, member), seen, in, growth);
     }
   }
 
-  private static void add(SetValue set, Slice member, RdbReader in, Growth growth) {
-    if (!set.add(member, growth.limits(), growth.keyspace())) {
+  private static void add(
+      SetValue set, Slice member, MemberFilter seen, RdbReader in, Growth growth) {
+    boolean isNew = set.table() == null && seen.add(member);
+    if (!set.add(member, isNew, growth.limits(), growth.keyspace())) {
       throw in.damaged("a set with a duplicate member");
     }
   }

@@ -170,7 +170,8 @@ public final class SortedSetCommands {
     ScanReply found = ScanReply.from(call);
     SortedSetValue set = read(call);
     if (set != null) {
-      found.run(cursor -> set.scan(cursor, (member, score) -> show(found, set, member, score)));
+      found.run(
+          cursor -> set.scanScored(cursor, (member, score) -> show(found, set, member, score)));
     }
     found.write(reply);
   }
@@ -190,7 +191,7 @@ public final class SortedSetCommands {
       if (set == null) {
         reply.nil();
       } else {
-        set.random(call.random(), (member, _) -> reply.bulk(member));
+        set.picker(call.random(), (member, _) -> reply.bulk(member)).run();
       }
       return;
     }
@@ -205,7 +206,7 @@ public final class SortedSetCommands {
     ScoredMembers.Visitor show =
         (member, score) -> ScoreReply.member(reply, member, score, count.withValues());
     if (count.mayRepeat()) {
-      count.repeat(call, reply, () -> set.random(call.random(), show));
+      count.repeat(call, reply, set.picker(call.random(), show));
     } else {
       set.sample(shown, call.random(), show);
     }

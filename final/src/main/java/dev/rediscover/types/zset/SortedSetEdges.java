@@ -2,6 +2,7 @@ package dev.rediscover.types.zset;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.collection.Edge;
+import dev.rediscover.collection.ScoreText;
 import dev.rediscover.collection.SortedSetValue;
 import dev.rediscover.command.Call;
 import dev.rediscover.command.Reals;
@@ -54,6 +55,11 @@ record SortedSetEdges(Edge from, Edge to) {
   /// Redis lets C read the number, up to the first NUL: blanks may come before it, nothing at all is
   /// 0, what is too large is infinite.
   private static double number(Slice word) {
+    if (ScoreText.isScore(word)) {
+      return ScoreText.parse(word);
+    } else if (word.equalsIgnoreCase("+INF")) {
+      return Double.POSITIVE_INFINITY;
+    }
     String text = word.untilNul().toString();
     if (text.isEmpty()) {
       return 0;

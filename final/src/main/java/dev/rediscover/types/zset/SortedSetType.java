@@ -10,6 +10,7 @@ import dev.rediscover.command.traits.EventClass;
 import dev.rediscover.persistence.KeptValue;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbWriter;
+import dev.rediscover.store.BulkTables;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.ValueType;
 import dev.rediscover.types.RedisType;
@@ -19,7 +20,6 @@ import dev.rediscover.types.encoding.Packs;
 import dev.rediscover.types.encoding.RestoreCost;
 import dev.rediscover.types.encoding.Unfinished;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -98,19 +98,19 @@ public final class SortedSetType extends RedisType<SortedSetValue> {
 
   private static void readMembers(
       SortedSetValue set, boolean isBinary, RdbReader in, Growth growth) {
-    Slice member = new Slice();
-    byte[] kept = new byte[64];
     long members = in.length();
     // Start with a table, because the compact encoding loses the sign of -0.
     set.expect(Long.MAX_VALUE, growth);
+    BulkTables.presized(
+        set.table(), members, () -> readMembers(set, members, isBinary, in, growth));
+  }
+
+  private static void readMembers(
+      SortedSetValue set, long members, boolean isBinary, RdbReader in, Growth growth) {
+    Slice bytes = new Slice();
     for (long left = members; left > 0; left--) {
-      in.string(member);
       // Reading the score may overwrite the buffer that holds the member.
-      if (member.length() > kept.length) {
-        kept = Arrays.copyOf(kept, Math.max(member.length(), 2 * kept.length));
-      }
-      member.copyTo(kept, 0);
-      member.set(kept, 0, member.length());
+      Slice member = in.string(bytes).copy();
       double score = isBinary ? in.real() : textScore(in);
       if (Double.isNaN(score)) {
         throw in.damaged("a NaN score");
