@@ -140,42 +140,47 @@ final class SparseRegisters extends Registers {
   /// the search for a later register resumes there.
   private void find(int register) {
     boolean resumes = before > 0 && register >= firstOfBefore + count(before);
-    int at = resumes ? before : Layout.HEADER_BYTES;
-    int from = resumes ? firstOfBefore : 0;
-    int previous = at;
-    while (at < length) {
-      int skipped = countEight(at);
-      if (register >= from + skipped) {
-        at += Long.BYTES;
-        previous = at - 1;
-        from += skipped;
-        continue;
+    found = resumes ? before : Layout.HEADER_BYTES;
+    first = resumes ? firstOfBefore : 0;
+    before = found;
+    skipWords(register);
+    for (; found < length; found += bytes(found)) {
+      if (register < first + count(found)) {
+        firstOfBefore = before == found ? first : first - count(before);
+        return;
       }
-      for (int end = Math.min(at + Long.BYTES, length); at < end; at += bytes(at)) {
-        if (register < from + count(at)) {
-          found = at;
-          first = from;
-          before = previous;
-          firstOfBefore = previous == at ? from : from - count(previous);
-          return;
-        }
-        previous = at;
-        from += count(at);
-      }
+      before = found;
+      first += count(found);
     }
     throw Layout.damaged();
   }
 
-  /// The registers in the next eight runs, or more than exist unless each has one byte.
-  private int countEight(int at) {
-    long runs = at + Long.BYTES <= length ? (long) LONG.get(array, start + at) : LONG_ZEROS;
-    if ((~runs >>> 1 & runs & LONG_ZEROS * EACH_BYTE) != 0) {
-      return Layout.REGISTERS;
+  /// Passes over the runs before a register's, eight bytes at a time. A flag is a byte's lowest bit.
+  private void skipWords(int register) {
+    while (found + Long.BYTES <= length) {
+      long runs = (long) LONG.get(array, start + found);
+      // The second byte of a long run can look like a first one. Three such in a row are abnormal.
+      long looksLong = ~runs >>> 7 & runs >>> 6 & EACH_BYTE;
+      long isLong = looksLong & ~(looksLong << Byte.SIZE);
+      // A long run that starts in the last byte is left to the next word.
+      int left = (int) (isLong >>> 56);
+      long mask = -1L >>> left * Byte.SIZE;
+      long isFirst = ~(isLong << Byte.SIZE) & EACH_BYTE & mask;
+      long low = runs & mask & ~((runs >>> 7 & isFirst) * 0xfc | isLong * 0xff);
+      int count =
+          sum(low) + (sum(runs & mask & isLong * 0x3f) << Byte.SIZE) + Long.bitCount(isFirst);
+      if (register < first + count || (looksLong & isFirst & ~isLong) != 0) {
+        return;
+      }
+      before = found + 7 - Long.numberOfLeadingZeros(isFirst) / Byte.SIZE;
+      found += Long.BYTES - left;
+      first += count;
     }
-    long valueBits = (runs >>> 7 & EACH_BYTE) * (0xff & -VALUES_MAX);
-    long counts = runs & ~valueBits;
-    long pairs = (counts & 0x00ff00ff00ff00ffL) + (counts >>> Byte.SIZE & 0x00ff00ff00ff00ffL);
-    return (int) (pairs * 0x0001000100010001L >>> 48) + Long.BYTES;
+  }
+
+  private static int sum(long bytes) {
+    long pairs = (bytes & 0x00ff00ff00ff00ffL) + (bytes >>> Byte.SIZE & 0x00ff00ff00ff00ffL);
+    return (int) (pairs * 0x0001000100010001L >>> 48);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.resp.RespError;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -115,6 +116,33 @@ final class HyperLogLogTest {
     HyperLogLog merged = HyperLogLog.empty(USUAL_BYTES);
     union.addTo(merged);
     assertThat(merged.values()).isEqualTo(both.values());
+  }
+
+  /// A client can store runs that PFADD never writes, such as several runs of zeros in a row.
+  @Property(tries = 100)
+  void aLookup_inAnyRuns_findsTheRegister(@ForAll long seed) {
+    Random random = new Random(seed);
+    ByteBuffer string = ByteBuffer.allocate(Layout.REGISTERS);
+    string.put(Layout.header(Layout.SPARSE, Layout.HEADER_BYTES));
+    byte[] expected = new byte[Layout.REGISTERS];
+    for (int register = 0; register < expected.length; ) {
+      int kind = random.nextInt(4);
+      int count =
+          Math.min(
+              1 + random.nextInt(kind < 2 ? 4 : kind == 2 ? 64 : 600), expected.length - register);
+      int value = kind < 2 ? 1 + random.nextInt(32) : 0;
+      if (kind == 3) {
+        string.putShort((short) (0x4000 + count - 1));
+      } else {
+        string.put((byte) (count - 1 + (value == 0 ? 0 : 0x80 + 4 * (value - 1))));
+      }
+      Arrays.fill(expected, register, register + count, (byte) value);
+      register += count;
+    }
+    for (int register = 0; register < expected.length; register += 1 + random.nextInt(20)) {
+      var runs = new SparseRegisters(Slice.of(string.array(), 0, string.position()));
+      assertThat(runs.get(register)).isEqualTo(expected[register]);
+    }
   }
 
   @Test

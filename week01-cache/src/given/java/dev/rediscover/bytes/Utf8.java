@@ -48,12 +48,8 @@ final class Utf8 {
   }
 
   static byte[] bytes(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (isEscape(text, i)) {
-        return unescaped(text);
-      }
-    }
-    return text.getBytes(StandardCharsets.UTF_8);
+    byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+    return new String(plain, StandardCharsets.UTF_8).equals(text) ? plain : unescaped(text);
   }
 
   private static byte[] unescaped(String text) {

@@ -6,7 +6,7 @@ package dev.rediscover.server.info;
 public final class InfoLines {
   private static final String UNITS = "KMGTP";
 
-  private final StringBuilder text = new StringBuilder(1 << 10);
+  private final StringBuilder text = new StringBuilder(1 << 13);
 
   /// Begins a section.
   void title(String title) {

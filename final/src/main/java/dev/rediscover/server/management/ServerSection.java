@@ -26,6 +26,8 @@ record ServerSection(
   private static final long LRU_CLOCK_MAX = (1 << 24) - 1;
 
   private static final String EXECUTABLE = ProcessHandle.current().info().command().orElse("");
+  private static final String SYSTEM = system();
+  private static final String JAVA_VERSION = Runtime.version().toString();
 
   @Override
   public void write(InfoLines lines) {
@@ -46,7 +48,7 @@ record ServerSection(
       lines.line("shutdown_in_milliseconds", end.millisLeft());
     }
     listeners(lines);
-    lines.line("server_name", "rediscover").line("java_version", Runtime.version());
+    lines.line("server_name", "rediscover").line("java_version", JAVA_VERSION);
     lines.line("rediscover_version", ReleaseVersion.get());
   }
 
@@ -78,7 +80,7 @@ record ServerSection(
         .line("redis_git_dirty", 0)
         .line("redis_build_id", 0)
         .line("redis_mode", config.cluster.clusterEnabled.get() ? "cluster" : "standalone")
-        .line("os", system())
+        .line("os", SYSTEM)
         .line("arch_bits", 64)
         .line("monotonic_clock", "System.nanoTime")
         .line("multiplexing_api", transport.toLowerCase(Locale.ROOT))

@@ -24,6 +24,7 @@ import dev.rediscover.command.traits.CostModel;
 import dev.rediscover.resp.RespError;
 import dev.rediscover.resp.RespWriter;
 import dev.rediscover.store.Keyspace;
+import dev.rediscover.store.ValueType;
 import dev.rediscover.types.Arguments;
 import java.util.function.UnaryOperator;
 
@@ -130,22 +131,24 @@ public final class BitmapCommands {
     Slice target = call.word(2);
     Slice[] sources = new Slice[call.count() - 3];
     int length = 0;
-    // The result is computed in the target's cell. That starts as a copy of the longest source, so
-    // that a cell of the right size is reused, unless the target is a source itself.
-    Slice start = null;
-    boolean isInPlace = false;
     for (int i = 0; i < sources.length; i++) {
       sources[i] = new Slice();
-      boolean isTarget =
-          call.string(call.word(3 + i), sources[i]) && target.equals(call.word(3 + i));
-      start = isTarget || !isInPlace && sources[i].length() > length ? sources[i] : start;
-      isInPlace |= isTarget;
+      call.string(call.word(3 + i), sources[i]);
       length = Math.max(length, sources[i].length());
     }
     if (length > 0) {
-      // If the target moves to a larger cell, its slices among the sources must follow it.
-      Slice result = keyspace.writableString(keyspace.put(target, start), length, call.scratch());
-      for (int i = 0; isInPlace && i < sources.length; i++) {
+      // The result is computed in the target's cell, so a string stays there if it is a source or
+      // has the right length. That cell may move, and then the sources in it must follow.
+      int old = keyspace.peek(target);
+      boolean isString = old != Keyspace.NONE && keyspace.type(old) == ValueType.STRING;
+      Slice kept = isString ? keyspace.string(old, new Slice()) : new Slice();
+      boolean isKept = kept.length() == length;
+      for (int i = 0; i < sources.length; i++) {
+        isKept |= target.equals(call.word(3 + i));
+      }
+      int handle = keyspace.put(target, isKept ? kept : new Slice());
+      Slice result = keyspace.writableString(handle, length, call.scratch());
+      for (int i = 0; i < sources.length; i++) {
         sources[i] = target.equals(call.word(3 + i)) ? result : sources[i];
       }
       BitString.combine(operator, sources, result);

@@ -109,7 +109,9 @@ public final class Slice implements Comparable<Slice> {
 
   /// Copies the bytes into `target` from `at` on.
   public void copyTo(byte[] target, int at) {
-    System.arraycopy(array, offset, target, at, length);
+    if (array != target || offset != at) {
+      System.arraycopy(array, offset, target, at, length);
+    }
   }
 
   /// Whether these are the bytes of `text`, where ASCII letters of either case are equal.

@@ -116,7 +116,8 @@ final class ScanCommands {
     ScanOptions options = ScanOptions.withType(call, 1);
     Keyspace keyspace = call.keyspace();
     Slice key = call.scratch();
-    IntPredicate wanted = handle -> options.matches(keyspace.key(handle, key));
+    IntPredicate wanted =
+        handle -> !options.hasPattern() || options.matches(keyspace.key(handle, key));
     if (options.type() != null) {
       wanted = wanted.and(ofType(keyspace, options.type()));
     }

@@ -72,10 +72,12 @@ public final class ScanOptions {
   ///
   /// @throws RespError if it spells none
   public static long cursor(Slice word) {
-    String text = word.untilNul().toString();
+    Slice bytes = word.untilNul();
+    String text = bytes.toString();
     boolean signed = text.startsWith("-") || text.startsWith("+");
     String digits = signed ? text.substring(1) : text;
-    boolean plain = digits.chars().allMatch(c -> c >= '0' && c <= '9');
+    // Java would also accept a second sign, and digits that are not ASCII.
+    boolean plain = !digits.startsWith("+") && text.length() == bytes.length();
     try {
       if (text.isEmpty()) {
         return 0;
@@ -108,6 +110,10 @@ public final class ScanOptions {
   /// Whether HSCAN returns the values with the fields.
   public boolean withValues() {
     return withValues;
+  }
+
+  boolean hasPattern() {
+    return pattern != null;
   }
 
   /// Whether a key or an element is to be shown.
