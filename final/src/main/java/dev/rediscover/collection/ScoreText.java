@@ -68,10 +68,14 @@ public final class ScoreText {
     if (places < 0 || places >= POWERS_OF_TEN.length) {
       return Double.NaN;
     }
-    // The division's remainder is exact, so only a number next to a tie is left undecided.
     double power = POWERS_OF_TEN[(int) places];
     double high = (double) digits;
     double quotient = high / power;
+    if (digits <= 1L << 53) {
+      // Both operands are exact, so the quotient is rounded only once.
+      return sign * quotient;
+    }
+    // The division's remainder is exact, so only a number next to a tie is left undecided.
     double rest = (Math.fma(-quotient, power, high) + (double) (digits - (long) high)) / power;
     boolean isDecided = quotient + rest * (1 - 1e-9) == quotient + rest * (1 + 1e-9);
     return isDecided ? sign * (quotient + rest) : Double.NaN;
