@@ -67,6 +67,17 @@ class ReplyReaderTest {
   }
 
   @Test
+  void next_afterALargeReply_readsTheFollowingOnes() {
+    String large = "x".repeat(1 << 20);
+    String reply = "$" + large.length() + "\r\n" + large + "\r\n";
+    for (int size : new int[] {1 << 16, reply.length(), reply.length() + 1}) {
+      List<RespValue> values = read(reply + ALL, size);
+      assertThat(values.getFirst()).isEqualTo(new RespValue.Bulk(Slice.of(large)));
+      assertThat(values.subList(1, values.size())).isEqualTo(VALUES);
+    }
+  }
+
+  @Test
   void read_fromAStream_takesOneReplyAndEndsWithIt() throws IOException {
     var reader = new ReplyReader();
     var in = new ByteArrayInputStream(latin1("+a\r\n+b\r\n*1\r\n"));
@@ -96,6 +107,10 @@ class ReplyReaderTest {
             "$1\r\nabc",
             "#x\r\n",
             ",x\r\n",
+            ",1d\r\n",
+            ",0x1p1\r\n",
+            ", 1\r\n",
+            ",1e\r\n",
             "(x\r\n",
             "_x\r\n",
             "=2\r\nab\r\n",
