@@ -14,7 +14,7 @@ import java.nio.ByteOrder;
 /// ```
 ///   a bit at a time      8 steps for each byte
 ///   a byte at a time     one look into a table: what 8 steps do to each of the 256 bytes
-///   16 bytes at a time   16 lookups that don't wait for each other, in 16 tables
+///   8 bytes at a time    eight looks that don't wait for each other, in eight tables
 /// ```
 ///
 /// Redis divides with the lowest bit first, begins with 0, and changes nothing at the end.
@@ -26,7 +26,7 @@ public final class Crc64 {
   /// Jones' polynomial `ad93d23594c935a9`, its bits in reverse, because the lowest bit comes first.
   static final long POLYNOMIAL = 0x95ac9329ac4bc9b5L;
 
-  private static final int SLICES = 16;
+  private static final int SLICES = 8;
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 

@@ -14,7 +14,7 @@ import java.nio.ByteOrder;
 /// ```
 ///   a bit at a time      8 steps for each byte
 ///   a byte at a time     one look into a table: what 8 steps do to each of the 256 bytes
-///   16 bytes at a time   16 lookups that don't wait for each other, in 16 tables
+///   8 bytes at a time    eight looks that don't wait for each other, in eight tables
 /// ```
 ///
 /// Redis divides with the lowest bit first, begins with 0, and changes nothing at the end.
@@ -26,7 +26,7 @@ public final class Crc64 {
   /// Jones' polynomial `ad93d23594c935a9`, its bits in reverse, because the lowest bit comes first.
   static final long POLYNOMIAL = 0x95ac9329ac4bc9b5L;
 
-  private static final int SLICES = 16;
+  private static final int SLICES = 8;
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -82,11 +82,8 @@ public final class Crc64 {
     int at = from;
     int end = from + length;
     long sum = crc;
-    for (; at <= end - SLICES; at += SLICES) {
-      long first = sum ^ (long) LONG.get(bytes, at);
-      long second = (long) LONG.get(bytes, at + Long.BYTES);
-      long rest = four(all, 7, (int) second) ^ four(all, 3, (int) (second >>> 32));
-      sum = rest ^ (four(all, 15, (int) first) ^ four(all, 11, (int) (first >>> 32)));
+    for (; end - at >= SLICES; at += SLICES) {
+      sum = eight(all, sum ^ (long) LONG.get(bytes, at));
     }
     for (; at < end; at++) {
       sum = all[0][(int) (sum ^ bytes[at]) & 0xff] ^ sum >>> Byte.SIZE;
@@ -96,12 +93,16 @@ public final class Crc64 {
   }
 
   // solution 3.4 begin
-  /// Four bytes at once: the first of them is followed by `following` bytes, so it uses that table.
-  private static long four(long[][] all, int following, int word) {
-    return all[following][word & 0xff]
-        ^ all[following - 1][word >>> 8 & 0xff]
-        ^ all[following - 2][word >>> 16 & 0xff]
-        ^ all[following - 3][word >>> 24];
+  /// Eight bytes at once: the first of them is followed by seven, so it is looked up in table 7.
+  private static long eight(long[][] all, long word) {
+    return all[7][(int) word & 0xff]
+        ^ all[6][(int) (word >>> 8) & 0xff]
+        ^ all[5][(int) (word >>> 16) & 0xff]
+        ^ all[4][(int) (word >>> 24) & 0xff]
+        ^ all[3][(int) (word >>> 32) & 0xff]
+        ^ all[2][(int) (word >>> 40) & 0xff]
+        ^ all[1][(int) (word >>> 48) & 0xff]
+        ^ all[0][(int) (word >>> 56)];
   }
   // solution 3.4 end
 }
