@@ -70,8 +70,8 @@ final class CommandTemplate {
             case "{absent}" -> data.element(2 * data.size + index);
             case "{serial}" -> data.size + serial;
             case "{new}" -> data.element(data.size + serial);
-            case "{fraction}" -> Integer.toString(values.random.nextInt(1_000_000, 2_000_000))
-                .substring(1);
+            case "{fraction}" ->
+                Integer.toString(values.random.nextInt(1_000_000, 2_000_000)).substring(1);
             case "{value}" -> values.value;
             case "{dump}" -> values.dump;
             default -> part;

@@ -40,7 +40,9 @@ public final class Compare {
     ours.requirePort();
     redis.requirePort();
     requireProgram("redis-benchmark", INSTALL_REDIS);
-    requireProgram(redis.command().getFirst(), Options.needsValkey(options.sections()) ? INSTALL_VALKEY : INSTALL_REDIS);
+    requireProgram(
+        redis.command().getFirst(),
+        Options.needsValkey(options.sections()) ? INSTALL_VALKEY : INSTALL_REDIS);
     if (options.ours() != null) {
       requireProgram(ours.command().getFirst(), "check the command of --our.");
     }
@@ -66,7 +68,8 @@ public final class Compare {
     try (Server redis = lab.start(lab.redis())) {
       String valkey = redis.info("valkey_version");
       machine =
-          Machine.here(valkey != null ? "Valkey " + valkey : "Redis " + redis.info("redis_version"));
+          Machine.here(
+              valkey != null ? "Valkey " + valkey : "Redis " + redis.info("redis_version"));
     }
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("machine", machine.figures());
