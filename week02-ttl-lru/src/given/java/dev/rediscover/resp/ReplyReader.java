@@ -27,6 +27,7 @@ public final class ReplyReader {
   public static final int DEPTH_MAX = 128;
 
   private static final int READ_BYTES = 8 << 10;
+  private static final int KEPT_BYTES_MAX = 256 << 10;
   private static final int NO_LENGTH = -1;
 
   /// An array, map … whose elements are on their way.
@@ -120,8 +121,18 @@ public final class ReplyReader {
         value = closed();
       }
       if (value != null) {
+        releaseIfEmpty();
         return value;
       }
+    }
+  }
+
+  /// Reuses the array from its start, unless a large reply has enlarged it.
+  private void releaseIfEmpty() {
+    if (at == end) {
+      at = 0;
+      end = 0;
+      array = array.length > KEPT_BYTES_MAX ? new byte[0] : array;
     }
   }
 
@@ -264,8 +275,11 @@ public final class ReplyReader {
       case "-inf" -> Double.NEGATIVE_INFINITY;
       case "nan", "-nan" -> Double.NaN;
       default -> {
-        if (!text.matches("[+-]?[0-9.]+([eE][+-]?[0-9]+)?")) {
-          throw ProtocolException.of("not a number");
+        // Java also accepts blanks, hexadecimal numbers and suffixes.
+        for (int i = 0; i < text.length(); i++) {
+          if ("0123456789.eE+-".indexOf(text.charAt(i)) < 0) {
+            throw ProtocolException.of("not a number");
+          }
         }
         try {
           yield Double.parseDouble(text);

@@ -320,7 +320,8 @@ public abstract class RespWriterBase {
       Objects.requireNonNull(overflow).take(bytes, from, to);
       overflowed += length;
     } else {
-      makeRoom(length);
+      // Without room for the CRLF after a bulk string, the array would double again at once.
+      makeRoom(length + 2L);
     }
     return isLong;
   }
