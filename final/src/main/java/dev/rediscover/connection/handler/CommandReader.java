@@ -36,6 +36,9 @@ public final class CommandReader {
   /// More of an unfinished command than this is not copied again with each read.
   private static final int REST_BYTES_MAX = LargeRequests.BYTES_MIN;
 
+  /// A single command with more words may name enough keys or elements to gain from prefetching.
+  private static final int FEW_WORDS = 8;
+
   private final Engine engine;
   private final CommandRunner runner;
   private final BlockedClients blockedClients;
@@ -304,7 +307,7 @@ public final class CommandReader {
 
   /// Runs parsed commands, and keeps those that come after one that holds the client.
   private void runBatch(Client client, Words[] batch, int count, RespWriter reply) {
-    if (count > 1) {
+    if (count > 1 || count == 1 && batch[0].count() > FEW_WORDS) {
       engine.touchAhead(batch, count, client);
     }
     int i = 0;
