@@ -15,7 +15,7 @@ final class CommandLoad implements AutoCloseable {
   private static final int LOAD_DEPTH = 1000;
 
   /// Batches are encoded once and reused, because that costs more than the server's work.
-  private static final int DISTINCT_BATCHES = 64;
+  private static final int DISTINCT_BATCHES = 32;
 
   /// Only one batch is kept if it has more bytes than this.
   private static final int LARGE_BATCH = 1 << 16;

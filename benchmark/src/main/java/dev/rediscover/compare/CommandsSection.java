@@ -15,9 +15,9 @@ import org.jspecify.annotations.NullMarked;
 final class CommandsSection implements Section {
   static final String NAME = "commands";
 
-  private static final int MAX_DEPTH = 64;
+  private static final int MAX_DEPTH = 256;
   private static final int BATCH_MICROS = 500;
-  private static final int RUN_MICROS = 40_000;
+  private static final int RUN_MICROS = 30_000;
   private static final int QUICK_RUN_MICROS = 10_000;
   private static final int QUIET_RUNS = 3;
   private static final int MAX_WARM_UP_RUNS = 50;
@@ -25,12 +25,14 @@ final class CommandsSection implements Section {
 
   /// A run is `count` pipelines of `depth` repetitions.
   private record Size(int depth, int count) {
-    /// Sizes a run by what the peer needs for it.
+    /// Deepens the pipeline until the peer's cost of waking up for it is small in comparison.
     static Size of(CommandLoad.Repeater peer, int runMicros) throws IOException {
-      int depth = Math.clamp((long) (BATCH_MICROS / peer.cpuMicros(4, 1)), 1, MAX_DEPTH);
-      int probes = depth == 1 ? 2 : 8;
-      double batchMicros = depth * peer.cpuMicros(depth, probes);
-      return new Size(depth, Math.clamp((long) (runMicros / batchMicros), 2, runMicros / 10));
+      for (int depth = 1; ; depth *= 2) {
+        double batchMicros = depth * Math.min(peer.cpuMicros(depth, 1), peer.cpuMicros(depth, 1));
+        if (batchMicros >= BATCH_MICROS || depth == MAX_DEPTH) {
+          return new Size(depth, Math.clamp((long) (runMicros / batchMicros), 2, runMicros / 10));
+        }
+      }
     }
 
     double run(CommandLoad.Repeater repeater) throws IOException {
