@@ -2,6 +2,7 @@ package dev.rediscover.store;
 
 import dev.rediscover.bytes.SipHash;
 import dev.rediscover.bytes.Slice;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -198,14 +199,20 @@ public abstract class AbstractDict {
       int differs = (difference | -difference) >> 31;
       touched[i] = (first & ~differs) | (records.get(first, CHAIN) & differs);
     }
+    int[] cells = hashes;
     for (int i = 0; i < count; i++) {
-      touched[i] = records.get(touched[i], CELL);
+      cells[i] = records.get(touched[i], CELL);
     }
     int sum = 0;
     for (int i = 0; i < count; i++) {
-      sum += touched[i] == ByteArena.NOWHERE ? 0 : arena.touch(touched[i]);
+      sum += cells[i] == ByteArena.NOWHERE ? 0 : arena.touch(cells[i]);
     }
     return sum;
+  }
+
+  /// The record that the last [#touch] prefetched for one of its keys, or `NONE`.
+  final int touchedRecord(int index) {
+    return Objects.requireNonNull(prefetchTouched)[index];
   }
 
   /// Frees the cells of up to `steps` records of a table that is no longer used. If the table has a

@@ -196,9 +196,14 @@ public abstract class AbstractKeyspace {
     return dict.records().highest();
   }
 
-  /// Prefetches the records and cells of some keys: see [Dict#touch(Slice[], int)].
+  /// Prefetches the records, cells and deadlines of some keys: see [Dict#touch(Slice[], int)].
   public final int touch(Slice[] keys, int count) {
-    return dict.touch(keys, count);
+    int sum = dict.touch(keys, count);
+    for (int i = expiry.size() == 0 ? count : 0; i < count; i++) {
+      int handle = dict.touchedRecord(i);
+      sum += handle == Dict.NONE ? 0 : (int) expiry.deadlineMillis(handle);
+    }
+    return sum;
   }
 
   /// Returns whether APPEND or SETRANGE has modified the string since it was set, which changes the

@@ -80,10 +80,11 @@ public abstract class DeadlinesBase implements Expiry {
   @Override
   public long meanTtlMillis() {
     int step = Math.max(1, size / SAMPLE);
+    long now = nowMillis.getAsLong();
     double sum = 0;
     int living = 0;
     for (int index = 0; index < size; index += step) {
-      long left = deadlines.get(list.get(index)) - nowMillis.getAsLong();
+      long left = deadlines.get(list.get(index)) - now;
       if (left > 0) {
         sum += left;
         living++;
