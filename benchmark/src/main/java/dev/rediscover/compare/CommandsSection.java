@@ -28,7 +28,8 @@ final class CommandsSection implements Section {
     /// Deepens the pipeline until the peer's cost of waking up for it is small in comparison.
     static Size of(CommandLoad.Repeater peer, int runMicros) throws IOException {
       for (int depth = 1; ; depth *= 2) {
-        double batchMicros = depth * Math.min(peer.cpuMicros(depth, 1), peer.cpuMicros(depth, 1));
+        double first = peer.cpuMicros(depth, 1);
+        double batchMicros = depth * Math.min(first, peer.cpuMicros(depth, 1));
         if (batchMicros >= BATCH_MICROS || depth == MAX_DEPTH) {
           return new Size(depth, Math.clamp((long) (runMicros / batchMicros), 2, runMicros / 10));
         }

@@ -3,8 +3,8 @@ package dev.rediscover.collection;
 import dev.rediscover.bytes.Slice;
 import org.jspecify.annotations.NullMarked;
 
-/// A Bloom filter that saves the search for a duplicate while a compact collection is loaded. Members
-/// that are chosen to collide only cause that search again.
+/// A Bloom filter that saves the search for a duplicate while a compact collection is loaded.
+/// Members that are chosen to collide only cause that search again.
 ///
 /// Thread: engine.
 @NullMarked

@@ -48,7 +48,7 @@ public final class BulkTables {
     return at != Dict.NONE;
   }
 
-  /// Copies an entry with its hash to a sibling table that lacks its key, and returns its new handle.
+  /// Copies an entry with its hash to a sibling table that lacks its key, and returns the new one.
   public static int copy(Dict from, int handle, Dict to) {
     if (!to.isExpecting()) {
       to.rehash(1);

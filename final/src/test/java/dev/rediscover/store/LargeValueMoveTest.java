@@ -36,7 +36,11 @@ final class LargeValueMoveTest {
 
     Slice moved = second.string(second.find(key), new Slice());
     assertThat(moved.equals(Slice.of(value))).isTrue();
-    assertThat(moved.array() == array).isEqualTo(staysInPlace);
+    if (staysInPlace) {
+      assertThat(moved.array()).isSameAs(array);
+    } else {
+      assertThat(moved.array()).isNotSameAs(array);
+    }
     assertThat(first.usedBytes()).isEqualTo(first.overheadBytes());
     assertThat(second.usedBytes() - second.overheadBytes()).isEqualTo(arena.usedBytes());
     first.checkInvariants();

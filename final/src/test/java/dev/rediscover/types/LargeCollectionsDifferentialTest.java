@@ -20,6 +20,7 @@ final class LargeCollectionsDifferentialTest {
   private final Random random = new Random(135);
   private final StringBuilder script = new StringBuilder("FLUSHALL\n");
 
+  @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
   private void add(String format, Object... arguments) {
     script.append(String.format(Locale.ROOT, format, arguments)).append('\n');
   }

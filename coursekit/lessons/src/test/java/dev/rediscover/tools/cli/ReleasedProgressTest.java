@@ -80,6 +80,10 @@ class ReleasedProgressTest {
 
   @Test
   void exercisesStepsPointsAndPositionAreKept() {
+    assertResultsAreKept();
+  }
+
+  private void assertResultsAreKept() {
     // The array parser was step 2.8.2 before 1.5.0, so the older clones' code fails today's 2.8.1.
     boolean lacksArrayParser = List.of("1.3.0", "1.4.0").contains(release);
     assertThat(run("board week2"))
@@ -103,8 +107,8 @@ class ReleasedProgressTest {
     }
     assertThat(run("board")).isEqualTo(board);
     assertThat(run("hint 2.8.2").lines().filter(line -> line.startsWith("Hint "))).hasSize(2);
-    exercisesStepsPointsAndPositionAreKept();
-    selectedServerHasItsOwnProgress();
+    assertResultsAreKept();
+    assertSelectedServerHasItsOwnProgress();
   }
 
   /// Release 1.0.0 wrote the same lines, but no steps and no position.
@@ -146,6 +150,10 @@ class ReleasedProgressTest {
 
   @Test
   void selectedServerHasItsOwnProgress() {
+    assertSelectedServerHasItsOwnProgress();
+  }
+
+  private void assertSelectedServerHasItsOwnProgress() {
     assertThat(run("language")).contains("* python");
     assertThat(run("board p1")).contains("[x] p1.1 ", "[ ] p1.2 ");
     run("language java");

@@ -89,7 +89,8 @@ class SourceMergeTest {
         base.replace("0", "TABLE[key] + Other.ONE")
             .replace(
                 "{\n  int find",
-                "{\n  static final int[] TABLE = new int[9];\n\n  static {\n    TABLE[1] = 1;\n  }\n\n"
+                "{\n  static final int[] TABLE = new int[9];\n\n"
+                    + "  static {\n    TABLE[1] = 1;\n  }\n\n"
                     + "  int hits, misses;\n\n  int find")
             .concat("\nclass Other {\n  static final int ONE = 1;\n}\n");
     SourceMerge merge = SourceMerge.of(base, mine, base.replace("class Toy", "final class Toy"));
