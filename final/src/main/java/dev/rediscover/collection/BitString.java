@@ -13,7 +13,7 @@ public final class BitString {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-  /// [#combine] works on blocks that stay in the CPU's first cache.
+  /// Long strings are processed in blocks that stay in the CPU's first cache.
   private static final int BLOCK_BYTES = 4096;
 
   /// How two strings become one.
@@ -55,14 +55,26 @@ public final class BitString {
 
   private static long countBytes(Slice bytes, int from, int to) {
     byte[] array = bytes.array();
-    int start = bytes.offset() + from;
-    int words = (to - from) / Long.BYTES;
+    int at = bytes.offset() + from;
+    int end = bytes.offset() + to;
     long count = 0;
-    for (int i = 0; i < words; i++) {
-      count += Long.bitCount((long) LONG.get(array, start + i * Long.BYTES));
+    for (; end - at >= BLOCK_BYTES; at += BLOCK_BYTES) {
+      count += countBlock(array, at);
     }
-    for (int at = start + words * Long.BYTES; at < bytes.offset() + to; at++) {
+    for (; end - at >= Long.BYTES; at += Long.BYTES) {
+      count += Long.bitCount((long) LONG.get(array, at));
+    }
+    for (; at < end; at++) {
       count += Integer.bitCount(array[at] & 0xff);
+    }
+    return count;
+  }
+
+  /// Has its own loop, because the JIT does not vectorize one that has mostly seen short strings.
+  private static long countBlock(byte[] array, int at) {
+    long count = 0;
+    for (int i = 0; i < BLOCK_BYTES / Long.BYTES; i++) {
+      count += Long.bitCount((long) LONG.get(array, at + i * Long.BYTES));
     }
     return count;
   }
@@ -126,8 +138,9 @@ public final class BitString {
   ///
   /// @param sources none is longer than `result`, and any may be `result` itself
   public static void combine(Operator operator, Slice[] sources, Slice result) {
-    // The JIT vectorizes a loop over two arrays only if it uses the same index for both.
-    byte[] block = new byte[Math.min(result.length(), BLOCK_BYTES)];
+    // The JIT vectorizes a loop over two arrays only if it uses the same index for both, and
+    // has not mostly seen short ones.
+    byte[] block = new byte[Math.clamp(result.length(), BLOCK_BYTES / 8, BLOCK_BYTES)];
     byte[] other = new byte[block.length];
     for (int at = 0; at < result.length(); at += BLOCK_BYTES) {
       load(sources[0], at, block);

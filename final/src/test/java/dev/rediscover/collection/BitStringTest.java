@@ -3,6 +3,8 @@ package dev.rediscover.collection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -41,6 +43,17 @@ final class BitStringTest {
     assertThat(BitString.count(bytes, first, last)).isEqualTo(count);
     assertThat(BitString.find(bytes, 0, first, last)).isEqualTo(found[0]);
     assertThat(BitString.find(bytes, 1, first, last)).isEqualTo(found[1]);
+  }
+
+  @Test
+  void count_aroundWholeBlocks_agreesWithBitSet() {
+    byte[] array = new byte[3 * 4096 + 20];
+    new Random(1).nextBytes(array);
+    for (int length = 2 * 4096 - 9; length < 2 * 4096 + 12; length++) {
+      long expected = BitSet.valueOf(Arrays.copyOfRange(array, 3, 3 + length)).cardinality();
+      assertThat(BitString.count(Slice.of(array, 3, length), 0, 8L * length - 1))
+          .isEqualTo(expected);
+    }
   }
 
   @Test
