@@ -140,7 +140,7 @@ public final class BitString {
   public static void combine(Operator operator, Slice[] sources, Slice result) {
     // The JIT vectorizes a loop over two arrays only if it uses the same index for both, and
     // has not mostly seen short ones.
-    byte[] block = new byte[Math.clamp(result.length(), BLOCK_BYTES / 8, BLOCK_BYTES)];
+    byte[] block = new byte[Math.clamp(result.length(), BLOCK_BYTES / 32, BLOCK_BYTES)];
     byte[] other = new byte[block.length];
     for (int at = 0; at < result.length(); at += BLOCK_BYTES) {
       load(sources[0], at, block);
