@@ -135,7 +135,7 @@ public abstract class AbstractDict {
     return arena == target.arena && Cell.canReplaceKey(arena, records.get(handle, CELL), key);
   }
 
-  /// Moves a large value to the record `to` of `target` without copying it, and leaves an empty one.
+  /// Moves a large value to the record `to` of `target` without a copy, and leaves an empty one.
   final void handOver(int handle, AbstractDict target, int to) {
     changing(handle);
     int cell = records.get(handle, CELL);
