@@ -43,7 +43,7 @@ final class Failover {
     }
   }
 
-  private final Replication node;
+  private final FailoverNode node;
   private final Replicas replicas;
   private final Pause pause;
   private State state = State.NONE;
@@ -58,7 +58,7 @@ final class Failover {
   /// Counts, so that the timer of one that is over does nothing.
   private int number;
 
-  Failover(Replication node, Replicas replicas, Pause pause) {
+  Failover(FailoverNode node, Replicas replicas, Pause pause) {
     this.node = node;
     this.replicas = replicas;
     this.pause = pause;
@@ -66,10 +66,6 @@ final class Failover {
 
   State state() {
     return state;
-  }
-
-  boolean isInProgress() {
-    return state != State.NONE;
   }
 
   /// Begins one.

@@ -62,7 +62,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
   private final String host;
   private final int port;
   private final ReplicaLinkContext context;
-  private final Replication node;
+  private final FollowingNode node;
   private final StreamPlace place;
   private final PrimarySnapshot snapshot;
   private final EventLoop loop;
@@ -109,7 +109,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
       String host,
       int port,
       ReplicaLinkContext context,
-      Replication node,
+      FollowingNode node,
       StreamPlace place,
       PrimarySnapshot snapshot,
       EventLoop loop,
@@ -312,7 +312,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     disconnect();
     snapshot.giveUp();
     node.updateGate();
-    node.failover().refused(reason);
+    node.isRefused(reason);
   }
 
   private void disconnect() {
@@ -482,7 +482,7 @@ public final class Following implements LinkEffects, PrimaryHandler.Listener, Au
     applying(() -> link.received(now(), bytes));
     if (link.state().compareTo(ReplicaLink.State.FRAME) >= 0) {
       loginFailure = null;
-      node.failover().done();
+      node.isAccepted();
     }
     // At once, so that no client gets LOADING for a snapshot of a few keys.
     loadSome();

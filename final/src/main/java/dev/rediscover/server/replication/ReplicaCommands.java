@@ -27,20 +27,29 @@ import org.slf4j.LoggerFactory;
 /// REPLCONF, PSYNC and SYNC: what replicas ask of their primary.
 ///
 /// Thread: engine.
-record ReplicaCommands(Replication node) {
+public final class ReplicaCommands {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaCommands.class);
   private static final long PORT_MAX = 65_535;
 
-  void addTo(CommandTable table) {
+  private final Replication node;
+  private final Replicas replicas;
+
+  private ReplicaCommands(Replication node) {
+    this.node = node;
+    this.replicas = node.replicas();
+  }
+
+  public static void addTo(CommandTable table, Replication node) {
+    ReplicaCommands it = new ReplicaCommands(node);
     CommandRows rows = new CommandRows(table, CommandGroup.SERVER);
-    rows.add("REPLCONF", -1, NONE, this::replConf, ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY)
+    rows.add("REPLCONF", -1, NONE, it::replConf, ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY)
         .doc("3.0.0", "O(1)", "Internal: exchanges replication options and offsets.")
         .traits(Trait.INTERNAL);
-    rows.add("PSYNC", -3, NONE, this::psync, NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT)
+    rows.add("PSYNC", -3, NONE, it::psync, NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT)
         .doc("2.8.0", "", "Internal: requests a partial or full resync.")
         .syntax("replicationid offset=integer")
         .traits(Trait.TRANSFERS_DATA);
-    rows.add("SYNC", 1, NONE, this::sync, NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT)
+    rows.add("SYNC", 1, NONE, it::sync, NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT)
         .doc("1.0.0", "", "Internal: requests a full resync.")
         .traits(Trait.SENDS_SNAPSHOT, Trait.READS_WITHOUT_KEYS);
   }
@@ -52,23 +61,22 @@ record ReplicaCommands(Replication node) {
     Client client = Client.of(call.session());
     for (int i = 1; i < call.count(); i += 2) {
       String option = call.word(i).toString().toLowerCase(Locale.ROOT);
-      ReplicaAddress said = node.replicas().introduced(client);
+      ReplicaAddress said = replicas.introduced(client);
       switch (option) {
         case "listening-port" ->
-            node.replicas()
-                .introduce(client, said.withPort((int) call.integerInRange(i + 1, 0, PORT_MAX)));
-        case "ip-address" ->
-            node.replicas().introduce(client, said.withHost(call.word(i + 1).toString()));
+            replicas.introduce(
+                client, said.withPort((int) call.integerInRange(i + 1, 0, PORT_MAX)));
+        case "ip-address" -> replicas.introduce(client, said.withHost(call.word(i + 1).toString()));
         case "capa" -> {
           if (call.is(i + 1, "EOF")) {
-            node.replicas().introduce(client, said.withMarks());
+            replicas.introduce(client, said.withMarks());
           }
         }
         // Replicas send it for the sake of Valkey primaries.
         case "version" -> {}
         case "ack" -> {
           // Nobody waits for an answer to this.
-          node.replicas().acked(client, call.integer(i + 1));
+          replicas.acked(client, call.integer(i + 1));
           return;
         }
         case "getack" -> {
@@ -81,7 +89,7 @@ record ReplicaCommands(Replication node) {
           if (!call.is(i + 1, "FUNCTIONS")) {
             throw new RespError("ERR Unsupported rdb-filter-only option: " + call.word(i + 1));
           }
-          node.replicas().introduce(client, said.withFunctionsOnly());
+          replicas.introduce(client, said.withFunctionsOnly());
         }
         default -> throw new RespError("ERR Unrecognized REPLCONF option: " + call.word(i));
       }
@@ -94,7 +102,7 @@ record ReplicaCommands(Replication node) {
       takeOver(call);
     }
     checkMayBeFollowed(call);
-    node.replicas().psync(Client.of(call.session()), call.word(1).toString(), asked(call));
+    replicas.psync(Client.of(call.session()), call.word(1).toString(), asked(call));
   }
 
   /// The first byte that a replica lacks.
@@ -121,7 +129,7 @@ record ReplicaCommands(Replication node) {
 
   private void sync(Call call, RespWriter reply) {
     checkMayBeFollowed(call);
-    node.replicas().sync(Client.of(call.session()));
+    replicas.sync(Client.of(call.session()));
   }
 
   /// A replica that has nothing itself, or not yet, can't be followed.

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// time, the settings and the end of each turn, and knows which of the two roles the node has.
 ///
 /// Thread: engine.
-public final class Replication {
+public final class Replication implements FailoverNode, FollowingNode {
   private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
 
   private final NodeContext context;
@@ -230,8 +230,8 @@ public final class Replication {
     return place.point(following != null);
   }
 
-  /// The link is up or down: what clients may do may be something else now.
-  void updateGate() {
+  @Override
+  public void updateGate() {
     gate.update(following, replicas.primary(), now());
   }
 
@@ -241,7 +241,8 @@ public final class Replication {
   }
 
   /// Follows a replica of this node, which is to be the primary.
-  void handOver(String host, int port) {
+  @Override
+  public void handOver(String host, int port) {
     follow(host, port, true);
   }
 
@@ -279,7 +280,7 @@ public final class Replication {
     following.tick(now());
   }
 
-  /// Is a primary, again or from now on.
+  @Override
   public void lead() {
     LOG.info("This node is now a primary");
     boolean hasHistory = following == null || following.hasHistory();
@@ -313,32 +314,60 @@ public final class Replication {
     stream.history().replace(Ids.next());
   }
 
-  Failover failover() {
-    return failover;
+  /// How far FAILOVER has come, as INFO calls it.
+  public String failoverState() {
+    return failover.state().text();
   }
 
-  /// Whether this node has replicas of its own.
-  boolean hasReplicas() {
+  /// Whether FAILOVER is under way.
+  public boolean failsOver() {
+    return failover.state() != Failover.State.NONE;
+  }
+
+  /// Hands over to a replica: FAILOVER.
+  public void failOver(FailoverOptions options) {
+    failover.begin(options);
+  }
+
+  /// Gives that up.
+  public void abortFailover() {
+    failover.abort("requested with FAILOVER ABORT");
+  }
+
+  @Override
+  public void isAccepted() {
+    failover.done();
+  }
+
+  @Override
+  public boolean hasReplicas() {
     return !replicas.primary().replicas().isEmpty();
   }
 
-  /// Disconnects them, which frees the part of the backlog that they have not read.
-  void dropReplicas(String reason) {
+  @Override
+  public void dropReplicas(String reason) {
     replicas.primary().closeAll(reason);
   }
 
-  /// Only the first writes of a transaction were applied, so clients must not read the data set.
-  void transactionTorn() {
+  @Override
+  public void transactionTorn() {
     gate.setTorn(true);
   }
 
-  /// A full resync has replaced the dataset, and no later command has been applied yet.
-  void fullResyncCompleted() {
+  @Override
+  public void fullResyncCompleted() {
     gate.setTorn(false);
     fullResyncListeners.forEach(Runnable::run);
   }
 
-  EventLoop loop() {
+  /// The primary does not want to be followed, or is not there.
+  @Override
+  public void isRefused(String reason) {
+    failover.refused(reason);
+  }
+
+  @Override
+  public EventLoop loop() {
     return loop;
   }
 
@@ -365,7 +394,7 @@ public final class Replication {
     }
   }
 
-  /// The stream of writes that replicas follow.
+  @Override
   public WriteStream stream() {
     return stream;
   }

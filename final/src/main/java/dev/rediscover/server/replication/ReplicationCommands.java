@@ -102,7 +102,7 @@ record ReplicationCommands(Replication node) {
     if (node.isInCluster()) {
       throw new RespError("ERR REPLICAOF not allowed in cluster mode.");
     }
-    if (node.failover().isInProgress()) {
+    if (node.failsOver()) {
       throw new RespError("ERR REPLICAOF not allowed while failing over.");
     }
     if (call.is(1, "NO") && call.is(2, "ONE")) {
@@ -139,15 +139,15 @@ record ReplicationCommands(Replication node) {
           "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.");
     }
     if (call.count() == 2 && call.is(1, "ABORT")) {
-      if (!node.failover().isInProgress()) {
+      if (!node.failsOver()) {
         throw new RespError("ERR No failover in progress.");
       }
-      node.failover().abort("requested with FAILOVER ABORT");
+      node.abortFailover();
       reply.ok();
       return;
     }
     FailoverOptions options = FailoverOptions.of(call);
-    if (node.failover().isInProgress()) {
+    if (node.failsOver()) {
       throw new RespError("ERR FAILOVER already in progress.");
     }
     if (node.follows()) {
@@ -160,7 +160,7 @@ record ReplicationCommands(Replication node) {
       throw new RespError(
           "ERR FAILOVER with force option requires both a timeout and target HOST and IP.");
     }
-    node.failover().begin(options);
+    node.failOver(options);
     reply.ok();
   }
 

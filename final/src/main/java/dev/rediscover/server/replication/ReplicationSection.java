@@ -103,7 +103,7 @@ public record ReplicationSection(Replication node, Config config, LongSupplier c
     Backlog backlog = node.stream().backlog();
     boolean on = node.stream().isOn();
     lines
-        .line("master_failover_state", node.failover().state().text())
+        .line("master_failover_state", node.failoverState())
         .line("master_replid", history.id())
         .line("master_replid2", history.secondId())
         .line("master_repl_offset", offset)

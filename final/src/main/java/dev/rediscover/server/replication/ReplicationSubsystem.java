@@ -40,7 +40,7 @@ public final class ReplicationSubsystem implements Subsystem {
   @Override
   public void addCommands(CommandTable table) {
     new ReplicationCommands(replication).addTo(table);
-    new ReplicaCommands(replication).addTo(table);
+    ReplicaCommands.addTo(table, replication);
     waitAof.addTo(table);
   }
 

@@ -655,7 +655,7 @@ final class ReplicationTest {
       assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "" + port)).isEqualTo("+OK\r\n");
       assertThat(fake.accept()).endsWith(" FAILOVER");
       fake.say("+FULLRESYNC " + FakePrimary.ID + " 7\r\n");
-      primary.await("the failover is done", () -> !primary.replication().failover().isInProgress());
+      primary.await("the failover is done", () -> !primary.replication().failsOver());
       assertThat(fake.accept()).startsWith("PSYNC ").doesNotContain("FAILOVER");
     }
   }
