@@ -62,11 +62,11 @@ public final class LongDouble {
     if (moderate != null) {
       return moderate;
     }
-    int infinity = Reals.infinity(bytes);
+    int infinity = RealText.infinity(bytes);
     if (infinity != 0) {
       return new LongDouble(infinity, 0, NOT_FINITE);
     }
-    BigDecimal exact = Reals.exact(bytes);
+    BigDecimal exact = RealText.exact(bytes);
     LongDouble rounded = isFarOut(exact) || exact.signum() == 0 ? ZERO : round(exact);
     if (!rounded.isFinite() || rounded.sign != exact.signum()) {
       throw RespError.notAFloat();
