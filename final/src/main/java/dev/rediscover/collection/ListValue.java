@@ -241,12 +241,8 @@ public final class ListValue implements CollectionValue {
     forEach(from, count, false, visitor);
   }
 
-  /// As [#forEach(long, long, Visitor)], but towards the first element.
-  public void forEachBackwards(long from, long count, Visitor visitor) {
-    forEach(from, count, true, visitor);
-  }
-
-  private void forEach(long from, long count, boolean backwards, Visitor visitor) {
+  /// As [#forEach(long, long, Visitor)], but towards the first element if `backwards`.
+  public void forEach(long from, long count, boolean backwards, Visitor visitor) {
     if (count <= 0) {
       return;
     }

@@ -227,12 +227,8 @@ public final class SortedSetValue implements CollectionValue, ScoredMembers {
     range(from, to, false, visitor);
   }
 
-  /// Shows the members of some ranks, the last one first: see [#range(long, long, Visitor)].
-  public void rangeBackwards(long from, long to, Visitor visitor) {
-    range(from, to, true, visitor);
-  }
-
-  private void range(long from, long to, boolean backwards, Visitor visitor) {
+  /// As [#range(long, long, Visitor)], but the last member comes first if `backwards`.
+  public void range(long from, long to, boolean backwards, Visitor visitor) {
     if (from < to && isCompact()) {
       ScorePairs.range(pack(), (int) from, (int) to, backwards, visitor);
     } else if (from < to) {

@@ -119,7 +119,7 @@ final class ListValueTest {
     assertThat(found).hasToString(model.get(index));
     List<String> backwards = new ArrayList<>();
     int count = 1 + random.nextInt(index + 1);
-    list.forEachBackwards(index, count, element -> backwards.add(element.toString()));
+    list.forEach(index, count, true, element -> backwards.add(element.toString()));
     assertThat(backwards).isEqualTo(model.subList(index - count + 1, index + 1).reversed());
     List<Long> places = new ArrayList<>();
     ListSearch.find(list, Slice.of(word), End.RIGHT, index + 1, places::add);

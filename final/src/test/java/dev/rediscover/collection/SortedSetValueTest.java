@@ -124,8 +124,8 @@ final class SortedSetValueTest {
     set.range(from, to, (member, score) -> shown.add(new Scored(member.toString(), score)));
     assertThat(shown).isEqualTo(model.subList(from, to));
     List<Scored> backwards = new ArrayList<>();
-    set.rangeBackwards(
-        from, to, (member, score) -> backwards.add(new Scored(member.toString(), score)));
+    set.range(
+        from, to, true, (member, score) -> backwards.add(new Scored(member.toString(), score)));
     Collections.reverse(backwards);
     assertThat(backwards).isEqualTo(shown);
     Set<Scored> sample = new HashSet<>();

@@ -51,15 +51,11 @@ final class ListMoves {
     ListValue value = list.value();
     long size = value.size();
     long popped = Math.min(count, size);
-    list.admitPop(each -> value.forEach(end == End.LEFT ? 0 : size - popped, popped, each::accept));
+    long first = end == End.LEFT ? 0 : size - popped;
+    list.admitPop(each -> value.forEach(first, popped, each::accept));
     reply.array(Math.toIntExact(popped));
-    if (end == End.LEFT) {
-      value.forEach(0, popped, reply::bulk);
-      value.remove(0, popped, limits);
-    } else {
-      value.forEachBackwards(size - 1, popped, reply::bulk);
-      value.remove(size - popped, popped, limits);
-    }
+    value.forEach(end == End.LEFT ? 0 : size - 1, popped, end != End.LEFT, reply::bulk);
+    value.remove(first, popped, limits);
     list.changed(popped);
     return popped;
   }

@@ -89,13 +89,8 @@ final class SortedSetPopCommands {
           reply.bulk(member);
           DoubleReply.write(score, reply);
         };
-    if (max) {
-      members.rangeBackwards(size - count, size, show);
-      members.removeRange(size - count, size);
-    } else {
-      members.range(0, count, show);
-      members.removeRange(0, count);
-    }
+    members.range(from, from + count, max, show);
+    members.removeRange(from, from + count);
     set.changed(count);
   }
 

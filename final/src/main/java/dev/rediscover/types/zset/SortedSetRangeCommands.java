@@ -187,11 +187,8 @@ final class SortedSetRangeCommands {
         count = limit < 0 ? count : Math.min(count, limit);
       }
       begin.accept(count);
-      if (backwards) {
-        set.rangeBackwards(size - from - count, size - from, visitor);
-      } else {
-        set.range(from, from + count, visitor);
-      }
+      long lowest = backwards ? size - from - count : from;
+      set.range(lowest, lowest + count, backwards, visitor);
     }
   }
 

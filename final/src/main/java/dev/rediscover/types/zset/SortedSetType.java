@@ -64,9 +64,10 @@ public final class SortedSetType extends RedisType<SortedSetValue> {
       out.string(compact);
     } else {
       out.length(set.size());
-      set.rangeBackwards(
+      set.range(
           0,
           set.size(),
+          true,
           (member, score) -> {
             out.string(member);
             out.real(score);
