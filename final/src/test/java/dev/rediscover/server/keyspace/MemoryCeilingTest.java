@@ -75,8 +75,8 @@ final class MemoryCeilingTest {
   private static final List<String> AMPLIFYING =
       commands(
           """
-          SETRANGE d 900000 x; SETBIT d 8000000 1; BITFIELD d INCRBY u8 #900000 1; APPEND s x
-          BITOP NOT d s; COPY s d; COPY t d; RENAME s d; MOVE s 1; SUNIONSTORE d t absent
+          SETRANGE d 900000 x; SETBIT d 8000000 1; BITFIELD d INCRBY u8 #900000 1; APPEND s <long>
+          BITOP NOT d s; COPY s d; COPY t d; RENAME s <long>; SUNIONSTORE d t absent
           SINTERSTORE d t t; SDIFFSTORE d t absent; ZUNIONSTORE d 2 z t; ZINTERSTORE d 1 t
           ZDIFFSTORE d 1 z; ZRANGESTORE d z 0 -1; ZRANGESTORE d z -inf +inf BYSCORE
           SORT t ALPHA STORE d; SORT l BY nosort GET * STORE d; RESTORE d 0 <dump:s>
@@ -130,6 +130,8 @@ final class MemoryCeilingTest {
             switch (word) {
               case "<library>" -> LIBRARY;
               case "<libraries>" -> bulk(wire.ask("FUNCTION", "DUMP"));
+              // More than the room that a large string has for a longer key.
+              case "<long>" -> "x".repeat(100);
               case "<port>" -> String.valueOf(server.port());
               default ->
                   word.startsWith("<dump:")
@@ -243,6 +245,14 @@ final class MemoryCeilingTest {
   }
 
   @Test
+  void renameAndMove_ofALargeString_needNoRoomForACopy() {
+    wire.ask("SET", "s", "v".repeat(MB));
+    leaveRoom(200 * KB - overdraft("RENAME s d"), 16 * MB);
+    assertThat(wire.ask("RENAME", "s", "d")).isEqualTo("+OK\r\n");
+    assertThat(wire.ask("MOVE", "d", "1")).isEqualTo(":1\r\n");
+  }
+
+  @Test
   void shortCommandsThatAllocateMuch_areRefused_andTheirEstimateIsAnUpperBound() {
     createLargeKeys();
     long[] estimate = new long[1];
@@ -267,7 +277,7 @@ final class MemoryCeilingTest {
   }
 
   private static long overdraft(String command) {
-    return command.matches("(RENAME|MOVE|XREADGROUP) .*") ? 4 * MB : 0;
+    return command.matches("(RENAME|XREADGROUP) .*") ? 4 * MB : 0;
   }
 
   @Test
