@@ -22,7 +22,7 @@ final class RealText {
   /// 1 or -1 if the text spells an infinity, else 0.
   static int infinity(Slice text) {
     int sign = !text.isEmpty() && text.at(0) == '-' ? -1 : 1;
-    int from = sign < 0 || !text.isEmpty() && text.at(0) == '+' ? 1 : 0;
+    int from = sign < 0 || (!text.isEmpty() && text.at(0) == '+') ? 1 : 0;
     Slice bare = Slice.of(text.array(), text.offset() + from, text.length() - from);
     return bare.equalsIgnoreCase("INF") || bare.equalsIgnoreCase("INFINITY") ? sign : 0;
   }

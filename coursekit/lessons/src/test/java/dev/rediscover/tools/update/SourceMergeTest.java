@@ -89,9 +89,18 @@ class SourceMergeTest {
         base.replace("0", "TABLE[key] + Other.ONE")
             .replace(
                 "{\n  int find",
-                "{\n  static final int[] TABLE = new int[9];\n\n"
-                    + "  static {\n    TABLE[1] = 1;\n  }\n\n"
-                    + "  int hits, misses;\n\n  int find")
+                """
+                {
+                  static final int[] TABLE = new int[9];
+
+                  static {
+                    TABLE[1] = 1;
+                  }
+
+                  int hits, misses;
+
+                  int find\
+                """)
             .concat("\nclass Other {\n  static final int ONE = 1;\n}\n");
     SourceMerge merge = SourceMerge.of(base, mine, base.replace("class Toy", "final class Toy"));
     assertThat(merge.text())
