@@ -39,7 +39,7 @@ public final class Lzf {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /// For each hash of three bytes where they were seen last, plus [#base].
+  /// For each hash of four bytes where they were seen last, plus [#base].
   private final int[] seen = new int[1 << HASH_BITS];
 
   /// What places of this string are counted from: entries below it are those of strings before. So the
@@ -92,7 +92,7 @@ public final class Lzf {
       int before = seen[slot] - base + from;
       seen[slot] = at - from + base;
       // The bytes are compared first, because the CPU predicts that test best.
-      boolean differs = ((int) INT.get(bytes, Math.max(from, before)) ^ word) << 8 != 0;
+      boolean differs = (int) INT.get(bytes, Math.max(from, before)) != word;
       if (differs || before < from || at - before > REACH) {
         at++;
         continue;
@@ -109,16 +109,18 @@ public final class Lzf {
     return Math.max(0, putLiterals(bytes, literals, end, into, out, room));
   }
 
-  /// The place of three bytes, the lowest of a word, in the table.
+  /// The place of four bytes in the table. A copy of only three would save at most one byte.
   private static int slotOf(int word) {
-    return (word << 8) * 0x9e3779b1 >>> Integer.SIZE - HASH_BITS;
+    return word * 0x9e3779b1 >>> Integer.SIZE - HASH_BITS;
   }
 
   private static int lengthOfCopy(byte[] bytes, int before, int at, int most) {
     int count = COPY_MIN;
-    while (count + Long.BYTES <= most
-        && (long) LONG.get(bytes, before + count) == (long) LONG.get(bytes, at + count)) {
-      count += Long.BYTES;
+    for (; count + Long.BYTES <= most; count += Long.BYTES) {
+      long differs = (long) LONG.get(bytes, before + count) ^ (long) LONG.get(bytes, at + count);
+      if (differs != 0) {
+        return count + Long.numberOfTrailingZeros(differs) / Byte.SIZE;
+      }
     }
     while (count < most && bytes[before + count] == bytes[at + count]) {
       count++;
