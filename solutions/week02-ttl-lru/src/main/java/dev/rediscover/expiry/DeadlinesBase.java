@@ -20,7 +20,7 @@ public abstract class DeadlinesBase implements Expiry {
   public static final int DEADLINE_BYTES = Long.BYTES + 2 * Integer.BYTES;
 
   /// Deadlines that are looked at to tell the mean of all.
-  static final int SAMPLE = 1_000;
+  static final int SAMPLE = 100;
 
   /// The clock, as Unix time in milliseconds.
   @SuppressWarnings("NullAway.Init") // Set by the constructor of Deadlines.
