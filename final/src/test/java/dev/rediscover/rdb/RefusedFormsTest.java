@@ -57,7 +57,16 @@ final class RefusedFormsTest {
 
   @Test
   void listpack_withAWrongBackLength_isRefused() {
-    byte[] listpack = {10, 0, 0, 0, 1, 0, (byte) 0x81, 'a', 2, (byte) 0xff};
+    refusedWithAWrongBackLength((byte) 0x81);
+  }
+
+  @Test
+  void listpack_withAWrongBackLengthAfterALargeNumber_isRefused() {
+    refusedWithAWrongBackLength((byte) 0xc1);
+  }
+
+  private static void refusedWithAWrongBackLength(byte entryType) {
+    byte[] listpack = {10, 0, 0, 0, 1, 0, entryType, 'a', 2, (byte) 0xff};
     assertThat(read(20, out -> out.string(Slice.of(listpack)))).isNotNull();
     listpack[8]++;
     refused(20, out -> out.string(Slice.of(listpack)));
