@@ -104,7 +104,7 @@ final class PythonPackageTest {
         .isNotEmpty()
         .allSatisfy(link -> assertThat(licenses.resolve(link)).isNotEmptyFile());
     String listed =
-        "(rediscover-|solution-|" + String.join("|", groups("`(\\S+)\\*`", table)) + ")";
+        "(rediscover-|final-|solution-|" + String.join("|", groups("`(\\S+)\\*`", table)) + ")";
     try (Stream<Path> jars = Files.list(installed.resolve("lib"))) {
       assertThat(jars.filter(Files::isRegularFile).map(jar -> jar.getFileName().toString()))
           .isNotEmpty()
