@@ -60,7 +60,7 @@ final class ReadAhead {
     int from = isScript ? 3 : first.subcommands() != null ? 2 : step > 0 ? spec.first() : 1;
     int keys = 0;
     for (int i = 0; i < count; i++) {
-      int end = step > 0 && isLikeFirst(batch, i) ? WORDS_MAX : from + 1;
+      int end = step > 0 && hasRow(batch[i], first) ? WORDS_MAX : from + 1;
       for (int at = from; at < Math.min(end, batch[i].count()); at += Math.max(step, 1)) {
         if (keys == words.length) {
           touched += keyspace.touch(words, keys);
@@ -74,8 +74,8 @@ final class ReadAhead {
     touched += keyspace.touch(words, keys);
   }
 
-  private static boolean isLikeFirst(Words[] batch, int i) {
-    return batch[i].word(0).equals(batch[0].word(0));
+  private boolean hasRow(Words command, CommandTable.Row row) {
+    return table.find(command.word(0)) == row;
   }
 
   /// Drops the slices of past requests, which would keep a large request's buffer on the heap.
@@ -101,7 +101,7 @@ final class ReadAhead {
       int elements = 0;
       do {
         // A read may name many elements. In a write, the score stands before the member.
-        boolean hasMany = reads && isLikeFirst(batch, next);
+        boolean hasMany = reads && hasRow(batch[next], first);
         int from = scored && !hasMany ? batch[next].count() - 1 : 2;
         int end = hasMany ? Math.min(batch[next].count(), WORDS_MAX) : from + 1;
         for (int at = from; at < end; at++) {
