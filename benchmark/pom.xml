@@ -24,11 +24,6 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-      <version>${commons-csv.version}</version>
-    </dependency>
-    <dependency>
       <groupId>dev.rediscover</groupId>
       <artifactId>coursekit-testkit</artifactId>
       <scope>test</scope>

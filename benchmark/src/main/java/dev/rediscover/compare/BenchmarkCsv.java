@@ -1,29 +1,28 @@
 package dev.rediscover.compare;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 
 /// One row of what `redis-benchmark --csv` prints: a test and its figures by the names of the head.
 record BenchmarkCsv(String test, Map<String, Double> figures) {
+  private static final String SEPARATOR = "\",\"";
 
   /// The rows of `text`, at least one; lines of another form are passed over.
   static List<BenchmarkCsv> parse(String text) {
     List<BenchmarkCsv> rows = new ArrayList<>();
     // redis-benchmark before 7.0 prints no head, and no figure but this.
     List<String> head = List.of("test", "rps");
-    for (CSVRecord record : records(text)) {
-      List<String> cells = record.toList();
-      if (cells.contains("rps")) {
+    // The program quotes every cell, which tells its rows from its warnings.
+    for (String line : text.lines().map(String::strip).filter(s -> s.startsWith("\"")).toList()) {
+      List<String> cells = List.of(line.replaceAll("^\"|\"$", "").split(SEPARATOR));
+      if (line.startsWith("\"test" + SEPARATOR)) {
         head = cells;
-      } else if (cells.size() == head.size()) {
+      } else if (line.endsWith("\"") && cells.size() >= head.size()) {
         rows.add(row(head, cells));
+      } else {
+        throw new CannotCompare("redis-benchmark printed malformed CSV: " + text.strip());
       }
     }
     if (rows.isEmpty()) {
@@ -37,21 +36,14 @@ record BenchmarkCsv(String test, Map<String, Double> figures) {
     return figures.getOrDefault(column, Double.NaN);
   }
 
+  /// A test's name is its command, whose quotes the program does not escape. A CSV library rejects
+  /// such a row, so the figures are counted from its end.
   private static BenchmarkCsv row(List<String> head, List<String> cells) {
+    int extra = cells.size() - head.size();
     Map<String, Double> figures = new LinkedHashMap<>();
-    for (int i = 1; i < cells.size(); i++) {
-      figures.put(head.get(i), Double.valueOf(cells.get(i)));
+    for (int i = 1; i < head.size(); i++) {
+      figures.put(head.get(i), Double.valueOf(cells.get(extra + i)));
     }
-    return new BenchmarkCsv(cells.getFirst(), figures);
-  }
-
-  /// The program quotes every cell, which tells its rows from its warnings.
-  private static List<CSVRecord> records(String text) {
-    List<String> rows = text.lines().map(String::strip).filter(s -> s.startsWith("\"")).toList();
-    try (CSVParser parser = CSVParser.parse(String.join("\n", rows), CSVFormat.DEFAULT)) {
-      return parser.getRecords();
-    } catch (IOException | UncheckedIOException e) {
-      throw new CannotCompare("redis-benchmark printed malformed CSV: " + text.strip());
-    }
+    return new BenchmarkCsv(String.join(SEPARATOR, cells.subList(0, extra + 1)), figures);
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BenchmarkCsvTest {
   private static final String HEAD =
@@ -61,9 +63,19 @@ class BenchmarkCsvTest {
     assertThat(rows).extracting(BenchmarkCsv::test).containsExactly("GET");
   }
 
-  @Test
-  void parse_outputThatEndsInsideACell_isRefused() {
-    assertThatThrownBy(() -> BenchmarkCsv.parse("\"LPUSH\",\"9.0\"\n\"LRANGE_100\",\"5"))
+  @ParameterizedTest
+  @ValueSource(strings = {"SET job {\"id\": 1}", "SET tags [\"a\",\"rps\",\"b\"]"})
+  void parse_aCommandWithQuotes_isTheNameOfItsRow(String command) {
+    var row = BenchmarkCsv.parse("\"" + command + "\",\"9.5\"\n").getFirst();
+
+    assertThat(row.test()).isEqualTo(command);
+    assertThat(row.figure("rps")).isEqualTo(9.5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"", "\"LRANGE_100\"", "\"LRANGE_100\",\"5"})
+  void parse_aTruncatedRow_isRefused(String row) {
+    assertThatThrownBy(() -> BenchmarkCsv.parse("\"LPUSH\",\"9.0\"\n" + row))
         .isInstanceOf(CannotCompare.class)
         .hasMessageContaining("malformed CSV");
   }
