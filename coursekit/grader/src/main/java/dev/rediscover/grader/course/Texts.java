@@ -45,9 +45,10 @@ public final class Texts {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /// Writes a text, and makes the folders that it needs.
-  public static void write(Path file, String text) {
+  /// Writes a text, makes the folders that it needs, and returns the file.
+  public static Path write(Path file, String text) {
     FileBytes.write(file, text);
+    return file;
   }
 
   /// The regular files of a tree, sorted.

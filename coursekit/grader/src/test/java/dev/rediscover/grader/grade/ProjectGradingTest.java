@@ -13,6 +13,7 @@ import dev.rediscover.grader.score.Settings;
 import dev.rediscover.lessons.course.SharedRaft;
 import dev.rediscover.lessons.project.ServerStarters;
 import dev.rediscover.tools.source.MemoryCompiler;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
@@ -25,7 +26,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -54,8 +54,7 @@ class ProjectGradingTest {
   }
 
   private Settings settings(String yaml) {
-    Texts.write(folder.resolve("grading.yaml"), yaml);
-    return Settings.read(folder.resolve("grading.yaml"));
+    return Settings.read(Texts.write(folder.resolve("grading.yaml"), yaml));
   }
 
   /// Calls `SourceTree.afterWeek`, a class in the tests of another module.
@@ -85,8 +84,16 @@ class ProjectGradingTest {
     return grades.exercises().stream().map(e -> e.exercise() + " " + e.state().word()).toList();
   }
 
-  private static Assignment stages(Predicate<String> isGraded) {
-    return new Assignment(List.of(PROJECT), 0, isGraded, ClassRules.of(COURSE));
+  /// Grades these stages of all submissions, and writes the reports.
+  private List<Grades> grade(String policy, String... stages) throws IOException {
+    Settings settings = settings(policy + "limits: {test-seconds: 90}\n");
+    var run =
+        new Assignment(List.of(PROJECT), 0, Set.of(stages)::contains, ClassRules.of(COURSE))
+            .run(COURSE, settings, "", folder.resolve("report"));
+    var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    List<Grades> grades = run.grade(folder.resolve("in"), 2, quiet, false);
+    run.write(grades);
+    return grades;
   }
 
   @Test
@@ -104,13 +111,9 @@ class ProjectGradingTest {
     submit("empty", "Main.java", Texts.read(starter));
     submit("broken", "Main.java", "package dev.rediscover.project; class Main {");
     submitReleasedRaft("broken");
-    Settings settings = settings("points: {p1.1: 2}\nlimits: {test-seconds: 90}\n");
     Path report = folder.resolve("report");
-    var run = stages(Set.of("p1.1", "p2.1", "p7.1")::contains).run(COURSE, settings, "", report);
 
-    var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    List<Grades> grades = run.grade(folder.resolve("in"), 2, quiet, false);
-    run.write(grades);
+    List<Grades> grades = grade("points: {p1.1: 2}\n", "p1.1", "p2.1", "p7.1");
 
     Grades broken = grades.get(0);
     Grades early = grades.get(1);
@@ -170,15 +173,9 @@ class ProjectGradingTest {
     submitNode("b-broken", config + "raft = java", code + ")");
     submitReleasedRaft("b-broken");
     submitNode("c-missing", "build = no-such-compiler\nrun = ./server", "");
-    Path report = folder.resolve("report");
-    Settings settings = settings("limits: {test-seconds: 90}\n");
-    var run = stages(Set.of("p1.1", "p7.1")::contains).run(COURSE, settings, "", report);
+    List<Grades> grades = grade("", "p1.1", "p7.1");
 
-    var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    List<Grades> grades = run.grade(folder.resolve("in"), 2, quiet, false);
-    run.write(grades);
-
-    String csv = Texts.read(report.resolve("grades.csv"));
+    String csv = Texts.read(folder.resolve("report/grades.csv"));
     assertThat(states(grades.get(0))).as(csv).containsExactly("p1.1 done", "p7.1 wrong");
     assertThat(states(grades.get(1))).as(csv).containsExactly("p1.1 does not compile", "p7.1 done");
     assertThat(grades.get(1).exercises().getFirst().message()).contains("SyntaxError");
@@ -200,11 +197,7 @@ class ProjectGradingTest {
           server.resolve(file), Texts.read(PROJECT.solutionHome().resolve("python/" + file)));
     }
     Texts.write(server.resolve("course.conf"), "run = python3 -u main.py --raft-host given");
-    Settings settings = settings("limits: {test-seconds: 90}\n");
-    var run = stages("p8.1"::equals).run(COURSE, settings, "", folder.resolve("report"));
-
-    var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    Grades grades = run.grade(folder.resolve("in"), 1, quiet, false).getFirst();
+    Grades grades = grade("", "p8.1").getFirst();
 
     assertThat(states(grades)).as(grades.exercises().toString()).containsExactly("p8.1 done");
   }

@@ -67,8 +67,7 @@ class ClassReportsTest {
   }
 
   private Path write(String name, String text) {
-    Texts.write(folder.resolve(name), text);
-    return folder.resolve(name);
+    return Texts.write(folder.resolve(name), text);
   }
 
   /// Writes the reports, and returns the class page.

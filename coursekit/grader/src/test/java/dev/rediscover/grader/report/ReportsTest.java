@@ -138,10 +138,8 @@ class ReportsTest {
 
   @Test
   void classroom50_hasOneScaleForAllSubmissions(@TempDir Path folder) {
-    Path file = folder.resolve("grading.yaml");
     for (String yaml : List.of("late: {percent-per-day: 25}", "partial: 50", "points: {a: 0.5}")) {
-      Texts.write(file, yaml);
-      Settings settings = Settings.read(file);
+      Settings settings = Settings.read(Texts.write(folder.resolve("grading.yaml"), yaml));
       assertThat(Classroom50.of(ann(1), settings, Map.of()))
           .containsEntry("score", 100L)
           .containsEntry("max-score", 600L);

@@ -29,8 +29,7 @@ class ClassListsTest {
   @TempDir Path folder;
 
   private Path write(String name, String text) {
-    Texts.write(folder.resolve(name), text);
-    return folder.resolve(name);
+    return Texts.write(folder.resolve(name), text);
   }
 
   private List<Submission> submit(String... entries) {

@@ -22,8 +22,7 @@ class ColumnMeaningTest {
   @TempDir Path folder;
 
   private Path write(String name, String text) {
-    Texts.write(folder.resolve(name), text);
-    return folder.resolve(name);
+    return Texts.write(folder.resolve(name), text);
   }
 
   private Roster roster(String csv, String... submissions) {

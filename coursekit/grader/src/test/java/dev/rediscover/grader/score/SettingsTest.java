@@ -18,9 +18,7 @@ class SettingsTest {
   @TempDir Path folder;
 
   private Settings read(String text) {
-    Path file = folder.resolve("grading.yaml");
-    Texts.write(file, text);
-    return Settings.read(file);
+    return Settings.read(Texts.write(folder.resolve("grading.yaml"), text));
   }
 
   @Test
