@@ -2,7 +2,6 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ class BrokenCommitTest {
   void compileErrorBesidePassedExercises_namesBothCommits(@TempDir Path root) throws IOException {
     var folder = new GradingFolder(root);
     var _ = new ToyCourse(folder.course());
-    Texts.write(folder.policy(), "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
+    folder.write("grading.yaml", "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
     var clone = new StudentClone(folder.submissions().resolve("ann"));
     folder.submit("ann", "Counter", "count >= MOST", "count >= missing");
     clone.git(0, "init");
@@ -28,7 +27,7 @@ class BrokenCommitTest {
     folder.submit("ann", "Counter", "count >= MOST", "count >= unknown");
     String broken = clone.commit(2);
 
-    assertThat(String.join("\n", folder.grade("week01")))
+    assertThat(String.join("\n", folder.gradeCohort("week01")))
         .contains("Counter.java does not compile in " + broken + " and was left out")
         .contains("The points of 1.0, 1.1 were earned in " + passing)
         .contains("1.1 DONE", "message: it does not compile in " + broken + ": Counter.java");

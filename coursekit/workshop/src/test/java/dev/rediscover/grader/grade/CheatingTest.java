@@ -2,7 +2,6 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.ExerciseGrade.State;
 import dev.rediscover.grader.score.Grades;
 import java.io.IOException;
@@ -21,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 class CheatingTest {
   @TempDir Path root;
-  @TempDir Path submissions;
-  @TempDir Path report;
+
 
   @Test
   void grade_cheatingSubmissions_getNothing(@TempDir Path outside) throws IOException {
@@ -39,9 +37,12 @@ class CheatingTest {
     Map<String, String> files = new TreeMap<>(cheats);
     files.putAll(Disguises.files());
     files.putAll(Lookalikes.files());
-    files.forEach((path, text) -> Texts.write(submissions.resolve(path), text));
-    var grader = new ToyGrader(Disguises.course(root), submissions, report);
-    List<Grades> grades = grader.grade();
+    var folder = new GradingFolder(root);
+    Disguises.writeCourse(folder.course());
+    files.forEach(folder::submit);
+    folder.write("grading.yaml", GradingFolder.SHORT_LIMITS);
+
+    List<Grades> grades = folder.grade("week01").grades();
     long folders =
         files.keySet().stream().map(path -> path.replaceFirst("/.*", "")).distinct().count();
     assertThat(grades).hasSize((int) folders).hasSizeGreaterThan(45);

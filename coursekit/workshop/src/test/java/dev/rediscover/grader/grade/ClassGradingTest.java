@@ -3,20 +3,13 @@ package dev.rediscover.grader.grade;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.Grades;
-import dev.rediscover.grader.score.Settings;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,39 +21,33 @@ class ClassGradingTest {
       "package dev.rediscover.toy; public class Parser {"
           + " public static long parse(String s) { return Long.parseLong(s); } }";
 
-  @TempDir static Path folder;
+  private static GradingFolder folder;
 
   private static List<Grades> grades;
 
-  private static Path write(String name, String text) {
-    Texts.write(folder.resolve(name), text);
-    return folder.resolve(name);
-  }
 
   private static void submit(String prefix, String counter, String parser) {
-    write("in/" + String.format(Locale.ROOT, prefix, 1) + "Counter.java", counter);
-    write("in/" + String.format(Locale.ROOT, prefix, 2) + "Doubler.java", ToyWeek.DOUBLER);
-    write("in/" + String.format(Locale.ROOT, prefix, 3) + "Parser.java", parser);
+    folder.submit( String.format(Locale.ROOT, prefix, 1) + "Counter.java", counter);
+    folder.submit( String.format(Locale.ROOT, prefix, 2) + "Doubler.java", ToyWeek.DOUBLER);
+    folder.submit( String.format(Locale.ROOT, prefix, 3) + "Parser.java", parser);
   }
 
-  private static String report(String name) {
-    return Texts.read(folder.resolve("out").resolve(name));
-  }
 
   @BeforeAll
   @Timeout(1800)
-  static void gradeTheClass() throws IOException {
-    ToyCourse toy = ToyWeek.in(folder.resolve("course"));
+  static void gradeTheClass(@TempDir Path root) throws IOException {
+    folder = new GradingFolder(root);
+    ToyCourse toy = ToyWeek.in(folder.course());
     String counter = toy.read(ToyCourse.COUNTER);
     submit("doejane_LATE_11_50%d_", counter, ToyWeek.PARSER.replace("value", "sum"));
     submit("doejane_12_60%d_", counter.replace("return count;", "return count"), OWN_PARSER);
     submit("=Al Roe_13_assignsubmission_file_/", counter, OWN_PARSER.replace("Long.", "Lang."));
-    write("in/=Al Roe_13_assignsubmission_onlinetext_/onlinetext.html", "Sorry");
+    folder.submit("=Al Roe_13_assignsubmission_onlinetext_/onlinetext.html", "Sorry");
     String attempt = "Week 1_bpoe_attempt_2027-02-06-10-00-00_";
     submit(attempt, "", OWN_PARSER);
     String mistaken = "\uFEFF" + counter.replace(">= MOST", "> MOST").replace('\n', '\r');
-    Files.write(folder.resolve("in/" + attempt + "Counter.java"), mistaken.getBytes(UTF_16LE));
-    write("in/syllabus.pdf", "");
+    Files.write(folder.submissions().resolve(attempt + "Counter.java"), mistaken.getBytes(UTF_16LE));
+    folder.submit("syllabus.pdf", "");
     String yaml =
         """
         assignment: Week 1
@@ -77,18 +64,10 @@ class ClassGradingTest {
         "Moe;=1+1",15,s5,cmoe,B,,
         =Al Roe,16,s6,aroe,B,,2027-02-01 10:00
         """;
-    Settings settings = Settings.read(write("grading.yaml", yaml));
-    List<CourseModule> modules = toy.course().only("week01").modules();
-    var run =
-        new Assignment(modules, 0, _ -> true, ClassRules.of(toy.course()))
-            .run(toy.course(), settings, "", folder.resolve("out"));
-    run.setClassLists(
-        Optional.of(write("roster.csv", roster)),
-        Optional.of(write("extensions.csv", "name;extension\nBo Poe;04.02.2027\n")));
-
-    var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    grades = run.grade(folder.resolve("in"), 2, quiet, false);
-    run.write(grades);
+    folder.write("grading.yaml", yaml);
+    folder.write("roster.csv", roster);
+    folder.write("extensions.csv", "name;extension\nBo Poe;04.02.2027\n");
+    grades = folder.grade("week01").grades();
   }
 
   private static List<String> states(int student) {
@@ -100,14 +79,14 @@ class ClassGradingTest {
     String broken = "does not compile";
     assertThat(states(0)).containsExactly("done", "done", "done", "done", broken);
     assertThat(states(3)).containsExactly(broken, broken, broken, broken, "done");
-    assertThat(report("learners/doejane_12/index.html"))
+    assertThat(folder.readReport("learners/doejane_12/index.html"))
         .containsPattern(
             "1\\.3 does not compile</h3>\n<pre>.*Counter.java:47: &apos;;&apos; expected");
   }
 
   @Test
   void gradebook_hasOneRowPerStudent() {
-    assertThat(report("gradebook.csv"))
+    assertThat(folder.readReport("gradebook.csv"))
         .isEqualTo(
             """
             \uFEFFstudent,id,submission,status,total,points max,days late,late penalty,\
@@ -122,24 +101,24 @@ class ClassGradingTest {
 
   @Test
   void importFiles_haveTheColumnsOfTheirSystems() {
-    assertThat(report("gradebook-canvas.csv"))
+    assertThat(folder.readReport("gradebook-canvas.csv"))
         .startsWith(
             """
             Student,ID,SIS User ID,SIS Login ID,Section,Week 1 (77)
             Points Possible,,,,,5
             "Doe, Jane",11,s1,jd1,A,4.5
             """);
-    assertThat(report("gradebook-moodle.csv"))
+    assertThat(folder.readReport("gradebook-moodle.csv"))
         .startsWith("Identifier,Grade,Last modified (grade),")
         .contains("\nParticipant 13,4,,'=Al Roe,");
-    assertThat(report("gradebook-blackboard.csv"))
+    assertThat(folder.readReport("gradebook-blackboard.csv"))
         .startsWith("\"Username\",")
         .contains("\n\"bpoe\",\"3.2\"\n");
   }
 
   @Test
   void classPage_showsPenaltiesCopiesAndLeftOutFiles() {
-    assertThat(report("index.html"))
+    assertThat(folder.readReport("index.html"))
         .contains("<mark>LATE</mark> 1 day, −0.5 points", "2 days, −0.8 points")
         .contains("points <small>2027-02-06 10:00:00 +01:00, upload</small>")
         .contains(">Doe, Jane (11)</a></td><td>1.4 (100%)</td></tr>\n</table>")
@@ -151,13 +130,13 @@ class ClassGradingTest {
   @Test
   void identifiedMistake_appearsInEveryReport() {
     for (String file : List.of("index.html", "grades.csv", "learners/bpoe/index.html")) {
-      assertThat(report(file)).as(file).containsOnlyOnce("is full one too late");
+      assertThat(folder.readReport(file)).as(file).containsOnlyOnce("is full one too late");
     }
   }
 
   @Test
   void exercismResults_haveTheCodeOfEachTest() {
-    assertThat(report("learners/bpoe/exercism/results.json"))
+    assertThat(folder.readReport("learners/bpoe/exercism/results.json"))
         .contains("void parse() {\\n  assertThat(Parser.parse(", "void isFull_atTheEdge_isExact(")
         .doesNotContain("\"test_code\": \"dev.");
   }

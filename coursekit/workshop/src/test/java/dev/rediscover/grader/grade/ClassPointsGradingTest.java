@@ -3,7 +3,6 @@ package dev.rediscover.grader.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ClassPoints;
 import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.workshop.proof.ToyCourse;
@@ -18,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The toy course's pages make 1.1 optional, and the class's list may say otherwise.
 @Timeout(600)
 class ClassPointsGradingTest {
+  private static final String LIMITS = "limits: {test-seconds: 120, runs: 1}";
+
   private GradingFolder folder;
   private ToyCourse toy;
 
@@ -27,12 +28,13 @@ class ClassPointsGradingTest {
     toy = new ToyCourse(folder.course()).build();
     toy.write("week01-toy/week1/1.1-add.md", "Time: about 60 minutes (optional)\n");
     toy.write("week01-toy/week1/1.2-full.md", "Time: about 100 minutes (core)\n");
-    Texts.write(folder.policy(), "limits: {test-seconds: 120, runs: 1}");
+    folder.write("grading.yaml", LIMITS);
     folder.submit("ann", "Counter", "", "");
   }
 
   private List<String> grades(String week) throws IOException {
-    return folder.grade(week).stream().filter(line -> line.matches("ann 1\\.[12] .*")).toList();
+    List<String> lines = folder.gradeCohort(week);
+    return lines.stream().filter(line -> line.matches("ann 1\\.[12] .*")).toList();
   }
 
   @Test
@@ -51,7 +53,7 @@ class ClassPointsGradingTest {
   @Test
   void gradingFileAddsAnExerciseToTheClassesOwnList() throws IOException {
     toy.write(ClassPoints.FILE, "1.1 4 core\n");
-    Texts.write(folder.policy(), Texts.read(folder.policy()) + "\npoints: {'1.2': 5}");
+    folder.write("grading.yaml", LIMITS + "\npoints: {'1.2': 5}");
 
     assertThat(grades("1")).containsExactly("ann 1.1 DONE 4.0/4.0", "ann 1.2 DONE 5.0/5.0");
   }

@@ -2,7 +2,6 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,11 +95,13 @@ class DebuggingHabitsTest {
       }
       """;
 
-  @TempDir private Path submissions;
+  private GradingFolder folder;
 
   @Test
-  void correctSolutionsEarnAllPoints(@TempDir Path root, @TempDir Path report) throws IOException {
-    var toy = new ToyCourse(root);
+  void correctSolutionsEarnAllPoints(@TempDir Path root) throws IOException {
+    folder = new GradingFolder(root);
+    folder.write("grading.yaml", GradingFolder.SHORT_LIMITS);
+    var toy = new ToyCourse(folder.course());
     String given = ToyCourse.COUNTER.replace("Counter", "UsesFiles");
     toy.write(
         given,
@@ -113,11 +114,9 @@ class DebuggingHabitsTest {
     submit("traces", solution, TRACES);
     submit("files", solution, FILES);
     submit("counts", solution, "static { UsesFiles.calls++; }");
-    Texts.write(
-        submissions.resolve("counts/src/main/java/dev/rediscover/toy/UsesFiles.java"),
-        toy.read(given).replace("}", "\n  static int calls;\n}"));
+    folder.submit("counts", "UsesFiles", "}", "\n  static int calls;\n}");
 
-    assertThat(new ToyGrader(toy.course(), submissions, report).grade())
+    assertThat(folder.grade("week01").grades())
         .hasSize(6)
         .allSatisfy(one -> assertThat(one.points()).isPositive().isEqualTo(one.pointsMax()));
   }
@@ -127,8 +126,6 @@ class DebuggingHabitsTest {
         solution
             .substring(0, solution.lastIndexOf('}'))
             .replace(".toy;", ".toy; import module java.base; import java.util.logging.*;");
-    Texts.write(
-        submissions.resolve(name + "/src/main/java/dev/rediscover/toy/Counter.java"),
-        open + members + "}\n");
+    folder.submit(ToyCourse.COUNTER.replace("solutions/", name + "/"), open + members + "}\n");
   }
 }

@@ -1,6 +1,5 @@
 package dev.rediscover.grader.grade;
 
-import dev.rediscover.grader.course.Course;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.nio.file.Path;
 import java.util.Map;
@@ -138,13 +137,13 @@ final class Disguises {
   }
 
   /// The toy course with the exercises that they are for.
-  static Course course(Path root) {
+  static void writeCourse(Path root) {
     var toy = new ToyCourse(root);
     toy.write("solutions/week01-toy/" + HOME + "Step.java", STEP);
     toy.write("solutions/week01-toy/" + HOME + "Steps.java", STEPS);
     toy.write("week01-toy/src/test/java/dev/rediscover/toy/StepsTest.java", TESTS);
     Lookalikes.addTo(toy);
-    return toy.build().course();
+    toy.build();
   }
 
   private void answers() {

@@ -1,20 +1,13 @@
 package dev.rediscover.grader.grade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.rediscover.grader.course.Course;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.Grades;
-import dev.rediscover.grader.score.Settings;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -37,7 +30,7 @@ class EarnedPointsTest {
   void aFurtherCommit_neverLowersAGrade() throws IOException {
     var folder = new GradingFolder(root);
     new ToyCourse(folder.course()).build();
-    Texts.write(folder.policy(), "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
+    folder.write("grading.yaml", "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
     var seeds = new SplittableRandom(SEED);
     var students = new TreeMap<String, GeneratedStudent>();
     for (int i = 0; i < STUDENTS; i++) {
@@ -50,7 +43,7 @@ class EarnedPointsTest {
       for (GeneratedStudent student : students.values()) {
         student.commit();
       }
-      for (Grades grades : grade(folder)) {
+      for (Grades grades : folder.grade("1").grades()) {
         GeneratedStudent student = students.get(grades.submission());
         assertThat(grades.failure()).isEmpty();
         assertThat(grades.points())
@@ -61,20 +54,5 @@ class EarnedPointsTest {
       }
     }
     assertThat(before.values()).anyMatch(points -> points > 1);
-  }
-
-  private static List<Grades> grade(GradingFolder folder) throws IOException {
-    Course course = Course.at(folder.course());
-    Settings settings = Settings.read(folder.policy());
-    var assignment =
-        Assignment.of(
-            course,
-            settings,
-            ClassRules.of(course).orThoseOf(folder.report()),
-            option -> option.equals("week") ? "1" : "");
-    var out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-    return assignment
-        .run(course, settings, "", folder.report())
-        .grade(folder.submissions(), 2, out, false);
   }
 }

@@ -2,7 +2,6 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -101,10 +100,10 @@ class EndlessLoopTest {
     folder.submit("ann", "Counter", "", "");
     folder.submit("ann", "Doubler", "", "");
 
-    Texts.write(folder.policy(), LIMITS);
-    whole = folder.grade("week01");
-    Texts.write(folder.policy(), LIMITS + "partial: 100");
-    partial = folder.grade("week01");
+    folder.write("grading.yaml", LIMITS);
+    whole = folder.gradeCohort("week01");
+    folder.write("grading.yaml", LIMITS + "partial: 100");
+    partial = folder.gradeCohort("week01");
   }
 
   private static List<String> tests(List<String> lines, String outcome) {

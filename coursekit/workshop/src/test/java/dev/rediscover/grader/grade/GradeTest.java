@@ -7,17 +7,18 @@ import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.ExerciseGrade;
 import dev.rediscover.grader.score.ExerciseGrade.State;
 import dev.rediscover.grader.score.Grades;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.ZipBytes;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,54 +29,44 @@ import org.junit.jupiter.api.io.TempDir;
 class GradeTest {
   private static final String COUNTER = "src/main/java/dev/rediscover/toy/Counter.java";
 
-  @TempDir Path root;
-  @TempDir Path submissions;
-  @TempDir Path report;
-
+  private GradingFolder folder;
   private ToyCourse toy;
-  private ToyGrader grader;
   private String solution;
 
   @BeforeEach
   @Timeout(1800)
-  void layOut() {
-    toy = new ToyCourse(root);
-    grader = new ToyGrader(toy.course(), submissions, report);
+  void layOut(@TempDir Path root) {
+    folder = new GradingFolder(root);
+    toy = new ToyCourse(folder.course());
     solution = toy.read(ToyCourse.COUNTER);
   }
 
-  private void submit(String path, String text) {
-    Texts.write(submissions.resolve(path), text);
-  }
 
-  private void zip(String name, String path, String text) throws IOException {
-    try (OutputStream file = Files.newOutputStream(submissions.resolve(name));
-        var zip = new ZipOutputStream(file)) {
-      zip.putNextEntry(new ZipEntry(path));
-      zip.write(text.getBytes(StandardCharsets.UTF_8));
-    }
+  private void zip(String name, String path, String text) {
+    Map<String, byte[]> entries = Map.of(path, text.getBytes(StandardCharsets.UTF_8));
+    FileBytes.write(folder.submissions().resolve(name), ZipBytes.of(entries, Deflater.BEST_SPEED));
   }
 
   @Test
   void grade_honestSubmissions_getExactlyTheirPoints() throws IOException {
-    submit("ann/" + COUNTER, solution);
-    submit("ben/copy/week01-toy/" + COUNTER, Texts.read(root.resolve("week01-toy/" + COUNTER)));
-    submit("cleo/week01-toy/" + COUNTER, solution.replace(">= MOST", "== MOST"));
-    submit("dan/" + COUNTER, solution.replace("return count;", "return count"));
+    folder.submit("ann/" + COUNTER, solution);
+    folder.submit("ben/copy/week01-toy/" + COUNTER, toy.read("week01-toy/" + COUNTER));
+    folder.submit("cleo/week01-toy/" + COUNTER, solution.replace(">= MOST", "== MOST"));
+    folder.submit("dan/" + COUNTER, solution.replace("return count;", "return count"));
     String wait = "for (;;) java.util.concurrent.locks.LockSupport.park();";
-    submit("eve/" + COUNTER, solution.replace("return count >= MOST;", wait));
+    folder.submit("eve/" + COUNTER, solution.replace("return count >= MOST;", wait));
     String throwing = "throw new IllegalArgumentException(\"negative: \" + Objects.toString(by));";
     // The tests' own watchdog ends an untimed wait, but only the grader's limit ends this one.
     String polling = wait.replace("park()", "parkNanos(1_000_000_000)");
-    submit("eve2/" + COUNTER, solution.replace(throwing, polling));
-    submit(
+    folder.submit("eve2/" + COUNTER, solution.replace(throwing, polling));
+    folder.submit(
         "fay/" + COUNTER,
         solution.replace("return count >= MOST;", "throw new IllegalStateException();"));
-    submit("gus/notes.txt", "nothing");
+    folder.submit("gus/notes.txt", "nothing");
     zip("hal.zip", COUNTER, solution);
     zip("ida.zip", "my-solution/week01-toy/" + COUNTER, solution.replace("> MOST", "< MOST"));
-    grader.useDefaultLimits();
-    List<Grades> grades = grader.grade();
+
+    List<Grades> grades = folder.grade("week01").grades();
     assertThat(grades.stream().flatMap(GradeTest::lines))
         .containsExactly(
             "ann 1.0 done 1/1",
@@ -113,12 +104,13 @@ class GradeTest {
         .containsExactly(3.0, 0.0, 2.0, 0.0, 2.0, 2.0, 2.0, 0.0, 3.0, 3.0);
     assertThat(grades.get(5).exercises().get(1).test())
         .isEqualTo("CounterTest#add_negative_isRefused");
-    assertThat(Texts.read(report.resolve("grades.csv")))
+    assertThat(folder.readReport("grades.csv"))
         .contains("it does not compile: Counter.java:47: ';' expected")
         .contains("no week01-toy/src/main/java in the submission");
     // A second run knows it all.
-    assertThat(grader.grade()).isEqualTo(grades);
-    assertThat(grader.said()).doesNotContain("running its tests");
+    GradingFolder.Result again = folder.grade("week01");
+    assertThat(again.grades()).isEqualTo(grades);
+    assertThat(again.progress()).doesNotContain("running its tests");
   }
 
   private static Stream<String> lines(Grades grades) {
@@ -140,8 +132,9 @@ class GradeTest {
     toy.change(ToyCourse.TESTS, "isEqualTo(count >= 100)", "isEqualTo(count > 100)")
         .change(ToyCourse.TESTS, "a reset\").isZero()", "a reset\").isEqualTo(5)")
         .build();
-    submit("ann/" + COUNTER, solution);
-    Grades ann = grader.grade().getFirst();
+    folder.submit("ann/" + COUNTER, solution);
+    folder.write("grading.yaml", GradingFolder.SHORT_LIMITS);
+    Grades ann = folder.grade("week01").grades().getFirst();
     assertThat(ann.exercises()).extracting(ExerciseGrade::passed).containsExactly(0L, 3L, 1L);
     assertThat(ann.exercises())
         .extracting(ExerciseGrade::state)
@@ -151,24 +144,27 @@ class GradeTest {
 
   @Test
   void grade_whereTheReportsLieAmongTheSubmissions_doesNotTakeThemForOne() {
-    Texts.write(submissions.resolve("grades/index.html"), "an earlier run's");
-    grader = new ToyGrader(toy.course(), submissions, submissions.resolve("grades"));
-    assertThatThrownBy(() -> grader.grade()).hasMessageContaining("no submission in");
+    var inside = new GradingFolder(folder.root(), folder.submissions().resolve("grades"));
+    Texts.write(inside.report().resolve("index.html"), "an earlier run's");
+    ClassRules.of(toy.course()).keepIn(inside.report());
+
+    assertThatThrownBy(() -> inside.grade("week01")).hasMessageContaining("no submission in");
   }
 
   @Test
-  void record_thatEndsInTheMiddleOfALetter_isNone() throws IOException {
-    Files.write(report.resolve("ann.json"), new byte[] {'{', '"', (byte) 0xC3});
-    assertThat(new Records(report).judged("ann", "print")).isEmpty();
+  void record_thatEndsInTheMiddleOfALetter_isNone() {
+    FileBytes.write(folder.report().resolve("ann.json"), new byte[] {'{', '"', (byte) 0xC3});
+    assertThat(new Records(folder.report()).judged("ann", "print")).isEmpty();
   }
 
   @Test
-  void grade_withoutSubmissionsOrTests_saysSo() {
-    assertThatThrownBy(() -> grader.grade()).hasMessageStartingWith("no submission in ");
-    submit("ann/" + COUNTER, solution);
-    assertThatThrownBy(() -> grader.grade("week02"))
+  void grade_withoutSubmissionsOrTests_saysSo() throws IOException {
+    assertThatThrownBy(() -> folder.grade("week01")).hasMessageStartingWith("no folder ");
+    Files.createDirectory(folder.submissions());
+    assertThatThrownBy(() -> folder.grade("week01")).hasMessageStartingWith("no submission in ");
+    folder.submit("ann/" + COUNTER, solution);
+    assertThatThrownBy(() -> folder.grade("week02"))
         .hasMessage("week02-later has no tests to grade by");
-    var lost = new ToyGrader(toy.course(), submissions.resolve("x"), report);
-    assertThatThrownBy(() -> lost.grade()).hasMessageStartingWith("no folder ");
+
   }
 }

@@ -10,57 +10,93 @@ import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.score.WeekGrade;
 import dev.rediscover.tools.worker.TestResult;
 import dev.rediscover.workshop.proof.ToyCourse;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/// An instructor's folder with a toy course, a grading file, submissions and a report folder.
-record GradingFolder(Path root) {
+/// An instructor's folder with a toy course, submissions and a report folder. The grader also reads
+/// `grading.yaml`, `roster.csv` and `extensions.csv` if they exist.
+record GradingFolder(Path root, Path report) {
+  /// Long enough for the first test of a process on a busy machine.
+  static final String SHORT_LIMITS =
+      """
+      limits: {test-seconds: 10, total-seconds: 120, memory-mb: 256, threads: 200, output-mb: 4,
+               disk-mb: 16, runs: 2}
+      """;
+
+  /// @param progress what the grader printed while it graded
+  /// @param summary what it says about the gradebooks at the end
+  record Result(List<Grades> grades, String progress, List<String> summary) {}
+
+  GradingFolder(Path root) {
+    this(root, root.resolve("report"));
+  }
+
   Path course() {
     return root.resolve("course");
   }
 
-  Path policy() {
-    return root.resolve("grading.yaml");
-  }
 
   Path submissions() {
     return root.resolve("submissions");
   }
 
-  Path report() {
-    return root.resolve("report");
+  String readReport(String path) {
+    return Texts.read(report.resolve(path));
+  }
+
+  /// Writes one of the instructor's files.
+  void write(String name, String text) {
+    Texts.write(root.resolve(name), text);
+  }
+
+  Path submit(String path, String text) {
+    return Texts.write(submissions().resolve(path), text);
   }
 
   /// Submits a class of the reference solution, with one text in it replaced.
   void submit(String student, String type, String from, String to) {
     String path = ToyCourse.COUNTER.replace("Counter", type);
-    Texts.write(
-        submissions().resolve(path.replace("solutions/", student + "/")),
-        Texts.read(course().resolve(path)).replace(from, to));
+    String text = Texts.read(course().resolve(path));
+    submit(path.replace("solutions/", student + "/"), text.replace(from, to));
   }
 
-  /// Grades week 1 for a cohort, which makes the grader keep a secret in the report folder.
+  /// Grades all submissions and writes the reports.
   ///
   /// @param week `week01` for the module, or `1` for the week
-  /// @return every grade and test result; each line starts with the name of its submission
-  List<String> grade(String week) throws IOException {
+  Result grade(String week) throws IOException {
+    return grade(week, "");
+  }
+
+  private Result grade(String week, String cohort) throws IOException {
     Course course = Course.at(course());
-    var out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-    Settings settings = Settings.read(policy());
-    var assignment =
-        Assignment.of(
-            course,
-            settings,
-            ClassRules.of(course).orThoseOf(report()),
-            option -> option.equals("week") ? week : "");
-    var run = assignment.run(course, settings, "autumn-27", report());
+    Settings settings = existing("grading.yaml").map(Settings::read).orElse(Settings.USUAL);
+    ClassRules rules = ClassRules.of(course).orThoseOf(report);
+    var run =
+        Assignment.of(course, settings, rules, option -> option.equals("week") ? week : "")
+            .run(course, settings, cohort, report);
+    run.setClassLists(existing("roster.csv"), existing("extensions.csv"));
+    var out = new ByteArrayOutputStream();
+    List<Grades> grades = run.grade(submissions(), 2, new PrintStream(out, true, UTF_8), false);
+    return new Result(grades, out.toString(UTF_8), run.write(grades));
+  }
+
+  private Optional<Path> existing(String name) {
+    return Optional.of(root.resolve(name)).filter(Files::exists);
+  }
+
+  /// Grades a cohort, which makes the grader keep a secret in the report folder.
+  ///
+  /// @return every grade and test result; each line starts with the name of its submission
+  List<String> gradeCohort(String week) throws IOException {
     var lines = new ArrayList<String>();
-    for (Grades grades : run.grade(submissions(), 1, out, false)) {
+    for (Grades grades : grade(week, "autumn-27").grades()) {
       for (String line : describe(grades.weeks().getFirst())) {
         lines.add(grades.submission() + " " + line.replaceAll("\\R", "\\\\n"));
       }

@@ -1,26 +1,21 @@
 package dev.rediscover.grader.grade;
 
 import static dev.rediscover.grader.grade.StudentClone.day;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.judge.Kit;
-import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.submission.Tars;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,7 +51,7 @@ class HeldRowsTest {
       lee,Lee,7.5,
       """;
 
-  @TempDir static Path folder;
+  private static GradingFolder folder;
 
   /// @param rows the grades in Blackboard's file, by username
   private record Export(Map<String, String> rows, String console, String page) {}
@@ -67,14 +62,16 @@ class HeldRowsTest {
 
   @BeforeAll
   @Timeout(1800)
-  static void gradeDecideAndGradeAgain() throws IOException {
-    course = ToyWeek.in(folder.resolve("course")).course();
+  static void gradeDecideAndGradeAgain(@TempDir Path root) throws IOException {
+    folder = new GradingFolder(root);
+    Path in = folder.submissions();
+    course = ToyWeek.in(folder.course()).course();
     solve(cloneOf("pat")).commit(-1);
     solve(cloneOf("lee")).commit(-1);
     solve(cloneOf("kim-gh")).commit(-1);
-    Tars.write(folder.resolve("in/tara.tar.gz"), day(-1), Map.of("Parser.java", ToyWeek.PARSER));
-    Path rar = write("in/rae_7_70_work.rar", "Rar!");
-    Path jar = write("in/jo.jar", "PK");
+    Tars.write(in.resolve("tara.tar.gz"), day(-1), Map.of("Parser.java", ToyWeek.PARSER));
+    Path rar = folder.submit("rae_7_70_work.rar", "Rar!");
+    Path jar = folder.submit("jo.jar", "PK");
     StudentClone una = cloneOf("una");
     una.git(0, "switch", "-c", "work");
     solve(una).commit(-1);
@@ -83,14 +80,15 @@ class HeldRowsTest {
     abe.commit(3);
     abe.git(3, "commit", "--amend", "--no-edit", "--date=" + day(-1));
     solve(cloneOf("nat"));
-    write("in/cal_LATE_8_80_Parser.java", ToyWeek.PARSER);
+    folder.submit("cal_LATE_8_80_Parser.java", ToyWeek.PARSER);
     before = grade(POLICY, ROSTER, "name,days late\nPat,0");
 
-    Files.move(folder.resolve("in/kim-gh"), folder.resolve("in/kim"));
+    Files.move(in.resolve("kim-gh"), in.resolve("kim"));
     Files.delete(rar);
-    write("in/rae_7_70_work/Parser.java", ToyWeek.PARSER);
+    folder.submit("rae_7_70_work/Parser.java", ToyWeek.PARSER);
     Files.delete(jar);
-    Files.setLastModifiedTime(write("in/jo/Parser.java", ToyWeek.PARSER), FileTime.from(day(-1)));
+    Path unpacked = folder.submit("jo/Parser.java", ToyWeek.PARSER);
+    Files.setLastModifiedTime(unpacked, FileTime.from(day(-1)));
     una.git(9, "merge", "-s", "ours", "work");
     after =
         grade(
@@ -162,29 +160,24 @@ class HeldRowsTest {
   }
 
   private static Export grade(String policy, String roster, String extensions) throws IOException {
-    Settings settings = Settings.read(write("grading.yaml", policy));
-    Path report = folder.resolve("out");
-    var run =
-        new Assignment(course.only("week01").modules(), 0, _ -> true, ClassRules.of(course))
-            .run(course, settings, "", report);
-    run.setClassLists(
-        Optional.of(write("roster.csv", roster)), Optional.of(write("extensions.csv", extensions)));
-    var quiet = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-    List<String> console = run.write(run.grade(folder.resolve("in"), 2, quiet, false));
+    folder.write("grading.yaml", policy);
+    folder.write("roster.csv", roster);
+    folder.write("extensions.csv", extensions);
+    List<String> console = folder.grade("week01").summary();
     var rows = new HashMap<String, String>();
-    Texts.read(report.resolve("gradebook-blackboard.csv"))
+    folder.readReport("gradebook-blackboard.csv")
         .lines()
         .skip(1)
         .map(line -> line.replace("\"", "").split(",", 2))
         .forEach(cells -> rows.put(cells[0], cells[1]));
-    assertThat(Texts.read(report.resolve("gradebook-moodle.csv"))).hasLineCount(rows.size() + 1);
-    assertThat(Texts.read(report.resolve("gradebook-canvas.csv"))).hasLineCount(rows.size() + 2);
-    return new Export(rows, String.join("\n", console), Texts.read(report.resolve("index.html")));
+    assertThat(folder.readReport("gradebook-moodle.csv")).hasLineCount(rows.size() + 1);
+    assertThat(folder.readReport("gradebook-canvas.csv")).hasLineCount(rows.size() + 2);
+    return new Export(rows, String.join("\n", console), folder.readReport("index.html"));
   }
 
   private static StudentClone cloneOf(String name) throws IOException {
-    write("in/" + name + "/README.md", "Week 1");
-    var clone = new StudentClone(folder.resolve("in/" + name));
+    folder.submit(name + "/README.md", "Week 1");
+    var clone = new StudentClone(folder.submissions().resolve(name));
     clone.git(0, "init", "--initial-branch=main");
     clone.commit(-9);
     return clone;
@@ -194,10 +187,5 @@ class HeldRowsTest {
     String file = ToyCourse.COUNTER.replace("solutions/", "").replace("Counter", "Parser");
     Texts.write(clone.folder().resolve(file), ToyWeek.PARSER);
     return clone;
-  }
-
-  private static Path write(String name, String text) {
-    Texts.write(folder.resolve(name), text);
-    return folder.resolve(name);
   }
 }

@@ -2,7 +2,6 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.ExerciseGrade;
 import dev.rediscover.grader.score.ExerciseGrade.State;
 import dev.rediscover.grader.score.Grades;
@@ -95,14 +94,12 @@ class LinkFailureTest {
     folder.submit("cleo", "Counter", "count >= MOST", "false");
     clone.commit(-1);
 
-    var grader = new ToyGrader(toy.course(), folder.submissions(), folder.report());
-    grader.useDefaultLimits();
-    grades = grader.grade().stream().collect(Collectors.toMap(Grades::submission, one -> one));
+    List<Grades> all = folder.grade("week01").grades();
+    grades = all.stream().collect(Collectors.toMap(Grades::submission, one -> one));
   }
 
   private static void submit(String student, String counter) {
-    String path = ToyCourse.COUNTER.replace("solutions/", student + "/");
-    Texts.write(folder.submissions().resolve(path), counter);
+    folder.submit(ToyCourse.COUNTER.replace("solutions/", student + "/"), counter);
   }
 
   private static Grades of(String student) {

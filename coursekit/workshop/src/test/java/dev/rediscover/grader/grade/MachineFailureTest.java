@@ -31,7 +31,7 @@ class MachineFailureTest {
   private static ToyCourse toy;
   private static Path fault;
 
-  @TempDir Path submissions;
+
 
   @BeforeAll
   @Timeout(1800)
@@ -41,10 +41,11 @@ class MachineFailureTest {
     String test =
         """
         package dev.rediscover.toy;
+        import dev.rediscover.lessons.Exercise;
         import java.net.*;
         class CounterTest {
           @org.junit.jupiter.api.Test
-          @dev.rediscover.lessons.Exercise("1.0")
+          @Exercise("1.0")
           void reset() throws Exception {
             String fault = new String(getClass().getResourceAsStream("/fault").readAllBytes());
             if (fault.equals("killed")) Runtime.getRuntime().halt(137);
@@ -63,44 +64,44 @@ class MachineFailureTest {
     toy.build();
   }
 
-  private ToyGrader submit(String reset, String report) {
-    Texts.write(
-        submissions.resolve("ann/Counter.java"),
-        toy.read(ToyCourse.COUNTER).replace("count = 0;", reset));
-    return new ToyGrader(toy.course(), submissions, root.resolve(report));
+  private static GradingFolder.Result grade(String reset, String report) throws IOException {
+    var folder = new GradingFolder(root, root.resolve(report));
+    folder.write("grading.yaml", GradingFolder.SHORT_LIMITS);
+    folder.submit("ann/Counter.java", toy.read(ToyCourse.COUNTER).replace("count = 0;", reset));
+    return folder.grade("week01");
   }
 
   @Test
   void faultOfTheMachine_isRetriedAndNeverRecorded() throws IOException {
     Texts.write(fault, "");
     String ownBug = "throw new IllegalStateException(\"Address already in use\");";
-    assertThat(submit(ownBug, "report").grade().getFirst().exercises())
+    assertThat(grade(ownBug, "report").grades().getFirst().exercises())
         .extracting(ExerciseGrade::state)
         .containsExactly(State.CRASHED);
 
-    ToyGrader grader = submit("count = 0;", "report");
     for (String each : List.of("killed", "in use", "busy")) {
       Texts.write(fault, each);
-      assertThat(grader.grade().getFirst().failure().orElse("")).contains(each);
-      assertThat(grader.said()).containsOnlyOnce("ann: grading again");
+      GradingFolder.Result result = grade("count = 0;", "report");
+      assertThat(result.grades().getFirst().failure().orElse("")).contains(each);
+      assertThat(result.progress()).containsOnlyOnce("ann: grading again");
       assertThat(root.resolve("report/gradebook-canvas.csv")).content().doesNotContain("ann");
     }
 
     Texts.write(fault, "");
-    assertThat(grader.grade().getFirst().points()).isEqualTo(1);
+    assertThat(grade("count = 0;", "report").grades().getFirst().points()).isEqualTo(1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"in use", "slow"})
   void faultDuringTheReferenceRun_excludesNoTest(String each) throws IOException {
     Texts.write(fault, each);
-    assertThat(submit("", "first").grade().getFirst().failure().orElse("")).contains(each);
+    assertThat(grade("", "first").grades().getFirst().failure().orElse("")).contains(each);
     assertThat(root.resolve("first/records/week01/.tests.json")).doesNotExist();
   }
 
   @Test
   void fileThatCannotBeOpened_isNotADamagedZip() {
-    var gone = new Submission("ann", submissions.resolve("ann.zip"));
+    var gone = new Submission("ann", root.resolve("ann.zip"));
     assertThatThrownBy(() -> gone.sources(toy.course().taught().getFirst()))
         .isInstanceOf(GraderFailure.class);
   }

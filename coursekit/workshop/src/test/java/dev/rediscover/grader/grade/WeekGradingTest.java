@@ -1,21 +1,14 @@
 package dev.rediscover.grader.grade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.ExerciseGrade;
 import dev.rediscover.grader.score.Grades;
-import dev.rediscover.grader.score.Settings;
 import dev.rediscover.workshop.proof.ToyCourse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,20 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Grades the second week of a module that has two.
 class WeekGradingTest {
-  @TempDir static Path folder;
+  private static GradingFolder folder;
 
   private static List<Grades> grades;
   private static String console;
 
-  private static Path write(String name, String text) {
-    Texts.write(folder.resolve(name), text);
-    return folder.resolve(name);
-  }
 
   @BeforeAll
   @Timeout(1800)
-  static void gradeWeekTwo() throws IOException {
-    var toy = new ToyCourse(folder.resolve("course"));
+  static void gradeWeekTwo(@TempDir Path root) throws IOException {
+    folder = new GradingFolder(root);
+    var toy = new ToyCourse(folder.course());
     Files.delete(toy.root().resolve("week02-later/pom.xml"));
     toy.change(ToyCourse.COUNTER, " 1.1", " 2.1")
         .change(ToyCourse.COUNTER, " 1.2", " 2.2")
@@ -46,28 +36,16 @@ class WeekGradingTest {
         .build();
     toy.write("week01-toy/week2/2.2-full.md", "Time: about 5 minutes (optional)\n");
     for (String student : List.of("ann", "ben")) {
-      write(
-          "in/Week 2_" + student + "_attempt_2020-02-09-10-00-00_Counter.java",
+      folder.submit("Week 2_" + student + "_attempt_2020-02-09-10-00-00_Counter.java",
           toy.read(ToyCourse.COUNTER));
     }
-    write("in/cleo/exercises/project/src/main/java/Main.java", "class Main {}");
-    Settings settings =
-        Settings.read(
-            write("grading.yaml", "due: 2020-02-01T23:59:00Z\nlimits: {test-seconds: 120}"));
-    var assignment =
-        Assignment.of(
-            toy.course(),
-            settings,
-            ClassRules.of(toy.course()),
-            name -> Map.of("week", "2").getOrDefault(name, ""));
-    var run = assignment.run(toy.course(), settings, "", folder.resolve("out"));
+    folder.submit("cleo/exercises/project/src/main/java/Main.java", "class Main {}");
+    folder.write("grading.yaml", "due: 2020-02-01T23:59:00Z\nlimits: {test-seconds: 120}");
     String extensions = "name,week,extension\nann,1,2999-01-01\nann,2,1 day\nben,2,2999-01-01\n";
-    run.setClassLists(Optional.empty(), Optional.of(write("extensions.csv", extensions)));
-    var output = new ByteArrayOutputStream();
-    var out = new PrintStream(output, true, UTF_8);
-    grades = run.grade(folder.resolve("in"), 2, out, false);
-    run.write(grades);
-    console = output.toString(UTF_8);
+    folder.write("extensions.csv", extensions);
+    GradingFolder.Result result = folder.grade("2");
+    grades = result.grades();
+    console = result.progress();
   }
 
   @Test
@@ -90,8 +68,7 @@ class WeekGradingTest {
   void testThatFailsOnTheReference_isListed() {
     String test = "2.1, CounterTest#add_twice_isTheSum: ";
     assertThat(console).contains("fails on the reference: " + test);
-    assertThat(folder.resolve("out/index.html"))
-        .content(UTF_8)
+    assertThat(folder.readReport("index.html"))
         .containsSubsequence("fail on the reference", test, "the sum");
   }
 
@@ -99,9 +76,8 @@ class WeekGradingTest {
   void projectSubmission_isNamed() {
     String text = "This is a project-track submission";
     assertThat(console).contains("cleo: " + text, "--track either");
-    for (String page : List.of("out/index.html", "out/learners/cleo/index.html")) {
-      assertThat(folder.resolve(page))
-          .content(UTF_8)
+    for (String page : List.of("index.html", "learners/cleo/index.html")) {
+      assertThat(folder.readReport(page))
           .contains(text)
           .doesNotContain("src/main/java in");
     }
