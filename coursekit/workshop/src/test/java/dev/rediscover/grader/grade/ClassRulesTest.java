@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.grader.course.Release;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.workshop.handout.CourseCopy;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,25 +30,24 @@ class ClassRulesTest {
     var folder = new GradingFolder(root);
     var toy = new ToyCourse(folder.course()).build();
     // The student keeps this copy of the tests, which the patch release then changes.
-    Texts.write(folder.submissions().resolve("ann/" + ToyCourse.TESTS), toy.read(ToyCourse.TESTS));
+    folder.submit("ann/" + ToyCourse.TESTS, toy.read(ToyCourse.TESTS));
     folder.submit("ann", "Counter", "", "");
-    GradeProcess.checkOut(folder, "2.1.0");
-    assertThat(GradeProcess.grade(folder).output()).contains("1 submission graded");
+    folder.checkOut( "2.1.0");
+    assertThat(folder.gradeCommand().output()).contains("1 submission graded");
 
-    GradeProcess.checkOut(folder, "2.1.3");
+    folder.checkOut( "2.1.3");
     toy.write(ToyCourse.TESTS, "// A repaired comment.\n" + toy.read(ToyCourse.TESTS));
     folder.submit("ben", "Counter", "", "");
-    assertThat(GradeProcess.grade(folder).output()).contains("2 submissions graded");
+    assertThat(folder.gradeCommand().output()).contains("2 submissions graded");
 
-    Map<Path, String> before = GradeProcess.snapshot(folder.report());
+    Map<Path, String> before = CourseCopy.checksums(folder.report());
     for (String other : new String[] {"2.0.0", "2.10.0", "3.1.0"}) {
-      GradeProcess.checkOut(folder, other);
-      GradeProcess refused = GradeProcess.grade(folder);
-      assertThat(refused.status()).isOne();
-      assertThat(refused.lines()).contains("ann 3 of 3 graded", "ben 3 of 3 graded");
-      assertThat(refused.output()).contains(other, "belongs to 2.1.0", "check out v2.1.0");
+      folder.checkOut( other);
+      String refusal = folder.gradeCommand().expect(1);
+      assertThat(GradingFolder.unpadded(refusal)).contains("ann 3 of 3 graded", "ben 3 of 3 graded");
+      assertThat(refusal).contains(other, "belongs to 2.1.0", "check out v2.1.0");
     }
-    assertThat(GradeProcess.snapshot(folder.report())).isEqualTo(before);
+    assertThat(CourseCopy.checksums(folder.report())).isEqualTo(before);
   }
 
   /// The last one remains if a run is interrupted before it has stored its rules.

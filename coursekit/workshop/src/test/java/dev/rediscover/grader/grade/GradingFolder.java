@@ -9,6 +9,7 @@ import dev.rediscover.grader.score.Grades;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.score.WeekGrade;
 import dev.rediscover.tools.worker.TestResult;
+import dev.rediscover.workshop.handout.TestShell;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -122,5 +123,28 @@ record GradingFolder(Path root, Path report) {
       }
     }
     return lines;
+  }
+
+  /// Makes the course a clone of this release.
+  void checkOut(String version) {
+    write("course/pom.xml", "<version>" + version + "</version>");
+  }
+
+  /// Runs [Grade#main] on week 1, as `./course grade` starts it.
+  TestShell.Result gradeCommand() throws IOException {
+    return command("1", "--submissions=" + submissions());
+  }
+
+  /// Runs the command with these options and `--report`.
+  TestShell.Result command(String... options) throws IOException {
+    ProcessBuilder grade = TestShell.java("-Dcourse.root=" + course(), Grade.class.getName());
+    grade.command().addAll(List.of(options));
+    grade.command().add("--report=" + report);
+    return TestShell.Result.of(grade);
+  }
+
+  /// The lines of the command's output, without the padding of their columns.
+  static List<String> unpadded(String output) {
+    return output.lines().map(line -> line.replaceAll(" +", " ").strip()).toList();
   }
 }

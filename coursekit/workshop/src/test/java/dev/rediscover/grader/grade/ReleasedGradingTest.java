@@ -2,13 +2,12 @@ package dev.rediscover.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.workshop.handout.CourseCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.examples.Expander;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,28 +48,15 @@ class ReleasedGradingTest {
 
   /// Shows a sample and tries to regrade it. Returns the lines that both commands print.
   private List<String> openUnchanged(String sample) throws IOException {
-    unpack("/released/" + sample);
+    new Expander().expand(Path.of("src/test/resources/released", sample), root);
     var folder = new GradingFolder(root);
-    GradeProcess.checkOut(folder, "2.0.0");
-    Map<Path, String> before = GradeProcess.snapshot(root);
+    folder.checkOut( "2.0.0");
+    Map<Path, String> before = CourseCopy.checksums(root);
 
-    GradeProcess shown = GradeProcess.show(folder);
-    GradeProcess refused = GradeProcess.grade(folder);
+    String shown = folder.command().expect(0);
 
-    assertThat(shown.status()).as(shown.output()).isZero();
-    assertThat(refused.status()).isOne();
-    assertThat(refused.output())
-        .startsWith(shown.output())
-        .contains("belongs to 1.8.0 or earlier", "check out 46a29646f");
-    assertThat(GradeProcess.snapshot(root)).isEqualTo(before);
-    return shown.lines();
-  }
-
-  private void unpack(String resource) throws IOException {
-    try (var zip = new ZipInputStream(getClass().getResourceAsStream(resource))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        FileBytes.write(root.resolve(entry.getName()), zip.readAllBytes());
-      }
-    }
+    assertThat(folder.gradeCommand().expect(1)).startsWith(shown).contains("belongs to 1.8.0 or earlier", "check out 46a29646f");
+    assertThat(CourseCopy.checksums(root)).isEqualTo(before);
+    return GradingFolder.unpadded(shown);
   }
 }

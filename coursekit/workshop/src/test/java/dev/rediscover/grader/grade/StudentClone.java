@@ -1,14 +1,11 @@
 package dev.rediscover.grader.grade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.rediscover.tools.history.GitProcess;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 
 /// A student's repository. Times are days after the deadline.
 record StudentClone(Path folder) {
@@ -26,19 +23,8 @@ record StudentClone(Path folder) {
   }
 
   String git(double day, String... arguments) throws IOException {
-    ProcessBuilder builder = GitProcess.in(folder, arguments).redirectErrorStream(true);
-    for (String role : new String[] {"GIT_AUTHOR_", "GIT_COMMITTER_"}) {
-      builder
-          .environment()
-          .putAll(
-              Map.of(
-                  role + "NAME", "A",
-                  role + "EMAIL", "a@localhost",
-                  role + "DATE", day(day).toString()));
-    }
-    Process git = builder.start();
-    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
-    assertThat(git.onExit().join().exitValue()).as(output).isZero();
-    return output.strip();
+    ProcessBuilder builder = GitProcess.in(folder, arguments);
+    builder.environment().putAll(TestShell.committingAt(day(day).toString()));
+    return TestShell.Result.of(builder).expect(0).strip();
   }
 }

@@ -1,12 +1,11 @@
 package dev.rediscover.grader.judge;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.grader.course.GraderFailure;
-import dev.rediscover.tools.worker.JavaCommand;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,18 +44,9 @@ class GermanGraderTest {
     var localedef = new ProcessBuilder("localedef", "-i", "de_DE", "-f", "UTF-8", compiled);
     assertThat(localedef.start().waitFor()).isZero();
 
-    var builder =
-        new ProcessBuilder(
-            JavaCommand.PROGRAM,
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Grader.class.getName(),
-            root.toString());
+    ProcessBuilder builder = TestShell.java(Grader.class.getName(), root.toString());
     builder.environment().keySet().removeIf(name -> name.matches("LC_.*|LANGUAGE"));
     builder.environment().putAll(Map.of("LANG", GERMAN, "LOCPATH", locales.toString()));
-    Process grader = builder.redirectErrorStream(true).start();
-    String output = new String(grader.getInputStream().readAllBytes(), UTF_8);
-    assertThat(grader.waitFor()).as("%s", output).isZero();
+    TestShell.Result.of(builder).expect(0);
   }
 }

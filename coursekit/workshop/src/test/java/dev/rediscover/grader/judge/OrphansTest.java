@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +25,7 @@ class OrphansTest {
   void processes_whoseGraderIsKilled_end() throws IOException, InterruptedException {
     Launch.show(temporary);
     Process grader =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + temporary,
-                "-cp",
-                System.getProperty("java.class.path"),
-                BusyGrader.class.getName(),
-                root.toString())
+        TestShell.java("-Djava.io.tmpdir=" + temporary, BusyGrader.class.getName(), root.toString())
             .redirectErrorStream(true)
             .redirectOutput(root.resolve("said.txt").toFile())
             .start();

@@ -2,7 +2,6 @@ package dev.rediscover.workshop.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -144,8 +143,8 @@ class CiRunTest {
     checkout.commit();
 
     String command = ".ci/run --all --since HEAD~1 server project";
-    TestShell.Result result = checkout.run("FAIL_ON=solutions/project " + command);
-    assertThat(table(result.output())).contains("server passed", "project FAILED");
+    String output = checkout.run("FAIL_ON=solutions/project " + command).output();
+    assertThat(table(output)).contains("server passed", "project FAILED");
     assertThat(ran(checkout.succeed(command))).contains("project");
     assertThat(ran(checkout.succeed(command))).doesNotContain("project");
   }
@@ -175,9 +174,7 @@ class CiRunTest {
     "--since lint, 'needs a commit of this repository, but got \"lint\"'"
   })
   void invalidArgumentsAreRefused(String arguments, String message) throws Exception {
-    TestShell.Result result = checkout.run(".ci/run " + arguments);
-    assertThat(result.status()).isEqualTo(2);
-    assertThat(result.output()).contains(message).doesNotContain("== mvn");
+    assertThat(checkout.run(".ci/run " + arguments).expect(2)).contains(message).doesNotContain("== mvn");
   }
 
   @ParameterizedTest
@@ -244,9 +241,7 @@ class CiRunTest {
   void slowTestWithoutAStepFails() throws Exception {
     checkout.write("new-module/src/test/java/a/NewTest.java", "");
     checkout.succeed("echo a/NewTest.java >>coursekit/testkit/slow-tests.txt");
-    TestShell.Result result = checkout.run(".ci/run lint");
-    assertThat(result.status()).isOne();
-    assertThat(result.output()).contains("No step of .ci/steps.sh runs new-module/");
+    assertThat(checkout.run(".ci/run lint").expect(1)).contains("No step of .ci/steps.sh runs new-module/");
   }
 
   @Test
@@ -268,9 +263,7 @@ class CiRunTest {
 
   @Test
   void stepWithoutTestsFails() throws Exception {
-    TestShell.Result result = checkout.run("rm -r final; .ci/run server");
-    assertThat(result.status()).isOne();
-    assertThat(result.output()).contains("The step server has no tests");
+    assertThat(checkout.run("rm -r final; .ci/run server").expect(1)).contains("The step server has no tests");
   }
 
   @Test
@@ -304,11 +297,11 @@ class CiRunTest {
 
   @Test
   void failuresAreListedAtTheEnd_andAreNotRecorded() throws Exception {
-    TestShell.Result result = checkout.run("FAIL_ON=red:week0 .ci/run proofs acceptance");
-    assertThat(result.status()).isOne();
-    assertThat(table(result.output()))
+    String output = checkout.run("FAIL_ON=red:week0 .ci/run proofs acceptance").expect(1);
+
+    assertThat(table(output))
         .containsExactly("setup passed", "proofs FAILED", "acceptance passed", "total failed");
-    assertThat(result.output())
+    assertThat(output)
         .endsWith("The failed steps:\n  week01\n  week02\n  week03\n  week05\n  week07\n");
     assertThat(skipped(checkout.succeed(".ci/run proofs")))
         .containsExactly("pages", "drills", "designs");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.Texts;
-import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -44,19 +43,17 @@ class CiSoakTest {
 
   @Test
   void failureNamesACommandThatRepeatsTheRun() throws Exception {
-    TestShell.Result result = checkout.run("FAIL_ON=test .ci/soak 8h 41");
-    assertThat(result.status()).isOne();
-    assertThat(result.output()).endsWith("Repeat it with: .ci/soak 1s 41\n");
+    String output = checkout.run("FAIL_ON=test .ci/soak 8h 41").expect(1);
+
+    assertThat(output).endsWith("Repeat it with: .ci/soak 1s 41\n");
     assertThat(checkout.succeed(HOUR_PER_RUN + ".ci/soak 1s 41"))
-        .startsWith(result.output().lines().findFirst().orElseThrow());
+        .startsWith(output.lines().findFirst().orElseThrow());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "30", "1.5h", "1h x", "1h -1", "1h 1 2"})
   void invalidArgumentsAreRefused(String arguments) throws Exception {
-    TestShell.Result result = checkout.run(".ci/soak " + arguments);
-    assertThat(result.status()).isEqualTo(2);
-    assertThat(result.output()).startsWith("Usage: .ci/soak DURATION [SEED]");
+    assertThat(checkout.run(".ci/soak " + arguments).expect(2)).startsWith("Usage: .ci/soak DURATION [SEED]");
   }
 
   @Test

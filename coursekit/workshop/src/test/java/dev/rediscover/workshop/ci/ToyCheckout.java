@@ -4,7 +4,6 @@ import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -70,9 +69,7 @@ final class ToyCheckout {
         Files.copy(script, copy, StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
-    try (var setup = ToyCheckout.class.getResourceAsStream("/ci/setup.sh")) {
-      write(".ci/setup.sh", new String(setup.readAllBytes(), StandardCharsets.UTF_8));
-    }
+    write(".ci/setup.sh", Texts.read(Path.of("src/test/resources/ci/setup.sh")));
     write(".gitignore", "target/\n");
     write("course", "#!/bin/sh\necho course \"$@\"\n");
     write(".ci/lint", "#!/bin/sh\n");

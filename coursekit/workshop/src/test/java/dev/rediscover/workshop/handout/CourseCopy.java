@@ -3,14 +3,16 @@ package dev.rediscover.workshop.handout;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Copies this course with its compiled classes, so that a test can turn it into a cohort.
 final class CourseCopy {
@@ -42,14 +44,18 @@ final class CourseCopy {
     return Course.at(copy);
   }
 
-  /// A checksum of every file in the folders, including those in `.git`.
-  static Map<Path, Integer> checksums(Path... folders) {
-    var checksums = new TreeMap<Path, Integer>();
-    for (Path folder : folders) {
-      for (Path file : CourseModule.files(folder).values()) {
-        checksums.put(file, Arrays.hashCode(FileBytes.read(file)));
+  /// Every folder in the trees, and every file with its checksum, including those in `.git`.
+  public static Map<Path, String> checksums(Path... trees) throws IOException {
+    var checksums = new TreeMap<Path, String>();
+    for (Path tree : trees) {
+      try (Stream<Path> all = Files.walk(tree)) {
+        all.forEach(path -> checksums.put(path, Files.isDirectory(path) ? "/" : checksum(path)));
       }
     }
     return checksums;
+  }
+
+  private static String checksum(Path file) {
+    return HexFormat.of().formatHex(Fingerprint.sha256().digest(FileBytes.read(file)));
   }
 }

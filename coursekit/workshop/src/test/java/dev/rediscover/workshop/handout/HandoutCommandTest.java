@@ -11,6 +11,7 @@ import dev.rediscover.lessons.course.ClassPoints;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.workshop.hunt.Hunts;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,7 @@ class HandoutCommandTest {
   }
 
   @Test
-  void patchRelease_repairsAPageAndKeepsThePoints_butNoOtherMinorReleaseIsAccepted() {
+  void patchRelease_repairsAPageAndKeepsThePoints_butNoOtherMinorReleaseIsAccepted() throws IOException {
     setVersion("2.4.0");
     release("1", "");
     ClassPoints first = ClassPoints.read(points(handout));
@@ -107,7 +108,7 @@ class HandoutCommandTest {
 
     for (String other : List.of("2.3.9", "2.5.0", "2.40.1", "3.4.1")) {
       setVersion(other);
-      Map<Path, Integer> before = CourseCopy.checksums(handout, course.root());
+      Map<Path, String> before = CourseCopy.checksums(handout, course.root());
       var command = new HandoutCommand(course, _ -> {});
 
       assertThatThrownBy(() -> command.run(handout, "2", "autumn-27", "", ""))

@@ -40,9 +40,7 @@ class PersonalGitTest {
   @BeforeEach
   void createUserAndCourse() throws Exception {
     TestShell.require("git");
-    try (var settings = getClass().getResourceAsStream("/git/personal.gitconfig")) {
-      Files.copy(settings, home.resolve(".gitconfig"));
-    }
+    Files.copy(Path.of("src/test/resources/git/personal.gitconfig"), home.resolve(".gitconfig"));
     Texts.write(home.resolve("ignore"), "build/\n*.jar\nsecret.*\n");
     Texts.write(home.resolve("attributes"), "*.java merge=union\n");
     for (String name : List.of("prepare-commit-msg", "post-checkout", "pre-merge-commit")) {
@@ -213,9 +211,7 @@ class PersonalGitTest {
   }
 
   private String failure(String script) throws Exception {
-    TestShell.Result result = mine.run(script);
-    assertThat(result.status()).as(result.output()).isOne();
-    return result.output();
+    return mine.run(script).expect(1);
   }
 
   private static String java(Class<?> main, String arguments) {

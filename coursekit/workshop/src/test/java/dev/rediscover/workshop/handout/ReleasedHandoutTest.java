@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.Release;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedHandoutTest {
   private static Course course;
 
-  @TempDir private Path folder;
+  @TempDir private Path handout;
 
   @BeforeAll
   static void copyCourse(@TempDir Path copy) throws Exception {
@@ -53,8 +51,9 @@ class ReleasedHandoutTest {
   })
   void isRefused_andNoFileChanges(String release, int week, boolean hasAllReferences)
       throws Exception {
-    Path handout = handoutOf(release);
-    Map<Path, Integer> before = CourseCopy.checksums(handout, course.root());
+    Path bundle = Path.of("src/test/resources/released", release, "handout.bundle").toAbsolutePath();
+    new TestShell(handout).git("clone", "--quiet", "--branch", "main", bundle.toString(), ".");
+    Map<Path, String> before = CourseCopy.checksums(handout, course.root());
     var command = new HandoutCommand(course, _ -> {});
 
     assertThatThrownBy(() -> command.run(handout, "4", "autumn-27", "", ""))
@@ -65,14 +64,5 @@ class ReleasedHandoutTest {
         .contains(
             new HandoutSettings(
                 Release.UNRECORDED, week, "autumn-27", "../handout", hasAllReferences));
-  }
-
-  private Path handoutOf(String release) throws Exception {
-    String fixture = "/released/" + release + "/handout.bundle";
-    try (InputStream bundle = getClass().getResourceAsStream(fixture)) {
-      Files.copy(bundle, folder.resolve("handout.bundle"));
-    }
-    new TestShell(folder).git("clone", "--quiet", "--branch", "main", "handout.bundle", "handout");
-    return folder.resolve("handout");
   }
 }

@@ -11,7 +11,6 @@ import dev.rediscover.workshop.starter.SolvedSources;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -154,9 +153,7 @@ class TermTest {
         export REAL_GIT="$(command -v git)" PATH="$PWD/../faulty:$PATH"
         """;
 
-    TestShell.Result result = instructor.run(fault + manual("grading", "--roster"));
-
-    assertThat(result.status()).as(result.output()).isOne();
+    instructor.run(fault + manual("grading", "--roster")).expect(1);
     assertThat(report("index.html")).contains("git was killed");
     assertThat(report("gradebook-blackboard.csv"))
         .contains("\"ann\"", "\"cleo\"")
@@ -230,14 +227,6 @@ class TermTest {
   }
 
   private TestShell at(String name, String time) {
-    return new TestShell(
-        folder.resolve(name),
-        Map.of(
-            "GIT_AUTHOR_NAME", "A",
-            "GIT_AUTHOR_EMAIL", "a@localhost",
-            "GIT_AUTHOR_DATE", time,
-            "GIT_COMMITTER_NAME", "A",
-            "GIT_COMMITTER_EMAIL", "a@localhost",
-            "GIT_COMMITTER_DATE", time));
+    return new TestShell(folder.resolve(name), TestShell.committingAt(time));
   }
 }

@@ -3,11 +3,9 @@ package dev.rediscover.workshop.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.tools.worker.JavaCommand;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,12 +68,9 @@ class ProveTest {
   }
 
   private int main(String... arguments) throws IOException {
-    var command = new ArrayList<>(List.of(JavaCommand.PROGRAM, "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of("-Dcourse.root=" + toy.root(), Prove.class.getName()));
-    command.addAll(List.of(arguments));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    return builder.redirectOutput(Redirect.DISCARD).start().onExit().join().exitValue();
+    ProcessBuilder prove = TestShell.java("-Dcourse.root=" + toy.root(), Prove.class.getName());
+    prove.command().addAll(List.of(arguments));
+    return TestShell.Result.of(prove).status();
   }
 
   @Test

@@ -6,7 +6,7 @@ import dev.rediscover.tools.serve.LabClasses;
 import dev.rediscover.tools.serve.LabMain;
 import dev.rediscover.tools.worker.JavaCommand;
 import dev.rediscover.tools.workspace.Workspace;
-import java.nio.charset.StandardCharsets;
+import dev.rediscover.workshop.handout.TestShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,11 +80,9 @@ class LabClassesTest {
 
     var command = new ProcessBuilder(JavaCommand.PROGRAM, LabMain.class.getName(), "MyLab");
     command.environment().put("CLASSPATH", JavaCommand.join(classPath));
-    Process process = command.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isEqualTo(status);
+
     var lines = new ArrayList<>(lab.banner());
-    lines.addAll(output.lines().toList());
+    lines.addAll(TestShell.Result.of(command).expect(status).lines().toList());
     return lines;
   }
 }

@@ -7,8 +7,7 @@ import dev.rediscover.tools.serve.LearnerClasses;
 import dev.rediscover.tools.serve.OwnRaftCluster;
 import dev.rediscover.tools.serve.OwnRaftOptions;
 import dev.rediscover.tools.serve.ServedProgram;
-import dev.rediscover.tools.worker.JavaCommand;
-import java.io.File;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,20 +40,11 @@ class OwnRaftClusterTest {
   }
 
   private ProcessBuilder java(List<String> arguments) {
-    var builder =
-        new ProcessBuilder(
-            JavaCommand.PROGRAM,
-            "-Xmx32m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            ServedProgram.OWN_RAFT.mainClass());
+    String main = ServedProgram.OWN_RAFT.mainClass();
+    var builder = TestShell.java(root.resolve("mine.jar"), "-Xmx32m", "-XX:+UseSerialGC", main);
     builder.command().addAll(arguments);
     builder.command().addAll(extensions);
-    builder
-        .environment()
-        .put(
-            "CLASSPATH",
-            root.resolve("mine.jar") + File.pathSeparator + System.getProperty("java.class.path"));
+
     return builder;
   }
 

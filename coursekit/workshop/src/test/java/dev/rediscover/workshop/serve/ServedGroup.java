@@ -4,8 +4,7 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.ReservedPorts;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.tools.serve.ServedProgram;
-import dev.rediscover.tools.worker.JavaCommand;
-import java.io.File;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,21 +19,16 @@ final class ServedGroup implements AutoCloseable {
 
   /// @param root the working directory of every process
   ServedGroup(Path root, Path learnerJar) {
+    String jvmFlags = "@" + LearnerCopy.COURSE.resolve("final/jvm-flags");
     command =
-        new ProcessBuilder(
-                JavaCommand.PROGRAM,
-                "@" + LearnerCopy.COURSE.resolve("final/jvm-flags"),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                ServedProgram.SERVER.mainClass())
+        TestShell.java(learnerJar, jvmFlags, "-Xmx256m", ServedProgram.SERVER.mainClass())
             .directory(root.toFile())
             .redirectErrorStream(true)
             .redirectOutput(root.resolve("output").toFile());
     // With this timeout, the leader keeps its role on a busy machine.
     String flags = "--raft 3 --admin-port 0 --dir data --raft-election-timeout 10000 --port ";
     command.command().addAll(List.of((flags + first).split(" ")));
-    String classPath = learnerJar + File.pathSeparator + System.getProperty("java.class.path");
-    command.environment().put("CLASSPATH", classPath);
+
   }
 
   /// Kills all members, starts them on their data, and waits for a leader.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.Problem;
 import dev.rediscover.grader.course.Texts;
+import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,24 +33,15 @@ class WriteStartersTest {
   @TempDir Path root;
 
   @BeforeEach
-  void layOut() throws Exception {
+  void layOut() {
     write("week01-toy/pom.xml", "<project/>");
     write("solutions/week01-toy/src/main/resources/help.txt", "help");
     write(SOLUTION, TEXT);
-    git("init", "-q");
-    git("config", "user.email", "toy@example.org");
-    git("config", "user.name", "toy");
+    new TestShell(root).git("init", "-q");
     assertThat(write(false)).isEmpty();
-    git("add", "-A");
-    git("commit", "-q", "-m", "toy");
+    new TestShell(root).commitAll("toy");
   }
 
-  private void git(String... words) throws IOException, InterruptedException {
-    var command = new java.util.ArrayList<>(List.of("git"));
-    command.addAll(List.of(words));
-    Process git = new ProcessBuilder(command).directory(root.toFile()).inheritIO().start();
-    assertThat(git.waitFor()).as("git " + List.of(words)).isZero();
-  }
 
   private List<Problem> write(boolean force) {
     return WriteStarters.write(Course.at(root), force, unused -> {});
@@ -97,7 +89,7 @@ class WriteStartersTest {
     assertThat(write(false)).as("over its own").isEmpty();
     write(SOLUTION, TEXT.replace("say one", "say 1"));
     assertThat(write(false)).as("over its own again").isEmpty();
-    git("commit", "-q", "-a", "-m", "one");
+    new TestShell(root).git("commit", "-q", "-a", "-m", "one");
     forget();
     write(SOLUTION, TEXT.replace("say one", "one"));
     assertThat(write(false)).as("over a committed one").isEmpty();
