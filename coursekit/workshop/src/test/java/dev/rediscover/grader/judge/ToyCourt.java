@@ -1,10 +1,7 @@
 package dev.rediscover.grader.judge;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.workbench.Workbench;
-import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.worker.TestResult;
 import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.IOException;
@@ -53,12 +50,8 @@ final class ToyCourt implements AutoCloseable {
             }
             """,
             code);
-    MemoryCompiler.Compiled compiled =
-        new MemoryCompiler()
-            .compile(
-                Map.of("dev/rediscover/toy/Counter.java", counter), MemoryCompiler.ownClasspath());
-    assertThat(compiled.error()).isEmpty();
-    return court.judge(compiled.classes(), Map.of(), List.of());
+    var sources = Map.of("dev/rediscover/toy/Counter.java", counter);
+    return court.judge(ToyCourse.compile(sources, List.of()), Map.of(), List.of());
   }
 
   @Override

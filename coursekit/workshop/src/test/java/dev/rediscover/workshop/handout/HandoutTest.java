@@ -132,9 +132,7 @@ class HandoutTest {
         .noneMatch(path -> path.matches(".*(mutants|kills/|survivors|workshop|answers\\.md).*"));
     var mistakes = new ArrayList<String>();
     for (CourseModule module : course.taught()) {
-      for (Path list : module.mutants()) {
-        MutantFile.read("", Texts.read(list)).mutants().forEach(m -> mistakes.add(m.mistake()));
-      }
+      MutantFile.of(module).mutants().forEach(mutant -> mistakes.add(mutant.mistake()));
     }
     // A short description can occur in a lesson by chance.
     mistakes.removeIf(mistake -> mistake.length() < 60);

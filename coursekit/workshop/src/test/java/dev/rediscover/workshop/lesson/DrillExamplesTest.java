@@ -7,13 +7,13 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.workshop.proof.ToyCourse;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -41,11 +41,7 @@ class DrillExamplesTest {
 
   @Test
   void examples_returnWhatTheirCommentsSay(@TempDir Path classes) throws Exception {
-    CourseModule drills =
-        Course.at(Path.of("../..")).taught().stream()
-            .filter(CourseModule::isDrills)
-            .findFirst()
-            .orElseThrow();
+    CourseModule drills = Course.at(Path.of("../..")).find("exercises").orElseThrow();
     var expected = new ArrayList<String>();
     var blocks = new StringBuilder();
     for (String id : StarterTree.of(drills).exercises().keySet()) {
@@ -56,17 +52,11 @@ class DrillExamplesTest {
           .results()
           .forEach(b -> blocks.append(reporting(id, b.group(1), expected)));
     }
-    var sources = new TreeMap<String, String>();
-    for (Path file : Texts.find(drills.solutionMain(), _ -> true, ".java")) {
-      sources.put(drills.show(file), Texts.read(file));
-    }
+    Map<String, String> sources = Texts.read(drills.solutionSources());
     String program = PROGRAM.replace("IMPORTS", imports(sources)).replace("BLOCKS", blocks);
     sources.put("Examples.java", program);
 
-    MemoryCompiler.Compiled compiled =
-        new MemoryCompiler().compile(sources, MemoryCompiler.ownClasspath());
-    assertThat(compiled.error()).isEmpty();
-    MemoryCompiler.write(compiled.classes(), classes);
+    MemoryCompiler.write(ToyCourse.compile(sources, List.of()), classes);
 
     assertThat(run(classes)).isNotEmpty().containsExactlyElementsOf(expected);
   }

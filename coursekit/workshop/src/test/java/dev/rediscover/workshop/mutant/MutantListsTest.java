@@ -6,11 +6,9 @@ import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Problem;
 import dev.rediscover.grader.course.Repository;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.mutant.Editor;
 import dev.rediscover.grader.mutant.Mutant;
 import dev.rediscover.grader.mutant.MutantFile;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -21,16 +19,14 @@ class MutantListsTest {
     var problems = new ArrayList<Problem>();
     for (CourseModule module : Course.at(Repository.root()).withDesignLabs().modules()) {
       assertThat(module.mutants()).as("the mutant lists of " + module.key()).isNotEmpty();
-      for (Path list : module.mutants()) {
-        MutantFile file = MutantFile.read(module.show(list), Texts.read(list));
+      MutantFile file = MutantFile.of(module);
         problems.addAll(file.problems());
         for (Mutant mutant : file.mutants()) {
           try {
             Editor.apply(module, mutant.edits());
           } catch (Editor.DoesNotFit e) {
             problems.add(Problem.at(mutant.where(), e.getMessage()));
-          }
-        }
+}
       }
     }
     assertThat(problems).isEmpty();

@@ -1,13 +1,10 @@
 package dev.rediscover.workshop.proof;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.workshop.starter.WriteStarters;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -72,15 +69,7 @@ class DesignLabsTest {
   }
 
   private String prove(String proof) {
-    var out = new ByteArrayOutputStream();
-    Prove.prove(
-        Course.at(root).withDesignLabs(),
-        proof,
-        Set.of(),
-        1,
-        30,
-        new PrintStream(out, true, UTF_8));
-    return out.toString(UTF_8);
+    return ToyCourse.prove(Course.at(root).withDesignLabs(), proof, Set.of(), 30);
   }
 
   @Test

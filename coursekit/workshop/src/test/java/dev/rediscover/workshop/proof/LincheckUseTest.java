@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.worker.LincheckUse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,9 +15,7 @@ class LincheckUseTest {
 
   @Test
   void by_findsItInAClassAndInWhatItUses() throws Exception {
-    MemoryCompiler.Compiled compiled =
-        new MemoryCompiler()
-            .compile(
+    Map<String, String> sources =
                 Map.of(
                     "toy/Direct.java",
                     "package toy; class Direct {"
@@ -26,10 +25,8 @@ class LincheckUseTest {
                     "toy/Indirect.java",
                     "package toy; class Indirect { Object x() { return new Direct(); } }",
                     "toy/Other.java",
-                    "package toy; class Other { String x = \"lincheck\"; }"),
-                MemoryCompiler.ownClasspath());
-    assertThat(compiled.error()).isEmpty();
-    MemoryCompiler.write(compiled.classes(), folder);
+                    "package toy; class Other { String x = \"lincheck\"; }");
+    MemoryCompiler.write(ToyCourse.compile(sources, List.of()), folder);
     assertThat(LincheckUse.by("toy.Direct", folder)).isTrue();
     assertThat(LincheckUse.by("toy.Indirect", folder)).isTrue();
     assertThat(LincheckUse.by("toy.Other", folder)).isFalse();

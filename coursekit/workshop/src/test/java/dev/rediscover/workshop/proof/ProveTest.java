@@ -229,14 +229,15 @@ class ProveTest {
         ToyCourse.MUTANTS,
         "find: count >= MOST\nput: count > MOST\nkilled by: CounterTest.Full#isFull_atTheEdge_isExact",
         "find: count >= MOST\nput: count > MOST\nkilled by: CounterTest#add_one_countsOne");
-    mutant("divides", "return count >= MOST", "return count / 0 > MOST", "isFull_whenItIs_isTrue");
-    mutant("is silent", "count >= MOST", "false", "isFull_whenItIs_isTrue");
-    mutant("hangs", "return count >= MOST;", "for (;;) {}", "isFull_whenItIs_isTrue");
-    mutant("hangs, said so", "return count >= MOST;", "for (;;) {}", "isFull_whenItIs_isTrue");
-    toy.write(ToyCourse.MUTANTS, toy.read(ToyCourse.MUTANTS) + "dies by: timeout\n");
-    mutant(
-        "exits", "return count >= MOST;", "System.exit(3); return true;", "isFull_whenItIs_isTrue");
-    mutant(
+    String isFull = "isFull_whenItIs_isTrue";
+    toy.addMutant("divides", "return count >= MOST", "return count / 0 > MOST", isFull);
+    toy.addMutant("is silent", "count >= MOST", "false", isFull);
+    toy.addMutant("hangs", "return count >= MOST;", "for (;;) {}", isFull);
+    toy.addMutant("hangs, said so", "return count >= MOST;", "for (;;) {}", isFull);
+    toy.append(ToyCourse.MUTANTS, "dies by: timeout\n");
+    toy.addMutant(
+        "exits", "return count >= MOST;", "System.exit(3); return true;", isFull);
+    toy.addMutant(
         "is lucky once",
         "count + by;",
         "count + (new java.io.File(\"once\").mkdir() ? by : 2 * by);",
@@ -346,25 +347,6 @@ class ProveTest {
     assertThat(toy.build().prove("mutants")).contains("15 of 15 wrong solutions killed");
   }
 
-  private void mutant(String mistake, String find, String put, String killer) {
-    toy.write(
-        ToyCourse.MUTANTS,
-        toy.read(ToyCourse.MUTANTS)
-            + String.format(
-                Locale.ROOT,
-                """
-
-                mistake: %s
-                file: Counter.java
-                find: %s
-                put: %s
-                killed by: CounterTest#%s
-                """,
-                mistake,
-                find,
-                put,
-                killer));
-  }
 
   @Test
   void mutants_thatDoNotFit_areUntrue() {
@@ -467,8 +449,8 @@ class ProveTest {
   }
 
   private void crashingMutant(String killer) {
-    mutant("by > 0", "by < 0", "by > 0", killer);
-    toy.write(ToyCourse.MUTANTS, toy.read(ToyCourse.MUTANTS) + "dies by: crash\n");
+    toy.addMutant("by > 0", "by < 0", "by > 0", killer);
+    toy.append(ToyCourse.MUTANTS, "dies by: crash\n");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.rediscover.workshop.proof;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Texts;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.commons.io.FileUtils;
@@ -59,22 +62,14 @@ public final class ToyCourse {
     write("START-HERE.md", "## Time estimates\n");
     write(GLOSSARY, "| **AOF** | a |\n| **arena** | b |\n| **quorum** | c |\n");
 
-    write(MUTANTS, mutants());
+    write(MUTANTS, resource("mutants.txt"));
+    for (int i = 2; i <= 12; i++) {
+      addMutant("counts by " + i, "count + by", "count + " + i + " * by", "add_one_countsOne");
+    }
     compile();
     WriteStarters.write(course(), false, unused -> {});
   }
 
-  private static String mutants() {
-    var text = new StringBuilder(resource("mutants.txt"));
-    for (int i = 2; i <= 12; i++) {
-      text.append("\nmistake: counts by ").append(i).append('\n');
-      text.append("file: Counter.java\nfind: count + by\nput: count + ")
-          .append(i)
-          .append(" * by\n");
-      text.append("killed by: CounterTest#add_one_countsOne\n");
-    }
-    return text.toString();
-  }
 
   private static String resource(String name) {
     return TextDecoder.decode(FileBytes.resource(ToyCourse.class, "/toy/" + name).orElseThrow());
@@ -105,6 +100,17 @@ public final class ToyCourse {
     return Texts.read(root.resolve(path));
   }
 
+  /// Adds a text to the end of a file.
+  void append(String path, String text) {
+    write(path, read(path) + text);
+  }
+
+  /// Adds a mutant of the counter, which a method of `CounterTest` should kill.
+  void addMutant(String mistake, String find, String put, String killer) {
+    String entry = "\nmistake: %s\nfile: Counter.java\nfind: %s\nput: %s\nkilled by: CounterTest#%s\n";
+    append(MUTANTS, String.format(Locale.ROOT, entry, mistake, find, put, killer));
+  }
+
   /// Replaces a text that is in a file.
   public ToyCourse change(String path, String from, String to) {
     String text = read(path);
@@ -129,22 +135,30 @@ public final class ToyCourse {
     compile(root.resolve("week01-toy/src/test/java"), tests, List.of(classes.toFile()));
   }
 
-  static void compile(Path sources, Path target, List<File> before) {
-    Map<String, String> texts = Texts.read(CourseModule.files(sources));
+  /// Compiles the files of a folder into another, with `before` in front of the tests' class path.
+  public static void compile(Path sources, Path target, List<File> before) {
+    Map<String, byte[]> classes = compile(Texts.read(CourseModule.files(sources)), before);
+    Unchecked.run(() -> MemoryCompiler.write(classes, target));
+  }
+
+  /// The same in memory.
+  public static Map<String, byte[]> compile(Map<String, String> sources, List<File> before) {
     var classpath = new ArrayList<>(before);
     classpath.addAll(MemoryCompiler.ownClasspath());
-    MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(texts, classpath);
-    if (!compiled.error().isEmpty()) {
-      throw new IllegalStateException(compiled.error());
-    }
-    Unchecked.run(() -> MemoryCompiler.write(compiled.classes(), target));
+    MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(sources, classpath);
+    assertThat(compiled.error()).isEmpty();
+    return compiled.classes();
   }
 
   /// Runs a proof, or all with an empty name, and gives what it prints.
   public String prove(String proof, String... skip) {
+    return prove(course(), proof, Set.of(skip), 6);
+  }
+
+  static String prove(Course course, String proof, Set<String> skip, int limitSeconds) {
     var out = new ByteArrayOutputStream();
     var print = new PrintStream(out, true, StandardCharsets.UTF_8);
-    boolean held = Prove.prove(course(), proof, Set.of(skip), 2, 6, print);
+    boolean held = Prove.prove(course, proof, skip, 2, limitSeconds, print);
     String text = out.toString(StandardCharsets.UTF_8);
     if (held != text.contains(" passed, 0 failed\n")) {
       throw new AssertionError("the result and the last line differ:\n" + text);

@@ -14,7 +14,6 @@ import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.course.Syllabus;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
-import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.source.Identifiers;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.tools.blame.Blame;
@@ -24,6 +23,7 @@ import dev.rediscover.tools.source.MemoryCompiler;
 import dev.rediscover.tools.source.SourceMembers.Member;
 import dev.rediscover.tools.worker.TestResult;
 import dev.rediscover.tools.workspace.Workspace;
+import dev.rediscover.workshop.proof.ToyCourse;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +88,9 @@ class BlameSampleTest {
 
   /// A mutant belongs to the earliest exercise of the tests that it names.
   private static List<Case> casesOf(CourseModule module) {
-    var tests = new TestClasses(compileTests(module));
+    Path classes = testClasses.resolve(module.folderName());
+    ToyCourse.compile(module.tests(), classes, List.of());
+    var tests = new TestClasses(classes);
     var fullNames = new HashMap<String, String>();
     tests.names().forEach(test -> fullNames.put(TestResult.shortName(test), test));
     var syllabus = new Syllabus(module.home());
@@ -104,15 +106,6 @@ class BlameSampleTest {
     return cases;
   }
 
-  private static Path compileTests(CourseModule module) {
-    var texts = new HashMap<String, String>();
-    module.testSources().forEach((path, file) -> texts.put(path, Texts.read(file)));
-    var compiled = new MemoryCompiler().compile(texts, MemoryCompiler.ownClasspath());
-    assertThat(compiled.error()).isEmpty();
-    Path folder = testClasses.resolve(module.folderName());
-    Unchecked.run(() -> MemoryCompiler.write(compiled.classes(), folder));
-    return folder;
-  }
 
   private static Map<String, String> mutatedFiles(Case planted) {
     try {
