@@ -10,11 +10,18 @@ import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.report.Hold;
+import dev.rediscover.grader.roster.Extensions;
+import dev.rediscover.grader.roster.Lateness;
+import dev.rediscover.grader.roster.Roster;
+import dev.rediscover.grader.score.ExerciseGrade;
 import dev.rediscover.grader.score.LatePenalty;
+import dev.rediscover.grader.score.Penalties;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.score.WeekGrade;
 import dev.rediscover.grader.submission.Submission;
 import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.tools.worker.TestResult;
+import dev.rediscover.tools.worker.TestResult.Verdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +30,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +51,7 @@ class VersionGradingTest {
   @TempDir Path folder;
   private Path work;
   private StudentClone clone;
+  private String policy = "due: " + DUE + "\nlate: {percent-per-day: 10}";
 
   /// The exercises whose tests ran, once for each version.
   private final List<String> tested = new ArrayList<>();
@@ -55,7 +63,7 @@ class VersionGradingTest {
     for (String name : List.of("FirstShards", "Ring", "Slots", "Maglev")) {
       write(file(name), TREE.starterTexts().get(source(name)), -9);
     }
-    Texts.write(folder.resolve("policy.yaml"), "due: " + DUE + "\nlate: {percent-per-day: 10}");
+
   }
 
   @ParameterizedTest
@@ -121,7 +129,7 @@ class VersionGradingTest {
 
   @Test
   void versionsBeyondTheTimeLimit_areListedForReview() throws IOException {
-    Texts.write(folder.resolve("policy.yaml"), "limits: {total-seconds: 0}");
+    policy = "limits: {total-seconds: 0}";
     commitPunctualWork();
     assertThat(uncounted("in")).isEmpty();
     edit("Ring", "solved", "wrong", 9);
@@ -129,7 +137,7 @@ class VersionGradingTest {
     assertThat(grade("in").points()).isEqualTo(10);
     assertThat(uncounted("in")).singleElement().asString().contains("total-seconds", "2 left");
 
-    Texts.write(folder.resolve("policy.yaml"), "");
+    policy = "";
     assertThat(grade("in").points()).isEqualTo(20);
     assertThat(uncounted("in")).isEmpty();
   }
@@ -221,7 +229,7 @@ class VersionGradingTest {
   })
   void lateCommitDate_isADoubtOnlyIfItCouldCostPoints(String late, boolean isDue, boolean isDoubt)
       throws IOException {
-    Texts.write(folder.resolve("policy.yaml"), late + (isDue ? "\ndue: " + DUE : ""));
+    policy = late + (isDue ? "\ndue: " + DUE : "");
     commitPunctualWork();
     clone.git(3, "commit", "--amend", "--no-edit");
 
@@ -230,8 +238,7 @@ class VersionGradingTest {
 
   @Test
   void uncommittedEdit_isNoDoubtAfterACommitWithinTheFreeDays() throws IOException {
-    Texts.write(
-        folder.resolve("policy.yaml"), "late: {percent-per-day: 10, free-days: 2}\ndue: " + DUE);
+    policy = "late: {percent-per-day: 10, free-days: 2}\ndue: " + DUE;
     clone.git(0, "init");
     solve("Ring", "5.5", 9);
     clone.commit(1);
@@ -245,11 +252,9 @@ class VersionGradingTest {
   @CsvSource({"true, true", "false, false"})
   void lateMarkerOfCanvas_isADoubtOnlyWithADeadline(boolean isDue, boolean isDoubt)
       throws IOException {
-    Texts.write(
-        folder.resolve("policy.yaml"),
-        "late: {percent-per-day: 10}" + (isDue ? "\ndue: " + DUE : ""));
+    policy = "late: {percent-per-day: 10}" + (isDue ? "\ndue: " + DUE : "");
     solve("Ring", "5.5", 0);
-    Texts.write(folder.resolve("lms/ann_LATE_1_5_Ring.java"), Texts.read(file("Ring")));
+    upload("Ring", "ann_LATE_1_5_Ring.java");
 
     assertThat(grade("lms").doubts()).hasSize(isDoubt ? 1 : 0);
   }
@@ -277,11 +282,11 @@ class VersionGradingTest {
   void unreadableUpload_isListedOnlyIfPointsAreMissing() throws IOException {
     Texts.write(folder.resolve("lms/ann_1_4_work.rar"), "Rar!");
     solve("Ring", "5.5", 0);
-    Texts.write(folder.resolve("lms/ann_1_5_Ring.java"), Texts.read(file("Ring")));
+    upload("Ring", "ann_1_5_Ring.java");
     assertThat(uncounted("lms")).singleElement().asString().contains("work.rar");
 
     solve("FirstShards", "5.0", 0);
-    Texts.write(folder.resolve("lms/ann_1_6_FirstShards.java"), Texts.read(file("FirstShards")));
+    upload("FirstShards", "ann_1_6_FirstShards.java");
     assertThat(uncounted("lms")).isEmpty();
   }
 
@@ -382,14 +387,10 @@ class VersionGradingTest {
   @Test
   void laterAttempt_countsOnlyWhereItEarnsMore() throws IOException {
     solve("Ring", "5.5", 0);
-    Texts.write(
-        folder.resolve("lms/W_ann_attempt_2020-02-01-10-00-00_Ring.java"),
-        Texts.read(file("Ring")));
+    upload("Ring", "W_ann_attempt_2020-02-01-10-00-00_Ring.java");
     edit("Ring", "solved", "wrong", 0);
     solve("Ring", "5.4", 0);
-    Texts.write(
-        folder.resolve("lms/W_ann_attempt_2020-02-04-10-00-00_Ring.java"),
-        Texts.read(file("Ring")));
+    upload("Ring", "W_ann_attempt_2020-02-04-10-00-00_Ring.java");
 
     WeekGrade grade = grade("lms", "5.4");
     assertThat(grade.exercises()).map(grade::points).containsExactly(0.0, 7.0, 10.0);
@@ -412,6 +413,11 @@ class VersionGradingTest {
       out.putNextEntry(new ZipEntry("Ring.java").setLastModifiedTime(FileTime.from(day(day))));
       out.write(Texts.read(file("Ring")).getBytes(StandardCharsets.UTF_8));
     }
+  }
+
+  /// Hands in the current text of a class under the name that an LMS gives it.
+  private void upload(String name, String download) {
+    Texts.write(folder.resolve("lms/" + download), Texts.read(file(name)));
   }
 
   private void assertCounts(String submissions, String version, double points) {
@@ -447,17 +453,28 @@ class VersionGradingTest {
   }
 
   private VersionGrading.Outcome outcome(String submissions, String... optional) {
-    Settings settings = Settings.read(folder.resolve("policy.yaml"));
+    Settings settings = Settings.read(Texts.write(folder.resolve("policy.yaml"), policy));
     Submission ann = Submission.in(folder.resolve(submissions), settings.zone()).getFirst();
     var ids = new HashSet<>(List.of("5.0", "5.5"));
     ids.addAll(List.of(optional));
-    return DatedWork.outcome(ann, MODULE, settings, ids, this::passes);
+    var lateness = new Lateness(settings, Roster.of(List.of(ann)), Extensions.NONE);
+    Submission.Sources submitted = ann.sources(MODULE);
+    var history = new Versions(MODULE, TREE, submitted, ids);
+    return new VersionGrading(history, time -> lateness.of(ann, MODULE, time))
+        .grade(submitted, ids, this::test, settings.limits().totalSeconds());
   }
 
-  private boolean passes(Map<String, String> files, String id) {
-    tested.add(id);
-    String code = String.join("", files.values());
-    return code.contains("solved(" + id + ")") && !code.contains("syntax error");
+  /// Stands in for the tests, and gives ten points for each exercise that passes.
+  private WeekGrade test(Submission.Sources version, Set<String> ids, String position) {
+    String code = String.join("", version.files().values());
+    var exercises = new ArrayList<ExerciseGrade>();
+    for (String id : ids.stream().sorted().toList()) {
+      tested.add(id);
+      boolean passes = code.contains("solved(" + id + ")") && !code.contains("syntax error");
+      var result = new TestResult("Test#test", passes ? Verdict.PASSED : Verdict.WRONG, "", "", 1);
+      exercises.add(ExerciseGrade.of(id, 10, List.of(result), 0));
+    }
+    return new WeekGrade("week", 1, exercises, "", version.notes(), Penalties.NONE);
   }
 
   /// The files get the time of a late download.

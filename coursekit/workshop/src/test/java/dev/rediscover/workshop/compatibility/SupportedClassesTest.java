@@ -5,8 +5,12 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Repository;
+import dev.rediscover.grader.course.Texts;
+import dev.rediscover.lessons.course.SourcePaths;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,6 +19,14 @@ import org.junit.jupiter.api.Timeout;
 /// Examples use only the supported classes of `final`, because readers copy them.
 @Timeout(120)
 class SupportedClassesTest {
+  private static final Path ROOT = Repository.root();
+
+  /// The folders with build output and data.
+  private static final String SKIPPED = "target|node_modules|data|\\.(?!mvn|github).*";
+
+  private static final Pattern TABLE_ROW = Pattern.compile("(?m)^\\| `(dev\\.rediscover[\\w.]+)`");
+  private static final Pattern LIST_ITEM = Pattern.compile("<li>.*?(dev\\.rediscover[\\w.]+)");
+  private static final Pattern QUALIFIED = Pattern.compile("(dev\\.rediscover[a-z0-9.]*\\.[A-Z]\\w*)");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(.*?)```");
   private static final Pattern WILDCARD = Pattern.compile("import ([\\w.]+)\\.\\*");
   private static final Pattern CAPITALIZED = Pattern.compile("(?<![\\w.])([A-Z]\\w*)");
@@ -26,18 +38,18 @@ class SupportedClassesTest {
   /// @param others the simple names of classes in other modules. Such a name means an internal
   ///     class only if the example imports it.
   private static List<String> internalsIn(String page, Set<String> internal, Set<String> others) {
-    List<String> blocks = SourceTree.find(BLOCK, page).toList();
+    List<String> blocks = find(BLOCK, page).toList();
     Set<String> qualified =
-        SourceTree.find(SourceTree.CLASS_NAME, String.join("\n", blocks)).collect(toSet());
+        find(QUALIFIED, String.join("\n", blocks)).collect(toSet());
     String java =
         blocks.stream()
             .filter(block -> block.startsWith("java"))
             .collect(joining("\n"))
             .replaceAll("\"[^\"\n]*\"|//.*", "");
-    Set<String> packages = SourceTree.find(WILDCARD, java).collect(toSet());
-    Set<String> declared = SourceTree.find(DECLARED, java).collect(toSet());
+    Set<String> packages = find(WILDCARD, java).collect(toSet());
+    Set<String> declared = find(DECLARED, java).collect(toSet());
     Set<String> used =
-        SourceTree.find(CAPITALIZED, java)
+        find(CAPITALIZED, java)
             .filter(each -> !declared.contains(each))
             .collect(toSet());
     return internal.stream()
@@ -57,25 +69,51 @@ class SupportedClassesTest {
     return name.substring(0, name.lastIndexOf('.'));
   }
 
+  /// The qualified name of the class in one of the [#files].
+  private static String className(String file) {
+    return file.replaceFirst(".*?/java/", "").replaceFirst("\\.java$", "").replace('/', '.');
+  }
+
+  /// The first group of each match.
+  private static Stream<String> find(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1));
+  }
+
+  /// The checkout's files with a suffix, as paths from its root that are separated by slashes.
+  private static Stream<String> files(String suffix) {
+    Predicate<Path> isEntered =
+        folder -> folder.equals(ROOT) || !("" + folder.getFileName()).matches(SKIPPED);
+    return Texts.find(ROOT, isEntered, suffix).stream().map(file -> SourcePaths.pathIn(ROOT, file));
+  }
+
+  private static String read(String file) {
+    return Texts.read(ROOT.resolve(file));
+  }
+
+  /// The packages and classes that the manual offers to other programs.
+  private static Set<String> supportedInManual() {
+    return find(TABLE_ROW, read("docs/install.md")).collect(toSet());
+  }
+
   @Test
   void examples_useNoInternalClass() {
-    SourceTree tree = SourceTree.of(Repository.root());
-    Set<String> supported = SupportedClasses.inManual(tree.root());
+
+    Set<String> supported = supportedInManual();
     Set<String> internal =
-        tree.endingWith(".java")
+        files(".java")
             .filter(file -> file.startsWith("final/src/main/"))
-            .map(SourceTree::className)
+            .map(SupportedClassesTest::className)
             .filter(name -> !supported.contains(name))
             .collect(toSet());
     Set<String> others =
-        tree.endingWith(".java")
+        files(".java")
             .filter(file -> !file.startsWith("final/"))
-            .map(file -> simpleName(SourceTree.className(file)))
+            .map(file -> simpleName(className(file)))
             .collect(toSet());
     Stream<String> uses =
-        tree.endingWith(".md")
+        files(".md")
             .flatMap(page ->
-                internalsIn(tree.read(page), internal, others).stream()
+                internalsIn(read(page), internal, others).stream()
                     .map(name -> page + " uses " + name));
 
     assertThat(internal).isNotEmpty();
@@ -107,8 +145,9 @@ class SupportedClassesTest {
 
   @Test
   void javadoc_listsTheSameClassesAsTheManual() {
-    assertThat(SupportedClasses.inJavadoc(Repository.root()))
+    String overview = read("final/src/main/javadoc/overview.html");
+    assertThat(find(LIST_ITEM, overview).collect(toSet()))
         .isNotEmpty()
-        .isEqualTo(SupportedClasses.inManual(Repository.root()));
+        .isEqualTo(supportedInManual());
   }
 }
