@@ -9,7 +9,6 @@ import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.tools.worker.JavaCommand;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.apache.commons.compress.archivers.examples.Expander;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,9 +65,8 @@ class SandboxGradingTest {
   }
 
   private void program(String path, String script) throws IOException {
-    Texts.write(folder.resolve(path), "#!/bin/sh\n" + script + "\n");
-    Files.setPosixFilePermissions(
-        folder.resolve(path), PosixFilePermissions.fromString("rwxr-xr-x"));
+    Path file = Texts.write(folder.resolve(path), "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   private int run(List<String> command) throws IOException, InterruptedException {
@@ -244,13 +243,7 @@ class SandboxGradingTest {
     options.setProperty("stage", "p4.1");
     Path zip = folder.resolve("autograder.zip");
     AutograderPackage.build(COURSE, options, Optional.of(folder.resolve("grading.yaml")), zip);
-    try (var files = FileSystems.newFileSystem(zip)) {
-      for (Path entry : Texts.walk(files.getPath("/"))) {
-        Path target = folder.resolve("source" + entry);
-        Files.createDirectories(target.getParent());
-        Files.copy(entry, target);
-      }
-    }
+    new Expander().expand(zip, folder.resolve("source"));
     program("tools/bin/unshare", "exit 1");
     program("tools/bin/apt-get", "exit 100");
     Texts.write(folder.resolve("submission_metadata.json"), "{}");

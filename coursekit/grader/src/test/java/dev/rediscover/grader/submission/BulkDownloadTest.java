@@ -9,15 +9,15 @@ import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.submission.Submission.Sources;
 import dev.rediscover.grader.submission.Upload.Platform;
 import dev.rediscover.grader.submission.Upload.Sender;
-import java.io.IOException;
+import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.ZipBytes;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.Map;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,14 +33,11 @@ class BulkDownloadTest {
   }
 
   /// A zip with `Dict.java` and `Keyspace.java`.
-  private void zip(String name, String mark) throws IOException {
-    Files.createDirectories(folder.resolve(name).getParent());
-    try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(name)))) {
-      for (String type : List.of("Dict", "Keyspace")) {
-        zip.putNextEntry(new ZipEntry("w/src/main/java/dev/rediscover/store/" + type + ".java"));
-        zip.write((PACKAGE + mark).getBytes(StandardCharsets.UTF_8));
-      }
-    }
+  private void zip(String name, String mark) {
+    String store = "w/src/main/java/dev/rediscover/store/";
+    byte[] text = (PACKAGE + mark).getBytes(StandardCharsets.UTF_8);
+    var entries = Map.of(store + "Dict.java", text, store + "Keyspace.java", text);
+    FileBytes.write(folder.resolve(name), ZipBytes.of(entries, Deflater.BEST_SPEED));
   }
 
   private List<Submission> all() {
@@ -63,7 +60,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void canvas_isGroupedByUserId() throws IOException {
+  void canvas_isGroupedByUserId()  {
     file("doe_12346_678903_Dict.java", "old");
     file("doe_12346_678950_Dict-1.java", "new");
     file("doe_12346_678951_Keyspace (2)-3.java", "keys");
@@ -92,7 +89,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void moodle_isGroupedByParticipant_withAndWithoutFolders() throws IOException {
+  void moodle_isGroupedByParticipant_withAndWithoutFolders()  {
     file("Jane Doe_11_assignsubmission_file_/Dict.java", "old");
     file("Jane Doe_11_assignsubmission_file_/Dict (1).java", "one");
     file("Jane Doe_11_assignsubmission_onlinetext_/onlinetext.html", "");
@@ -120,7 +117,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void blackboard_takesTheLatestAttemptWithSources() throws IOException {
+  void blackboard_takesTheLatestAttemptWithSources()  {
     String first = "hw_1_2_j_doe_attempt_2027-02-01-10-00-00";
     String second = "hw_1_2_j_doe_attempt_2027-02-03-18-30-05";
     String third = "hw_1_2_j_doe_attempt_2027-02-09-09-00-00";
@@ -149,7 +146,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void instructorsOwnNames_thatLookLikeCanvas_stayApart() throws IOException {
+  void instructorsOwnNames_thatLookLikeCanvas_stayApart()  {
     for (String name : List.of("hw_2027_1_ann", "hw_2027_1_ben", "cs_101_5_cy", "cs_101_6_di")) {
       zip(name + ".zip", name);
     }

@@ -7,6 +7,7 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.score.Settings;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -45,10 +46,8 @@ class EncodingsTest {
             "assignment: Übung\nlate:\n  days:\n    Jürgen: 2\n");
     for (String ending : List.of("\n", "\r\n", "\r")) {
       for (var file : files.entrySet()) {
-        Path path = folder.resolve(file.getKey());
-        Files.createDirectories(path.getParent());
         String text = (hasBom ? "\uFEFF" : "") + file.getValue().replace("\n", ending);
-        Files.write(path, text.getBytes(charset));
+        FileBytes.write(folder.resolve(file.getKey()), text.getBytes(charset));
       }
       for (String name : List.of("tree", "loose")) {
         var sources = new Submission(name, folder.resolve(name)).sources(WEEK);

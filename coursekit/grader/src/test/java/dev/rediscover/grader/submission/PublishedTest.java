@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.submission.Scan.Scanned;
+import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.tools.source.MemoryCompiler;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,13 +73,11 @@ class PublishedTest {
   }
 
   @Test
-  void scan_ourOwnAnswers_refusesAllOfThem() throws IOException {
+  void scan_ourOwnAnswers_refusesAllOfThem() {
     var refused = new ArrayList<String>();
-    for (Path file : Texts.walk(week.classes())) {
-      if (file.toString().endsWith(".class")) {
-        refused.addAll(scan(Files.readAllBytes(file)).notes());
-      }
-    }
+    for (byte[] type : SourcePaths.classesIn(week.classes()).values()) {
+ refused.addAll(scan(type).notes());
+}
     assertThat(refused)
         .as("three predictions and three bug hunts")
         .filteredOn(note -> !note.contains("lambda$"))

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
-import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.submission.Scan.Scanned;
+import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.tools.source.MemoryCompiler;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +18,13 @@ import org.junit.jupiter.api.Test;
 class ScanTest {
   /// Whatever the scan refuses, nobody must have to do without it.
   @Test
-  void scan_ourOwnSolutions_changesNothing() throws IOException {
+  void scan_ourOwnSolutions_changesNothing() {
     var said = new ArrayList<String>();
     int classes = 0;
     for (CourseModule module : Course.at(Repository.root()).taught()) {
       var scan = new Scan(new Reference(module.classes()), name -> isCourse(module, name), false);
-      for (Path file : classesOf(module)) {
-        Scanned scanned = scan.scan(Files.readAllBytes(file));
+      for (byte[] type : SourcePaths.classesIn(module.classes()).values()) {
+        Scanned scanned = scan.scan(type);
         said.addAll(scanned.notes());
         if (!scanned.fatal().isEmpty()) {
           said.add(scanned.fatal());
@@ -43,11 +41,6 @@ class ScanTest {
         || module.below().stream().anyMatch(week -> isCourse(week, type));
   }
 
-  private static List<Path> classesOf(CourseModule module) {
-    return Texts.walk(module.classes()).stream()
-        .filter(file -> file.toString().endsWith(".class"))
-        .toList();
-  }
 
   @Test
   void scan_anEqualsOfALearner_worksInAMapAndIsNoAnswerToATest() throws Exception {

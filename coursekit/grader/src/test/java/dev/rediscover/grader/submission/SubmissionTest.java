@@ -9,6 +9,7 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.submission.Submission.Sources;
+import dev.rediscover.lessons.io.ZipBytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -50,10 +51,22 @@ class SubmissionTest {
   }
 
   private void zip(String name, String path, String text) throws IOException {
+    zip(name, text, new ZipEntry(path));
+  }
+
+  /// Writes a zip whose entries all have the same text.
+  private void zip(String name, String text, ZipEntry... entries) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
     try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(name)))) {
-      zip.putNextEntry(new ZipEntry(path));
-      zip.write(text.getBytes(StandardCharsets.UTF_8));
+      for (ZipEntry entry : entries) {
+        zip.putNextEntry(entry);
+        zip.write(text.getBytes(StandardCharsets.UTF_8));
+      }
     }
+  }
+
+  private static ZipEntry savedAt(Instant time, String path) {
+    return new ZipEntry(path).setLastModifiedTime(FileTime.from(time));
   }
 
   private static void link(Path link, Path target) throws IOException {
@@ -134,17 +147,13 @@ class SubmissionTest {
 
   @Test
   void sources_ofAZipFromAMac_areFound() throws IOException {
-    String own = "U\u0308bung/src/main/java/own/";
-    try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("ann.zip")))) {
-      for (String path :
-          List.of(
-              "__MACOSX/U\u0308bung/" + DICT.replace("Dict", "._Dict"),
-              "U\u0308bung/.DS_Store",
-              "U\u0308bung/" + DICT,
-              own + "Schlu\u0308ssel.java")) {
-        zip.putNextEntry(new ZipEntry(path));
-      }
-    }
+    zip(
+        "ann.zip",
+        "",
+        new ZipEntry("__MACOSX/U\u0308bung/" + DICT.replace("Dict", "._Dict")),
+        new ZipEntry("U\u0308bung/.DS_Store"),
+        new ZipEntry("U\u0308bung/" + DICT),
+        new ZipEntry("U\u0308bung/src/main/java/own/Schlu\u0308ssel.java"));
     assertThat(sources("ann").files())
         .containsOnlyKeys("dev/rediscover/store/Dict.java", "own/Schl\u00fcssel.java");
   }
@@ -192,23 +201,13 @@ class SubmissionTest {
     assertThat(sources("ben").files()).isEmpty();
   }
 
-  private void zip(Path file, String path, String text, long seconds) throws IOException {
-    Files.createDirectories(file.getParent());
-    try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
-      var entry = new ZipEntry(path);
-      entry.setLastModifiedTime(FileTime.from(Instant.ofEpochSecond(seconds)));
-      zip.putNextEntry(entry);
-      zip.write(text.getBytes(StandardCharsets.UTF_8));
-    }
-  }
 
   @Test
   void sources_ofAFolderWithManyZips_areTheNewestOfTheWeek() throws IOException {
-    Path own = folder.resolve("ann");
-    zip(own.resolve("a.zip"), DICT, "second", 1_800_000_000);
-    zip(own.resolve("b.zip"), DICT, "first", 1_700_000_000);
+    zip("ann/a.zip", "second", savedAt(Instant.ofEpochSecond(1_800_000_000), DICT));
+    zip("ann/b.zip", "first", savedAt(Instant.ofEpochSecond(1_700_000_000), DICT));
     String other = "src/main/java/dev/rediscover/expiry/Deadlines.java";
-    zip(own.resolve("week02.zip"), other, "class Deadlines {}", 1_900_000_000);
+    zip("ann/week02.zip", "class Deadlines {}", savedAt(Instant.ofEpochSecond(1_900_000_000), other));
     assertThat(sources("ann").files()).containsValue("second").hasSize(1);
   }
 
@@ -227,12 +226,8 @@ class SubmissionTest {
     Files.write(folder.resolve("ann.zip"), new byte[0]);
     assertThat(sources("ann").problem())
         .contains("ann.zip can't be read: ", "Is the archive damaged, or locked with a password?");
-    try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("ben.zip")))) {
-      zip.setLevel(0);
-      zip.putNextEntry(new ZipEntry(DICT));
-      zip.write("class Dict {}".getBytes(StandardCharsets.UTF_8));
-    }
-    Path zip = folder.resolve("ben.zip");
+    var entries = Map.of(DICT, "class Dict {}".getBytes(StandardCharsets.UTF_8));
+    Path zip = Files.write(folder.resolve("ben.zip"), ZipBytes.of(entries, 0));
     String bytes = Files.readString(zip, StandardCharsets.ISO_8859_1);
     Files.writeString(zip, bytes.replace("class", "cl\0ss"), StandardCharsets.ISO_8859_1);
     assertThat(sources("ben").problem()).contains("a file in the archive is corrupt");
@@ -274,21 +269,11 @@ class SubmissionTest {
   void handedIn_ofAZipWithLocalTimes_isInTheZoneOfTheDeadline() throws IOException {
     var local = new ZipEntry(DICT);
     local.setTimeLocal(LocalDateTime.parse("2027-02-01T23:30:00"));
-    var exact = new ZipEntry(DICT);
     Instant saved = Instant.parse("2027-02-01T17:45:00Z");
-    exact.setLastModifiedTime(FileTime.from(saved));
-    Files.createDirectory(folder.resolve("cleo"));
-    Map<String, ZipEntry> zips =
-        Map.of(
-            "ann.zip", local,
-            "Ben_1_assignsubmission_file_src.zip", local,
-            "cleo/src.zip", local,
-            "dan.zip", exact);
-    for (var file : zips.entrySet()) {
-      try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(file.getKey())))) {
-        zip.putNextEntry(new ZipEntry(file.getValue()));
-      }
+    for (String name : List.of("ann.zip", "Ben_1_assignsubmission_file_src.zip", "cleo/src.zip")) {
+      zip(name, "", new ZipEntry(local));
     }
+    zip("dan.zip", "", savedAt(saved, DICT));
     assertThat(Submission.in(folder, ZoneOffset.of("+05:45")))
         .extracting(one -> one.sources(week).handedIn())
         .containsExactly(saved, saved, saved, saved);
