@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,21 +21,13 @@ class HandoutRepositoryTest {
   @TempDir private Path folder;
 
   private boolean release(int week) {
+    var settings = new HandoutSettings(RELEASE, week, "autumn", "C:\\new\\class", true);
     var files = new TreeMap<String, byte[]>();
-    Map.of(
-            HandoutLayout.PROPERTIES,
-            new HandoutSettings(RELEASE, week, "autumn", "C:\\new\\class", true).text(),
-            "course",
-            "",
-            "serve",
-            "",
-            "compare",
-            "",
-            "README.md",
-            "Week " + week + "\n",
-            "only-in-week-" + week,
-            "")
-        .forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
+    files.put(HandoutLayout.PROPERTIES, settings.text().getBytes(StandardCharsets.UTF_8));
+    files.put("README.md", ("Week " + week + "\n").getBytes(StandardCharsets.UTF_8));
+    for (String path : List.of("course", "serve", "compare", "only-in-week-" + week)) {
+      files.put(path, new byte[0]);
+    }
     return new HandoutRepository(folder).release(files, "Release week " + week);
   }
 

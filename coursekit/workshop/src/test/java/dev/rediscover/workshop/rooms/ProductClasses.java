@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 
 /// The bytecode of the reference solutions and the server, read once for all architecture tests.
 final class ProductClasses {
-  static final List<Path> FOLDERS = folders();
-  static final JavaClasses ALL = new ClassFileImporter().importPaths(FOLDERS);
+  static final JavaClasses ALL = new ClassFileImporter().importPaths(folders());
 
   private ProductClasses() {}
 

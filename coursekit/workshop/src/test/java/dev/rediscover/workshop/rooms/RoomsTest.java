@@ -11,12 +11,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.rediscover.grader.course.Repository;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
-import java.lang.classfile.Opcode;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,13 +159,12 @@ class RoomsTest {
           "server");
 
   private static JavaClasses classes;
-  private static List<Path> folders;
+
 
   /// It reads thousands of files, which a busy machine may have to fetch from its disk.
   @BeforeAll
   @Timeout(120)
   static void importClasses() {
-    folders = ProductClasses.FOLDERS;
     classes = ProductClasses.ALL;
   }
 
@@ -233,7 +230,7 @@ class RoomsTest {
       for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
         Optional<String> to = room(dependency.getTargetClass().getBaseComponentType());
         if (to.isPresent() && !mayImport(from, to.get())) {
-          broken.add(from + " must not know " + to.get() + ": " + place(dependency));
+          broken.add(from + " must not know " + to.get() + ": " + dependency.getDescription());
         }
       }
     }
@@ -306,12 +303,12 @@ class RoomsTest {
           .forEach(method -> broken.add(method.getFullName() + " is synchronized"));
       type.getDirectDependenciesFromSelf().stream()
           .filter(dependency -> isForThreads(dependency.getTargetClass().getName()))
-          .forEach(dependency -> broken.add(place(dependency)));
+          .forEach(dependency -> broken.add(dependency.getDescription()));
       type.getMethodCallsFromSelf().stream()
           .filter(call -> isOrdered(call.getTarget().getOwner().getName(), call.getName()))
           .forEach(call -> broken.add(call.getDescription()));
+      broken.addAll(synchronizedBlocks(type));
     }
-    broken.addAll(synchronizedBlocks());
     assertThat(broken)
         .as("%s belong to one thread: no lock, volatile or atomic", new TreeSet<>(ONE_THREADED))
         .isEmpty();
@@ -331,32 +328,16 @@ class RoomsTest {
     return owner.equals("java.lang.invoke.VarHandle") && !Set.of("get", "set").contains(method);
   }
 
-  /// A synchronized block leaves no trace but its instruction.
-  private static List<String> synchronizedBlocks() throws IOException {
-    var found = new ArrayList<String>();
-    for (JavaClass type : classes) {
-      String file = type.getName().replace('.', '/') + ".class";
-      for (Path folder : folders) {
-        if (isOneThreaded(type) && Files.exists(folder.resolve(file))) {
-          found.addAll(monitors(ClassFile.of().parse(folder.resolve(file)), type.getName()));
-        }
-      }
-    }
-    return found;
-  }
 
-  private static List<String> monitors(ClassModel type, String name) {
-    return type.methods().stream()
-        .filter(method -> method.code().isPresent())
+  /// A synchronized block leaves no trace but its instruction.
+  private static List<String> synchronizedBlocks(JavaClass type) throws IOException {
+    Path file = Path.of(type.getSource().orElseThrow().getUri());
+    return ClassFile.of().parse(file).methods().stream()
         .filter(method ->
-            method
-                .code()
-                .get()
-                .elementStream()
-                .anyMatch(code ->
-                    code instanceof MonitorInstruction monitor
-                        && monitor.opcode() == Opcode.MONITORENTER))
-        .map(method -> name + "." + method.methodName().stringValue() + " has a synchronized block")
+            method.code().stream()
+                .flatMap(CodeModel::elementStream)
+                .anyMatch(MonitorInstruction.class::isInstance))
+        .map(method -> type.getName() + "." + method.methodName() + " has a synchronized block")
         .toList();
   }
 
@@ -373,7 +354,7 @@ class RoomsTest {
                   || target.getName().startsWith("com.sun.management.")
                   || target.getName().startsWith("org.jspecify.annotations.");
           if (!known && !target.getName().startsWith(ROOT)) {
-            broken.add(place(dependency));
+            broken.add(dependency.getDescription());
           }
         }
       }
@@ -386,9 +367,5 @@ class RoomsTest {
     return type.getName().startsWith(ROOT)
         ? Optional.of(type.getName().substring(ROOT.length()).split("[.$]")[0])
         : Optional.empty();
-  }
-
-  private static String place(Dependency dependency) {
-    return dependency.getDescription();
   }
 }

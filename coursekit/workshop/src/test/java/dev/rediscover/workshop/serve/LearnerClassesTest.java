@@ -133,13 +133,14 @@ class LearnerClassesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "\\btableOf\\b, arrayOf, 'or finish exercise 1.2'",
-    "return buckets;, return buckets, 'week01-cache does not compile: Dict.java'"
+    "store/Dict, \\btableOf\\b, arrayOf, 'or finish exercise 1.2'",
+    "store/Dict, return buckets;, return buckets, 'week01-cache does not compile: Dict.java'",
+    "net/LineReader, \\bsearched\\b, scanned, 'uses LineReader.searched'"
   })
-  void codeThatCannotRun_isRefusedWithItsName(String regex, String replacement, String message)
+  void codeThatCannotRun_isRefusedWithItsName(String type, String regex, String replacement, String message)
       throws IOException {
     var copy = new LearnerCopy(root, 1, "1.1"::equals);
-    copy.edit("store/Dict", regex, replacement);
+    copy.edit(type, regex, replacement);
     assertThatThrownBy(copy::build).isInstanceOf(ServerError.class).hasMessageContaining(message);
   }
 
@@ -160,14 +161,6 @@ class LearnerClassesTest {
     assertThat(ask(copy, "SET k 1 EX 100", "PERSIST k")).endsWith(":1");
   }
 
-  @Test
-  void renamedFieldThatTheReferenceUses_isRefusedWithItsName() throws IOException {
-    var copy = new LearnerCopy(root, 1, "1.1"::equals);
-    copy.edit("net/LineReader", "\\bsearched\\b", "scanned");
-    assertThatThrownBy(copy::build)
-        .isInstanceOf(ServerError.class)
-        .hasMessageContaining("uses LineReader.searched");
-  }
 
   @Test
   void ownVersionOfAGivenMethod_runs() throws Exception {
