@@ -77,6 +77,13 @@ public record Course(Path root, List<CourseModule> modules) {
         .findFirst();
   }
 
+  /// The module that teaches this week.
+  public Optional<CourseModule> teaching(int week) {
+    return modules.stream()
+        .filter(module -> week > 0 && module.firstWeek() <= week && week <= module.lastWeek())
+        .findFirst();
+  }
+
   /// The same course with one module to judge; the others are still there to stand on.
   ///
   /// @throws IllegalArgumentException if there is no such module

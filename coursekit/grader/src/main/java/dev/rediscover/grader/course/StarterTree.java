@@ -85,6 +85,16 @@ public record StarterTree(
     return where;
   }
 
+  /// The lines between the marks of each region of an exercise.
+  public List<List<String>> solutionOf(String exercise) {
+    return sources.values().stream()
+        .flatMap(source ->
+            source.regions().stream()
+                .filter(region -> region.exercise().equals(exercise))
+                .map(region -> source.lines().subList(region.begin(), region.end() - 1)))
+        .toList();
+  }
+
   /// The whole starter as texts to compile, by path under `src/main/java`.
   public Map<String, String> starterTexts() {
     var texts = new TreeMap<String, String>();

@@ -2,6 +2,7 @@ package dev.rediscover.grader.grade;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.ProjectTrack;
@@ -70,12 +71,7 @@ record Assignment(
       String track,
       Predicate<String> isInClass) {
     CourseModule guided =
-        course.taught().stream()
-            .filter(module -> module.firstWeek() <= week && week <= module.lastWeek())
-            .findFirst()
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "there is no week " + week + "; the weeks go " + weeks(course)));
+        course.teaching(week).orElseThrow(() -> Refusal.of("there is no week %d; the weeks go %s", week, weeks(course)));
     CourseModule project = CourseModule.project(course.root());
     List<CourseModule> modules =
         switch (track) {

@@ -119,15 +119,7 @@ public final class LessonCheck {
   }
 
   private void checkWarmUp(String id) {
-    long lines = 0;
-    for (Marked source : tree.sources().values()) {
-      for (Region region : source.regions()) {
-        if (region.exercise().equals(id)) {
-          List<String> between = source.lines().subList(region.begin(), region.end() - 1);
-          lines += between.stream().filter(line -> !line.isBlank()).count();
-        }
-      }
-    }
+    long lines = tree.solutionOf(id).stream().flatMap(List::stream).filter(line -> !line.isBlank()).count();
     if (lines == 0 || lines > WARM_UP_LINES_MAX) {
       String text = "expected a warm-up %s with 1 to %d lines of solution, found %d";
       problems.add(

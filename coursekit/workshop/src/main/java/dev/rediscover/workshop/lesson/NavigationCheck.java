@@ -61,10 +61,7 @@ final class NavigationCheck {
   }
 
   private static Optional<Path> pageOf(CourseModule module, int week, String file) {
-    return Course.at(module.root()).taught().stream()
-        .filter(each -> !each.isDrills() && each.firstWeek() <= week && week <= each.lastWeek())
-        .map(each -> each.weekFolder(week).resolve(file))
-        .findFirst();
+    return Course.at(module.root()).teaching(week).map(each -> each.weekFolder(week).resolve(file));
   }
 
   private static String link(Path folder, Path page) {

@@ -34,9 +34,7 @@ class DecompiledReferenceTest {
   @ValueSource(ints = {1, 3, 7})
   void decompiledWeek_isFlagged(int week) throws IOException {
     CourseModule module =
-        Course.at(CourseCopy.ORIGINAL).taught().stream()
-            .filter(each -> each.firstWeek() <= week && week <= each.lastWeek())
-            .findAny()
+        Course.at(CourseCopy.ORIGINAL).teaching(week)
             .orElseThrow();
     StarterTree tree = StarterTree.of(module);
     List<String> files =

@@ -9,8 +9,6 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.lessons.source.Marked;
-import dev.rediscover.lessons.source.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,24 +63,13 @@ class ServedRaftMistakesTest {
 
   @Test
   void exercise_hasSixtyLines_andAMistakeForEachMethod() {
-    int regions = 0;
-    long lines = 0;
-    CourseModule week =
-        Course.at(LearnerCopy.COURSE).taught().stream()
-            .filter(module -> module.lastWeek() == 8)
-            .findAny()
-            .orElseThrow();
-    for (Marked source : StarterTree.of(week).sources().values()) {
-      for (Region region : source.regions()) {
-        if (region.exercise().equals("8.6")) {
-          List<String> code = source.lines().subList(region.begin(), region.end() - 1);
-          lines += code.stream().filter(line -> !line.matches("\\s*(//.*)?")).count();
-          regions++;
-        }
-      }
-    }
-    assertThat(lines).as("the lines of 8.6").isGreaterThanOrEqualTo(60);
-    assertThat(MISTAKES).hasSize(regions);
+    CourseModule week = Course.at(LearnerCopy.COURSE).teaching(8).orElseThrow();
+    List<List<String>> regions = StarterTree.of(week).solutionOf("8.6");
+
+    assertThat(regions.stream().flatMap(List::stream).filter(line -> !line.matches("\\s*(//.*)?")))
+        .as("the lines of 8.6")
+        .hasSizeGreaterThanOrEqualTo(60);
+    assertThat(MISTAKES).hasSameSizeAs(regions);
   }
 
   @Test
