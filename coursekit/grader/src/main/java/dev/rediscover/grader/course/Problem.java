@@ -1,5 +1,7 @@
 package dev.rediscover.grader.course;
 
+import java.util.Locale;
+
 /// Something untrue about the course: where to look, and what is wrong there.
 ///
 /// @param where a path from the root, with `:line` where one is known, or the name of a test
@@ -14,6 +16,11 @@ public record Problem(String where, String text, boolean warning) {
   /// Something that makes a proof fail, in a line (counted from 1) of a file.
   public static Problem at(String file, int line, String text) {
     return at(file + ":" + line, text);
+  }
+
+  /// Something that makes a proof fail, with a text as in [String#format].
+  public static Problem of(String where, String format, Object... arguments) {
+    return at(where, String.format(Locale.ROOT, format, arguments));
   }
 
   /// Something to repair one day.

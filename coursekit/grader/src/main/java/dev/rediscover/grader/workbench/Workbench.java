@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -140,11 +139,7 @@ public final class Workbench implements AutoCloseable {
     MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(sources, classpath);
     if (!compiled.error().isEmpty()) {
       throw new IllegalStateException(
-          String.format(
-                  Locale.ROOT,
-                  "the tests of %s don't compile; is a library of theirs missing in",
-                  module.name())
-              + " coursekit/grader/pom.xml?\n"
+          "the tests of " + module.name() + " don't compile; is a library of theirs missing in coursekit/grader/pom.xml?\n"
               + compiled.error().indent(4));
     }
     TemporaryFiles.delete(folder);

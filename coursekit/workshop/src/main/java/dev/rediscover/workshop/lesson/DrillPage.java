@@ -4,7 +4,6 @@ import dev.rediscover.grader.course.Problem;
 import dev.rediscover.lessons.page.LessonPage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// What the page of a drill must have beside its parts: answers folded away, a picture in a hint, and
 /// a time to beat that the list of the drills says too.
@@ -24,7 +23,7 @@ final class DrillPage {
       if (folded < FOLDED_MIN) {
         String few = "\"%s\" has %d folded answers (<details>), %d are the least";
         problems.add(
-            Problem.at(page, String.format(Locale.ROOT, few, heading, folded, FOLDED_MIN)));
+            Problem.of(page, few, heading, folded, FOLDED_MIN));
       }
     }
     if (!content.section("Your turn").text().contains("\n```")) {

@@ -8,7 +8,6 @@ import dev.rediscover.lessons.page.Markdown;
 import dev.rediscover.lessons.page.ToDoList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -60,10 +59,7 @@ final class ExercisePageCheck {
     }
     int length = markdown.title().length();
     if (length > TITLE_MAX) {
-      problem(
-          1,
-          String.format(
-              Locale.ROOT, "the title has %d characters; the board fits %d", length, TITLE_MAX));
+      problem(1, "the title has " + length + " characters; the board fits " + TITLE_MAX);
     }
   }
 

@@ -116,10 +116,7 @@ final class IntroductionCheck {
             && stated.group(1).matches("\\d+(\\.[05])?")
             && Math.abs(Double.parseDouble(stated.group(1)) * 60 - minutes) <= 15;
     String hours = String.valueOf(Math.round(minutes / 30.0) / 2.0).replace(".0", "");
-    require(
-        matches,
-        String.format(
-            Locale.ROOT, "`The core path takes about %s hours` (%d minutes)", hours, minutes));
+    require(matches, "`The core path takes about " + hours + " hours` (" + minutes + " minutes)");
   }
 
   private void require(boolean isPresent, String what) {

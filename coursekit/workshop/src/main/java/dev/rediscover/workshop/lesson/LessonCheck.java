@@ -123,7 +123,7 @@ public final class LessonCheck {
     if (lines == 0 || lines > WARM_UP_LINES_MAX) {
       String text = "expected a warm-up %s with 1 to %d lines of solution, found %d";
       problems.add(
-          Problem.at(page, String.format(Locale.ROOT, text, id, WARM_UP_LINES_MAX, lines)));
+          Problem.of(page, text, id, WARM_UP_LINES_MAX, lines));
     }
   }
 
@@ -161,13 +161,8 @@ public final class LessonCheck {
         .forEach((path, marked) -> {
           for (Region region : marked.regions()) {
             if (isOf(region, section.id()) && !covered.contains(region)) {
-              problem(
-                  1,
-                  String.format(
-                      Locale.ROOT,
-                      "`Edit:` does not name %s, which has a part of exercise %s",
-                      home(path, marked, region),
-                      section.id()));
+              String member = home(path, marked, region);
+problem(1, "`Edit:` does not name " + member + ", which has a part of exercise " + section.id());
             }
           }
         });

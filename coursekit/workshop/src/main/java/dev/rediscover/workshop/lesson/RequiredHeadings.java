@@ -4,7 +4,6 @@ import dev.rediscover.grader.course.Problem;
 import dev.rediscover.lessons.page.LessonPage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks that a page has the required second-level headings, in order. Others may come between.
@@ -49,11 +48,7 @@ final class RequiredHeadings {
       if (section.isEmpty()) {
         problems.add(Problem.at(name, "the heading `## " + text + "` is missing"));
       } else if (line < previousLine) {
-        problems.add(
-            Problem.at(
-                name,
-                line,
-                String.format(Locale.ROOT, "`%s` must come after `%s`", text, previous)));
+        problems.add(Problem.at(name, line, "`" + text + "` must come after `" + previous + "`"));
       } else {
         previousLine = line;
         previous = text;

@@ -113,11 +113,8 @@ final class GreenInOrder implements Proof {
       List<Problem> problems) {
     String done = result.job().name();
     if (!result.compiled()) {
-      problems.add(
-          Problem.at(
-              module.name(),
-              String.format(Locale.ROOT, "with %s alone it does not compile:\n", done)
-                  + result.compileError().indent(4)));
+      String error = result.compileError().indent(4);
+      problems.add(Problem.of(module.name(), "with %s alone it does not compile:\n%s", done, error));
       return 0;
     }
     int green = 0;
@@ -158,13 +155,9 @@ final class GreenInOrder implements Proof {
             || tests(result, result.job().tests()).stream().anyMatch(TestResult::isRed);
     if (!needed) {
       problems.add(
-          Problem.at(
-              module.show(module.pages().getOrDefault(question.exercise(), module.lesson())),
-              String.format(
-                  Locale.ROOT,
-                  "exercise %s does not need %s: its tests are green without it",
+          Problem.of(module.show(module.pages().getOrDefault(question.exercise(), module.lesson())), "exercise %s does not need %s: its tests are green without it",
                   question.exercise(),
-                  question.unneeded())));
+                  question.unneeded()));
     }
     return needed;
   }

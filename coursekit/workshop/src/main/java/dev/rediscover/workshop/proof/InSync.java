@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,13 +49,8 @@ final class InSync implements Proof {
     compareHunts(module, problems);
     boolean hasStarter = tree.problems().isEmpty() && !tree.exercises().isEmpty();
     int members = hasStarter ? compareMembers(module, tree.starterTexts(), problems) : 0;
-    return Finding.of(
-        String.format(
-            Locale.ROOT,
-            "%s as the generator makes them, %s the same",
-            Texts.count(tree.files().size(), "file"),
-            Texts.count(members, "visible member")),
-        problems);
+    String files = Texts.count(tree.files().size(), "file") + " as the generator makes them, ";
+    return Finding.of(files + Texts.count(members, "visible member") + " the same", problems);
   }
 
   private static void compareFiles(
@@ -112,8 +106,7 @@ final class InSync implements Proof {
     if (!packed.equals(hunts.mutants().keySet())) {
       String wanted = "has the hunts %s, but the wrong solutions are for %s; %s";
       problems.add(
-          Problem.at(
-              file, String.format(Locale.ROOT, wanted, packed, hunts.mutants().keySet(), REPAIR)));
+          Problem.of(file, wanted, packed, hunts.mutants().keySet(), REPAIR));
     } else if (pack.isPresent() && !pack.get().madeFrom().equals(hunts.sources())) {
       problems.add(Problem.warn(file, "is of an older solution; " + REPAIR));
     }

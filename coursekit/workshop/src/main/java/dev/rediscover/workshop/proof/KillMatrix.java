@@ -72,13 +72,8 @@ final class KillMatrix implements Proof {
       problems.addAll(wrong);
     }
     problems.addAll(whoKills(module, bench, survivors, jobs));
-    return Finding.of(
-        String.format(
-            Locale.ROOT,
-            "%d of %s killed by the test that names them",
-            killed,
-            Texts.count(size, "wrong solution")),
-        problems);
+    String share = killed + " of " + Texts.count(size, "wrong solution");
+    return Finding.of(share + " killed by the test that names them", problems);
   }
 
   /// A week has a dozen wrong solutions, and each drill a few.
@@ -88,8 +83,7 @@ final class KillMatrix implements Proof {
     if (module.firstWeek() > 0 && mutants.size() < AT_LEAST) {
       String few = "%d wrong solutions of %s; a week has %d or more";
       problems.add(
-          Problem.at(
-              folder, String.format(Locale.ROOT, few, mutants.size(), module.key(), AT_LEAST)));
+          Problem.of(folder, few, mutants.size(), module.key(), AT_LEAST));
     }
     if (module.isDrills() || module.isDesign()) {
       Set<String> ids =
@@ -101,7 +95,7 @@ final class KillMatrix implements Proof {
         if (own < AT_LEAST_OF_A_DRILL) {
           String few = "%d wrong solutions of %s; a drill has %d or more";
           problems.add(
-              Problem.at(folder, String.format(Locale.ROOT, few, own, id, AT_LEAST_OF_A_DRILL)));
+              Problem.of(folder, few, own, id, AT_LEAST_OF_A_DRILL));
         }
       }
     }
@@ -201,10 +195,8 @@ final class KillMatrix implements Proof {
 
   private static List<Problem> judge(Mutant mutant, JobResult result) {
     if (!result.compiled()) {
-      return List.of(
-          Problem.at(
-              mutant.where(),
-              "does not compile:\n" + result.compileError().indent(4).stripTrailing()));
+      String error = result.compileError().indent(4).stripTrailing();
+      return List.of(Problem.at(mutant.where(), "does not compile:\n" + error));
     }
     var problems = new ArrayList<Problem>();
     for (String name : result.job().tests()) {
@@ -213,10 +205,7 @@ final class KillMatrix implements Proof {
       boolean isFirst = name.equals(result.job().tests().getFirst());
       String wrong = judge(mutant, test, isFirst ? mutant.says() : "");
       if (!wrong.isEmpty()) {
-        problems.add(
-            Problem.at(
-                mutant.where(),
-                String.format(Locale.ROOT, "\"%s\": %s", mutant.mistake(), wrong).stripTrailing()));
+        problems.add(Problem.of(mutant.where(), "\"%s\": %s", mutant.mistake(), wrong.stripTrailing()));
       }
     }
     return problems;

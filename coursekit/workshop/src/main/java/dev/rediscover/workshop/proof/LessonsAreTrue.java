@@ -12,7 +12,6 @@ import dev.rediscover.workshop.lesson.LessonCheck;
 import dev.rediscover.workshop.lesson.LinkCheck;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /// Every lesson names the code and the tests as they are, and has all its parts.
@@ -30,10 +29,8 @@ final class LessonsAreTrue implements Proof {
     }
     List<Problem> problems = LessonCheck.check(module, bench.tree(module), bench.tests(module));
     int exercises = bench.tree(module).exercises().size();
-    return Finding.of(
-        String.format(
-            Locale.ROOT, "%s: marks, tests and lesson agree", Texts.count(exercises, "exercise")),
-        problems);
+    String proved = Texts.count(exercises, "exercise") + ": marks, tests and lesson agree";
+    return Finding.of(proved, problems);
   }
 
   /// Checks the links and commands of all pages, whatever their module, and the glossary.
@@ -43,12 +40,7 @@ final class LessonsAreTrue implements Proof {
     problems.addAll(CommandCheck.check(bench.course().root()));
     problems.addAll(GlossaryCheck.check(bench.course().root()));
     problems.addAll(InterviewAnswers.checkSharedPages(bench.course().root()));
-    return Finding.of(
-        String.format(
-            Locale.ROOT,
-            "%s in %s resolve",
-            Texts.count(found.links(), "link"),
-            Texts.count(found.pages(), "page")),
-        problems);
+    String links = Texts.count(found.links(), "link") + " in " + Texts.count(found.pages(), "page");
+    return Finding.of(links + " resolve", problems);
   }
 }

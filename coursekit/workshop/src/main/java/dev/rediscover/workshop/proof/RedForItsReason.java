@@ -35,7 +35,12 @@ final class RedForItsReason implements Proof {
       return Finding.of("the marks are wrong, see sync", List.of(tree.problems().getFirst()));
     }
     var problems = new ArrayList<Problem>();
-    Map<String, List<String>> tests = testsByExercise(module, bench, problems);
+    Map<String, List<String>> tests = bench.testsByExercise(module);
+    for (String id : tree.exercises().keySet()) {
+      if (!tests.containsKey(id)) {
+        problems.add(Problem.at(module.name(), "no test is of exercise " + id));
+      }
+    }
     List<JobResult> results = bench.pool().run(jobs(module, bench, tree, tests));
     int red = 0;
     for (JobResult result : results) {
@@ -52,19 +57,6 @@ final class RedForItsReason implements Proof {
         problems);
   }
 
-  private static Map<String, List<String>> testsByExercise(
-      CourseModule module, Workbench bench, List<Problem> problems) {
-    Map<String, List<String>> tests = bench.testsByExercise(module);
-    bench
-        .tree(module)
-        .exercises()
-        .forEach((id, files) -> {
-          if (!tests.containsKey(id)) {
-            problems.add(Problem.at(module.name(), "no test is of exercise " + id));
-          }
-        });
-    return tests;
-  }
 
   private static List<Job> jobs(
       CourseModule module, Workbench bench, StarterTree tree, Map<String, List<String>> tests) {

@@ -30,17 +30,17 @@ final class VisibleMembers {
               members.add(
                   type
                       + "."
-                      + field.fieldName().stringValue()
+                      + field.fieldName()
                       + " "
-                      + field.fieldType().stringValue()));
+                      + field.fieldType()));
       model.methods().stream()
           .filter(method -> isVisible(method.flags().flags()))
           .forEach(method ->
               members.add(
                   type
                       + "."
-                      + method.methodName().stringValue()
-                      + method.methodType().stringValue()));
+                      + method.methodName()
+                      + method.methodType()));
     }
     return members;
   }
