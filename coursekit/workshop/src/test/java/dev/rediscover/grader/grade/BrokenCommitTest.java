@@ -19,7 +19,6 @@ class BrokenCommitTest {
     folder.write("grading.yaml", "due: " + StudentClone.DUE + "\nlate: {percent-per-day: 10}");
     var clone = new StudentClone(folder.submissions().resolve("ann"));
     folder.submit("ann", "Counter", "count >= MOST", "count >= missing");
-    clone.git(0, "init");
     // This commit gives 1.0 and 1.1 their time, although they cannot pass in it.
     clone.commit(-1);
     folder.submit("ann", "Counter", "count >= MOST", "false");

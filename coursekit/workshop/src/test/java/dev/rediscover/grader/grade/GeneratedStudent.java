@@ -48,7 +48,6 @@ final class GeneratedStudent {
     random = new Random(seed);
     clone = new StudentClone(folder);
     write();
-    clone.git(day, "init", "--initial-branch=main");
     clone.commit(day);
     clone.git(day, "branch", "course");
   }

@@ -105,7 +105,6 @@ class GradingBenchmark {
   private void submit(String name, List<Map<String, String>> commits) throws IOException {
     var clone = new StudentClone(Files.createDirectories(folder.resolve("in/" + name)));
     Path sources = clone.folder().resolve(module.name() + "/src/main/java");
-    clone.git(-1, "init");
     tree.starterTexts().forEach((path, text) -> Texts.write(sources.resolve(path), text));
     for (Map<String, String> files : commits) {
       files.forEach((path, text) -> Texts.write(sources.resolve(path), text));

@@ -178,7 +178,6 @@ class HeldRowsTest {
   private static StudentClone cloneOf(String name) throws IOException {
     folder.submit(name + "/README.md", "Week 1");
     var clone = new StudentClone(folder.submissions().resolve(name));
-    clone.git(0, "init", "--initial-branch=main");
     clone.commit(-9);
     return clone;
   }

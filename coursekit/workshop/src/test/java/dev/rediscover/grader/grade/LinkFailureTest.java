@@ -84,12 +84,9 @@ class LinkFailureTest {
     folder.submit("eve", "Counter", "record Reading(int count) {}", "");
     submit("fay", toy.read(ToyCourse.COUNTER.replace("solutions/", "")));
     folder.submit("gus", "Counter", "public class", "public final class");
-    var clone = new StudentClone(folder.submissions().resolve("ben"));
-    clone.git(0, "init");
-    rewrite = clone.commit(-2);
+    rewrite = new StudentClone(folder.submissions().resolve("ben")).commit(-2);
     folder.submit("cleo", "Counter", "isFull", "hasNoRoom");
-    clone = new StudentClone(folder.submissions().resolve("cleo"));
-    clone.git(0, "init");
+    var clone = new StudentClone(folder.submissions().resolve("cleo"));
     clone.commit(-2);
     folder.submit("cleo", "Counter", "count >= MOST", "false");
     clone.commit(-1);

@@ -3,6 +3,7 @@ package dev.rediscover.grader.grade;
 import dev.rediscover.tools.history.GitProcess;
 import dev.rediscover.workshop.handout.TestShell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,9 +16,13 @@ record StudentClone(Path folder) {
     return DUE.plus(Duration.ofMinutes(Math.round(day * 24 * 60)));
   }
 
-  /// Commits all files, and returns how the reports name the commit.
+  /// Commits all files, and returns how the reports name the commit. The first commit creates the
+  /// repository, with the branch `main`.
   String commit(double day) throws IOException {
-    git(day, "add", "--all");
+    if (!Files.exists(folder.resolve(".git"))) {
+ git(day, "init", "--initial-branch=main");
+}
+git(day, "add", "--all");
     git(day, "commit", "--allow-empty", "-m", "Work");
     return "commit " + git(day, "rev-parse", "--short=9", "HEAD");
   }

@@ -91,7 +91,6 @@ class VersionGradingTest {
 
   @Test
   void lateCoreExercise_losesOnlyItsOwnPoints() throws IOException {
-    clone.git(0, "init");
     solve("Ring", "5.5", 9);
     String punctual = clone.commit(-1);
     solve("FirstShards", "5.0", 9);
@@ -108,7 +107,6 @@ class VersionGradingTest {
 
   @Test
   void failingExercise_runsAgainOnlyIfCodeThatItCanUseChanged() throws IOException {
-    clone.git(0, "init");
     solve("FirstShards", "5.0", 9);
     edit("FirstShards", "solved", "Own.wrong", 9);
     solve("Ring", "5.5", 9);
@@ -158,7 +156,6 @@ class VersionGradingTest {
 
   @Test
   void versionsWithTheSameGradedCode_areTestedOnce() throws IOException {
-    clone.git(0, "init");
     solve("FirstShards", "5.0", 9);
     solve("Ring", "5.5", 9);
     edit("Ring", "solved", "wrong", 9);
@@ -174,7 +171,6 @@ class VersionGradingTest {
 
   @Test
   void earlierVersion_runsOnlyTheExercisesThatCouldGain() throws IOException {
-    clone.git(0, "init");
     solve("FirstShards", "5.0", 9);
     clone.commit(-4);
     solve("Ring", "5.5", 9);
@@ -239,7 +235,6 @@ class VersionGradingTest {
   @Test
   void uncommittedEdit_isNoDoubtAfterACommitWithinTheFreeDays() throws IOException {
     policy = "late: {percent-per-day: 10, free-days: 2}\ndue: " + DUE;
-    clone.git(0, "init");
     solve("Ring", "5.5", 9);
     clone.commit(1);
     edit("Ring", "solved", "tidy(); solved", 9);
@@ -263,7 +258,6 @@ class VersionGradingTest {
   @CsvSource({"-1, 1, 10", "3, 0, 7"})
   void squashedBranch_isListedOnlyIfItWasEarlier(int day, int listed, double points)
       throws IOException {
-    clone.git(0, "init", "--initial-branch=main");
     clone.commit(-9);
     clone.git(0, "switch", "-c", "work");
     solve("Ring", "5.5", 9);
@@ -292,7 +286,6 @@ class VersionGradingTest {
 
   @Test
   void commitBeforeItsParent_isListed() throws IOException {
-    clone.git(0, "init");
     clone.commit(-1);
     solve("FirstShards", "5.0", 9);
     clone.commit(-3);
@@ -304,7 +297,6 @@ class VersionGradingTest {
 
   @Test
   void unmergedBranch_isListedOnlyIfItHasGradedCode() throws IOException {
-    clone.git(0, "init", "--initial-branch=main");
     clone.commit(-9);
     clone.git(0, "switch", "-c", "next-week");
     solve("Slots", "6.1", 9);
@@ -337,7 +329,6 @@ class VersionGradingTest {
 
   @Test
   void cloneWithoutEvidence_isNeverDatedByItsFiles() throws IOException {
-    clone.git(0, "init");
     solve("FirstShards", "5.0", 9);
     clone.commit(-1);
     solve("Ring", "5.5", 3);
@@ -479,9 +470,6 @@ class VersionGradingTest {
 
   /// The files get the time of a late download.
   private String commitPunctualWork() throws IOException {
-    if (!Files.exists(work.resolve(".git"))) {
-      clone.git(0, "init");
-    }
     clone.commit(-9);
     solve("FirstShards", "5.0", 9);
     solve("Ring", "5.5", 9);
