@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Refuses to grade where submissions could reach the instructor's files.
@@ -27,13 +28,13 @@ public final class SandboxCheck {
   /// @throws IllegalArgumentException with the instructor's alternatives
   public static void require(Path root, GradeOptions options) {
     var paths = new LinkedHashMap<String, Path>();
-    given(
-            entry("submissions", options.submissions),
+    Stream.of(entry("submissions", options.submissions),
             entry("report", options.report),
             entry("grading", options.grading),
             entry("roster", options.roster),
             entry("extensions", options.extensions))
-        .forEach(option -> paths.put(option.getKey(), RealPaths.ofOption(option.getValue())));
+        .filter(option -> !option.getValue().isEmpty())
+.forEach(option -> paths.put(option.getKey(), RealPaths.ofOption(option.getValue())));
     if (Sandbox.ofThisMachine().isolates()) {
       var view = new FileView();
       Toolchains.system().forEach(view::show);
@@ -48,16 +49,6 @@ public final class SandboxCheck {
     }
   }
 
-  @SafeVarargs
-  private static List<Map.Entry<String, String>> given(Map.Entry<String, String>... options) {
-    var given = new ArrayList<Map.Entry<String, String>>();
-    for (Map.Entry<String, String> option : options) {
-      if (!option.getValue().isEmpty()) {
-        given.add(option);
-      }
-    }
-    return given;
-  }
 
   private static void requireHidden(Path path, FileView view) {
     if (view.shows(path)) {
@@ -99,15 +90,14 @@ public final class SandboxCheck {
       docker.add("-v " + CourseCommand.quoted(path + ":/" + option));
       grade.add("--" + option + " " + CourseCommand.quoted(inside));
     });
-    given(
-            entry("track", options.track),
+    Stream.of(entry("track", options.track),
             entry("from", options.from),
             entry("stage", options.stage),
             entry("cohort", options.cohort()),
             entry("alike", options.checksSimilarity ? "yes" : ""),
             entry("workers", options.workers.given()))
-        .forEach(
-            one -> grade.add("--" + one.getKey() + " " + CourseCommand.quoted(one.getValue())));
+        .filter(one -> !one.getValue().isEmpty())
+.forEach(one -> grade.add("--" + one.getKey() + " " + CourseCommand.quoted(one.getValue())));
     docker.addAll(grade);
     return docker;
   }

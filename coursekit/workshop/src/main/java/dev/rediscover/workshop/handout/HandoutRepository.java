@@ -7,7 +7,6 @@ import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.build.Git;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -93,14 +92,8 @@ record HandoutRepository(Path folder) {
       if (git(folder, "ls-files", "--unmerged").isEmpty()) {
         throw e;
       }
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "the release conflicts with your own changes in %s. Resolve that there"
-                  + " and commit.\n%s",
-              folder,
-              e.getMessage()),
-          e);
+      String advice = ". Resolve that there and commit.\n" + e.getMessage();
+      throw new IllegalArgumentException("the release conflicts with your own changes in " + folder + advice, e);
     }
   }
 

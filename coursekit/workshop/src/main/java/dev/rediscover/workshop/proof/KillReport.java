@@ -37,13 +37,8 @@ final class KillReport {
         result
             .of(killer)
             .filter(TestResult::isRed)
-            .ifPresent(test ->
-                entry
-                    .append("killed by: ")
-                    .append(test.shortName())
-                    .append("\nsays:\n")
-                    .append(shown(test))
-                    .append('\n'));
+            .map(test -> "killed by: " + test.shortName() + "\nsays:\n" + shown(test) + "\n")
+.ifPresent(entry::append);
       }
       // The place in the list keeps two entries of the same words apart, and the order stable.
       entries.put(mutant.mistake() + mutant.where(), entry.toString());
