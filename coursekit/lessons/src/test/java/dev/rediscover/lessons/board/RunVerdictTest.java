@@ -6,7 +6,7 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.tools.workspace.ToyLauncher;
-import dev.rediscover.tools.workspace.ToyRepository;
+import dev.rediscover.tools.workspace.ToyPages;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,14 +67,8 @@ class RunVerdictTest {
   @BeforeEach
   void writePages(@TempDir Path root) {
     module = root.resolve("week01-toy");
-    writePage("1.1", "core");
-    writePage("1.2", "optional");
-  }
-
-  private void writePage(String id, String path) {
-    ToyRepository.write(
-        module.resolve("week1/" + id + "-page.md"),
-        "# " + id + " Title\n\nTime: about 5 minutes (" + path + ")\n");
+    ToyPages.write(module, "1.1", "core");
+    ToyPages.write(module, "1.2", "optional");
   }
 
   private String board(Class<?> tests, TestSelection selection, boolean succeeds) {
@@ -96,7 +90,7 @@ class RunVerdictTest {
         .contains("next: 1.2");
     assertThat(board(CoreSolved.class, TestSelection.parse("1", "1.2"), false))
         .contains("next: 1.2");
-    writePage("1.2", "core");
+    ToyPages.write(module, "1.2", "core");
     assertThat(board(CoreSolved.class, TestSelection.ALL, false)).contains("next: 1.2");
   }
 

@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.Progress;
-import dev.rediscover.lessons.board.RunResult;
-import dev.rediscover.lessons.board.Surroundings;
 import dev.rediscover.tools.workspace.ToyLauncher;
+import dev.rediscover.tools.workspace.ToyPages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,36 +56,13 @@ class ExercisePagesTest {
     module = root.resolve("week07-raft");
     Files.createDirectories(module.resolve("target"));
     for (String id : List.of("7.0", "8.2", "8.3", "8.4", "8.21")) {
-      Path week = Files.createDirectories(module.resolve("week" + ExerciseId.week(id)));
-      Files.writeString(
-          week.resolve(id + "-page.md"),
-          String.format(
-              Locale.ROOT,
-              """
-              # %1$s Title
-
-              Time: about 30 minutes (%2$s)
-
-              Edit:
-
-              - [Node.step](../Node.java): the contract
-
-              Test: `mvn test -pl week07-raft -Dexercise=%1$s` (1 test)
-
-              <details><summary>Hint 1</summary>
-              Think.
-              </details>
-              """,
-              id,
-              id.equals("8.3") ? "optional" : "core"));
+      ToyPages.write(module, id, id.equals("8.3") ? "optional" : "core");
     }
     Files.writeString(module.resolve("week8/README.md"), "# Week 8: Ratis\n");
   }
 
   private String board(String weeks, String exercises) {
-    TestSelection selection = TestSelection.parse(weeks, exercises);
-    RunResult run = ToyLauncher.run(Raft.class, selection, module);
-    return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
+    return ToyLauncher.board(Raft.class, TestSelection.parse(weeks, exercises), module);
   }
 
   @Test

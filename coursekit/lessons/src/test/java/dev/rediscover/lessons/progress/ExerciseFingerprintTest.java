@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.course.HandoutLayout;
-import dev.rediscover.lessons.source.Marked;
-import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +22,7 @@ class ExerciseFingerprintTest {
     var toy = new ToyRepository(root);
     String tested = ExerciseSources.of(toy.module).fingerprint("1.1", "");
     assertThat(ToyRepository.SOLVED).contains(from);
-    ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace(from, to));
+    FileBytes.write(toy.counter, ToyRepository.SOLVED.replace(from, to));
     return ExerciseSources.of(toy.module).isStale("1.1", tested);
   }
 
@@ -45,7 +44,7 @@ class ExerciseFingerprintTest {
   @Test
   void stepWithoutMethods_isStaleAfterAnEditOfItsExercise() {
     var toy = new ToyRepository(root);
-    ToyRepository.write(
+    FileBytes.write(
         toy.module.resolve("week1/1.1-counting.md"),
         """
         # 1.1 Counting
@@ -62,7 +61,7 @@ class ExerciseFingerprintTest {
         """);
     String tested = ExerciseSources.of(toy.module).fingerprint("1.1.2", "");
     assertThat(ExerciseSources.of(toy.module).isStale("1.1.2", tested)).isFalse();
-    ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "before"));
+    FileBytes.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "before"));
     assertThat(ExerciseSources.of(toy.module).isStale("1.1.2", tested)).isTrue();
   }
 
@@ -111,8 +110,8 @@ class ExerciseFingerprintTest {
             "class Maths { static int twice(int n) { return n * 70; } }",
             "Scratch.java",
             "class Scratch { static int of() { return 80; } }");
-    files.forEach((name, text) ->
-        ToyRepository.write(toy.counter.resolveSibling(name), text.replace(from, to)));
+    files.forEach(
+        (name, text) -> FileBytes.write(toy.counter.resolveSibling(name), text.replace(from, to)));
   }
 
   @ParameterizedTest
@@ -144,14 +143,12 @@ class ExerciseFingerprintTest {
   @Test
   void aHandoutsOutlineShowsWhatIsUntouched() {
     var toy = new ToyRepository(root);
-    ToyRepository.write(root.resolve(HandoutLayout.PROPERTIES), "week=1");
+    FileBytes.write(root.resolve(HandoutLayout.PROPERTIES), "week=1");
     String outline =
         ToyRepository.SOLUTION.replaceAll(" *(counts.merge|return counts.keySet).*\n", "");
-    ToyRepository.write(
+    FileBytes.write(
         root.resolve("solutions/week01-toy/outlines/java/toy/Counter.java.txt"), outline);
-    ToyRepository.write(
-        toy.counter,
-        Starter.without(Marked.read("Counter.java", ToyRepository.SOLUTION), "1.2"::equals));
+    FileBytes.write(toy.counter, ToyRepository.HALF_SOLVED);
     assertThat(ExerciseSources.of(toy.module).isWritten("1.1")).isTrue();
     assertThat(ExerciseSources.of(toy.module).isUntouched("1.2")).isTrue();
   }

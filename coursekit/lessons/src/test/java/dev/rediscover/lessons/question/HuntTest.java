@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HuntTest {
   private static final HuntPack PACK =
@@ -39,31 +41,21 @@ class HuntTest {
     judge("counting");
   }
 
-  @Test
-  void judge_aTestThatFindsNothing_saysWhatToLookAt() {
-    assertThatThrownBy(() -> judge("blind"))
+  @ParameterizedTest
+  @CsvSource({
+    "blind, the mistake is still hidden, a sum has a sign",
+    "unfair, a solution that is right, 'two, at CounterHunts.java:'",
+    "accident, a failing assertion in your test, NegativeArraySizeException"
+  })
+  void judge_aTestThatProvesNothing_saysWhy(String test, String verdict, String detail) {
+    assertThatThrownBy(() -> judge(test))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("the mistake is still hidden")
-        .hasMessageContaining("a sum has a sign");
-  }
-
-  @Test
-  void judge_aTestThatFailsForTheRightSolutionToo_saysWhere() {
-    assertThatThrownBy(() -> judge("unfair"))
-        .hasMessageContaining("a solution that is right")
-        .hasMessageContaining("two, at CounterHunts.java:");
+        .hasMessageContainingAll(verdict, detail);
   }
 
   @Test
   void judge_aTestThatOnlyCountsItsRuns_isCaught() {
     assertThatThrownBy(() -> judge("everySecond")).isInstanceOf(AssertionError.class);
-  }
-
-  @Test
-  void judge_anExceptionInPlaceOfAnAssertion_isNoFind() {
-    assertThatThrownBy(() -> judge("accident"))
-        .hasMessageContaining("a failing assertion in your test")
-        .hasMessageContaining("NegativeArraySizeException");
   }
 
   @Test

@@ -2,8 +2,7 @@ package dev.rediscover.tools.blame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.source.Marked;
-import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.compile.ModuleCompiler;
 import dev.rediscover.tools.compile.SourceSet;
 import dev.rediscover.tools.workspace.ToyHandout;
@@ -81,12 +80,12 @@ class BlameTest {
 
   private String blame(String counter, String report, String module) throws IOException {
     var toy = new ToyRepository(folder);
-    ToyRepository.write(toy.counter, counter);
+    FileBytes.write(toy.counter, counter);
     ToyHandout.of(toy);
     Path second = folder.resolve(module);
-    ToyRepository.write(second.resolve("README.md"), "# Week 2\n");
-    ToyRepository.write(second.resolve("src/main/java/toy/Report.java"), report);
-    ToyRepository.write(second.resolve("src/test/java/toy/ReportTest.java"), TEST);
+    FileBytes.write(second.resolve("README.md"), "# Week 2\n");
+    FileBytes.write(second.resolve("src/main/java/toy/Report.java"), report);
+    FileBytes.write(second.resolve("src/test/java/toy/ReportTest.java"), TEST);
 
     var below = new ArrayList<>(List.of(toy.module.resolve("target/classes")));
     below.addAll(ToyRepository.LIBRARIES);
@@ -117,9 +116,8 @@ class BlameTest {
 
   @Test
   void blame_ofAPlaceholder_accusesNoCode() throws IOException {
-    String half =
-        Starter.without(Marked.read("Counter.java", ToyRepository.SOLUTION), "1.2"::equals);
-    assertThat(blame(half, REPORT)).endsWith("code that you have not written yet: 1.2.");
+    assertThat(blame(ToyRepository.HALF_SOLVED, REPORT))
+        .endsWith("code that you have not written yet: 1.2.");
   }
 
   @Test

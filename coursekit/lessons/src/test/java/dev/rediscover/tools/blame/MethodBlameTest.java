@@ -1,6 +1,6 @@
 package dev.rediscover.tools.blame;
 
-import static dev.rediscover.tools.workspace.ToyRepository.write;
+import static dev.rediscover.lessons.io.FileBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -29,19 +29,9 @@ class AfterSudoTest {
         System.getProperty("user.name").equals("root") && Files.isExecutable(Path.of(SETPRIV)),
         "needs root and setpriv, to act as two users");
     root = home.resolve("Ada's course");
-    Files.createDirectories(root.resolve(".mvn"));
-    Files.createDirectories(root.resolve("coursekit/launcher"));
     Path tools = Files.createDirectories(root.resolve("week01-cache/target/course"));
-    for (String file :
-        List.of(
-            "course",
-            "serve",
-            "coursekit/Doctor.java",
-            ".mvn/jvm.config",
-            "coursekit/launcher/find-jdk25.sh",
-            "coursekit/launcher/collector.sh")) {
-      Files.copy(CoursePages.REAL.resolve(file), root.resolve(file));
-    }
+    CoursePages.copyLauncher(root);
+    CoursePages.copyFiles(root, "serve", "coursekit/Doctor.java", ".mvn/jvm.config");
     Files.writeString(
         root.resolve("coursekit/launcher/QuietMaven.java"), "void main() { System.exit(1); }");
     // The JVM writes its class data archives as read-only files, which are no problem.

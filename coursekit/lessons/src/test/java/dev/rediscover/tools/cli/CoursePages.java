@@ -30,11 +30,22 @@ final class CoursePages {
     for (Path module : new Catalog(REAL).modules()) {
       var pages = new ArrayList<>(ExercisePages.markdownIn(module));
       ExercisePages.weekFolders(module).forEach(w -> pages.addAll(ExercisePages.markdownIn(w)));
-      for (Path page : pages) {
-        FileBytes.write(root.resolve(REAL.relativize(page).toString()), FileBytes.read(page));
-      }
+      pages.forEach(page -> copyFiles(root, REAL.relativize(page).toString()));
     }
     return new Catalog(root);
+  }
+
+  /// Copies these files of the course to the same paths below `root`.
+  static void copyFiles(Path root, String... paths) {
+    for (String path : paths) {
+      FileBytes.write(root.resolve(path), FileBytes.read(REAL.resolve(path)));
+    }
+  }
+
+  /// Copies `./course` and the scripts that it reads.
+  static void copyLauncher(Path root) {
+    copyFiles(
+        root, "course", "coursekit/launcher/find-jdk25.sh", "coursekit/launcher/collector.sh");
   }
 
   /// Copies the files of a folder of the course, replacing those that exist.

@@ -6,6 +6,7 @@ import dev.rediscover.lessons.board.StepPages;
 import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.question.Prediction;
+import dev.rediscover.tools.worker.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +98,7 @@ class CourseTest {
 
   private void addStarter() throws IOException {
     Path starter = Files.createDirectories(root.resolve("coursekit/lessons/src/main/starters/toy"));
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    Files.writeString(starter.resolve("course.conf"), "run = \"" + java + "\"");
+    Files.writeString(starter.resolve("course.conf"), "run = \"" + JavaCommand.PROGRAM + "\"");
     Files.writeString(starter.resolve("main.toy"), "starter");
     Files.writeString(starter.resolve("util.toy"), "starter");
   }

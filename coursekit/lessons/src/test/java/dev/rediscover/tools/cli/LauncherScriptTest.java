@@ -3,9 +3,9 @@ package dev.rediscover.tools.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.tools.worker.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -18,13 +18,9 @@ class LauncherScriptTest {
   private Path root;
 
   @BeforeEach
-  void copyLauncher() throws Exception {
+  void copyLauncher() {
     root = home.resolve("my course");
-    Files.createDirectories(root.resolve("coursekit/launcher"));
-    for (String file :
-        List.of("course", "coursekit/launcher/find-jdk25.sh", "coursekit/launcher/collector.sh")) {
-      Files.copy(CoursePages.REAL.resolve(file), root.resolve(file));
-    }
+    CoursePages.copyLauncher(root);
   }
 
   @Test
@@ -60,9 +56,8 @@ class LauncherScriptTest {
     String output = "\\033[0m\\033[0ma\\n\\nb\\n\\033[0m\\033[0m";
     Path maven = Files.writeString(home.resolve("mvn"), "#!/bin/sh\nprintf '" + output + "'");
     assertThat(maven.toFile().setExecutable(true)).isTrue();
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path source = CoursePages.REAL.resolve("coursekit/launcher/QuietMaven.java").toAbsolutePath();
-    var builder = new ProcessBuilder(java.toString(), source.toString(), maven.toString());
+    var builder = new ProcessBuilder(JavaCommand.PROGRAM, source.toString(), maven.toString());
 
     Process build = builder.directory(root.toFile()).start();
 

@@ -4,12 +4,8 @@ import static dev.rediscover.lessons.io.FileBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Exercise;
-import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.LearnerPosition;
 import dev.rediscover.lessons.board.Progress;
-import dev.rediscover.lessons.board.RunResult;
-import dev.rediscover.lessons.board.Surroundings;
-import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.lessons.progress.CurrentCode;
@@ -106,10 +102,7 @@ class LearnerHabitsTest {
   }
 
   private String test(String name, String ids) {
-    Path module = root.resolve(name);
-    TestSelection selection = TestSelection.parse("", ids);
-    RunResult run = ToyLauncher.run(Checks.class, selection, module);
-    return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
+    return ToyLauncher.board(Checks.class, TestSelection.parse("", ids), root.resolve(name));
   }
 
   private String run(String line) {

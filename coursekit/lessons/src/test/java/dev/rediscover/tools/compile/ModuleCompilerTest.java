@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.lessons.course.SourcePaths;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.source.SourceEncoding;
 import dev.rediscover.tools.workspace.ToyRepository;
@@ -50,7 +51,7 @@ class ModuleCompilerTest {
 
   private Path source(String path, String body) {
     Path file = folder.resolve(path.replace(":", "/java/toy/") + ".java");
-    ToyRepository.write(file, "package toy;\n" + body);
+    FileBytes.write(file, "package toy;\n" + body);
     return file;
   }
 
@@ -179,11 +180,8 @@ class ModuleCompilerTest {
   @Test
   void compile_ofAnError_isItsScreen() {
     var toy = new ToyRepository(folder);
-    ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "1 + befor"));
-    assertThat(
-            new ModuleCompiler(
-                    new Workspace(toy.root, toy.module, ToyRepository.LIBRARIES, Map.of()))
-                .compile())
+    FileBytes.write(toy.counter, ToyRepository.SOLVED.replace("1 + before", "1 + befor"));
+    assertThat(compile(workspace("week01-toy")))
         .first()
         .isEqualTo(
             "week01-toy does not compile: Counter.java:15, cannot find symbol: method befor(java.lang.String)");
@@ -192,11 +190,10 @@ class ModuleCompilerTest {
   @Test
   void compile_afterAMethodThatTestsNeedIsGone_saysSo() {
     var toy = new ToyRepository(folder);
-    ToyRepository.write(toy.module.resolve("src/test/java/toy/CounterTest.java"), TEST);
-    var compiler =
-        new ModuleCompiler(new Workspace(toy.root, toy.module, ToyRepository.LIBRARIES, Map.of()));
+    FileBytes.write(toy.module.resolve("src/test/java/toy/CounterTest.java"), TEST);
+    var compiler = new ModuleCompiler(workspace("week01-toy"));
     assertThat(compiler.compile()).isEmpty();
-    ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("int size()", "int many()"));
+    FileBytes.write(toy.counter, ToyRepository.SOLVED.replace("int size()", "int many()"));
     assertThat(compiler.compile())
         .first()
         .asString()
@@ -245,7 +242,7 @@ class ModuleCompilerTest {
       for (String name : List.of("X 2", "X - Copy", "X (1)", "X[1] #5%", "X_old", "../toy 2/X")) {
         String file = name.replace("X", original.equals(main) ? "A" : "B") + ".java";
         Path copy = original.resolveSibling(file).normalize();
-        ToyRepository.write(copy, Files.readString(original));
+        FileBytes.write(copy, Files.readString(original));
         assertThat(compile(week))
             .singleElement()
             .asString()

@@ -2,6 +2,7 @@ package dev.rediscover.tools.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.workspace.Place;
 import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ class CompareTest {
   @Test
   void compare_ofADoneExercise_showsBoth_methodByMethod() {
     var toy = new ToyRepository(folder);
-    ToyRepository.write(toy.module.resolve("target/progress.txt"), "1.1 done 3 abc\n");
+    FileBytes.write(toy.module.resolve("target/progress.txt"), "1.1 done 3 abc\n");
     assertThat(compare(toy, "1.1"))
         .contains(
             """

@@ -3,12 +3,11 @@ package dev.rediscover.tools.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.cli.Labs;
-import dev.rediscover.tools.update.Kept;
 import dev.rediscover.tools.workspace.Place;
 import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DesignLabTest {
   private static final String MODULE = "exercises/system-design/";
   private static final String FEED = "src/main/java/toy/Feed.java";
-  private static final LocalDateTime NOW = LocalDateTime.of(2026, 12, 23, 19, 15, 2);
 
   @TempDir private Path root;
 
@@ -31,11 +29,11 @@ class DesignLabTest {
   }
 
   private void write(String path, String text) {
-    ToyRepository.write(root.resolve(path), text);
+    FileBytes.write(root.resolve(path), text);
   }
 
   private List<String> reset() {
-    return new Reset(Place.of(root, "big-feed"), new Kept(root, NOW)).run();
+    return new Reset(Place.of(root, "big-feed"), ToyRepository.kept(root)).run();
   }
 
   @Test

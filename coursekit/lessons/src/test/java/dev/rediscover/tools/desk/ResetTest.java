@@ -3,7 +3,7 @@ package dev.rediscover.tools.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.tools.update.Kept;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.workspace.DeskError;
 import dev.rediscover.tools.workspace.Place;
 import dev.rediscover.tools.workspace.ToyRepository;
@@ -11,15 +11,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResetTest {
-  private static final LocalDateTime NOW = LocalDateTime.of(2026, 12, 23, 19, 15, 2);
-
   @TempDir private Path folder;
 
   private ToyRepository toy;
@@ -30,7 +27,7 @@ class ResetTest {
   }
 
   private List<String> reset(String id) {
-    return new Reset(Place.of(toy.root, id), new Kept(toy.root, NOW)).run();
+    return new Reset(Place.of(toy.root, id), ToyRepository.kept(toy.root)).run();
   }
 
   @Test
@@ -58,7 +55,7 @@ class ResetTest {
 
   @Test
   void reset_ofAFileWithWindowsLineEnds_keepsThem() throws IOException {
-    ToyRepository.write(toy.counter, ToyRepository.SOLVED.replace("\n", "\r\n"));
+    FileBytes.write(toy.counter, ToyRepository.SOLVED.replace("\n", "\r\n"));
     reset("1.2");
     String text = Files.readString(toy.counter);
     assertThat(text).contains("exercise 1.2: the words in order").contains("before(word));\r\n");
@@ -77,8 +74,7 @@ class ResetTest {
 
   @Test
   void reset_ofAFileThatIsNoJavaAnyMore_givesAllOfItBack() throws IOException {
-    ToyRepository.write(
-        toy.counter, ToyRepository.SOLVED.replace("before(word));", "before(word);"));
+    FileBytes.write(toy.counter, ToyRepository.SOLVED.replace("before(word));", "before(word);"));
     assertThat(reset("1.1")).anyMatch(line -> line.contains("braces were unbalanced"));
     assertThat(Files.readString(toy.counter)).contains("exercise 1.1: ").contains("exercise 1.2: ");
   }
@@ -86,7 +82,7 @@ class ResetTest {
   @Test
   void reset_ofADeletedMethod_bringsItBack() throws IOException {
     String without = ToyRepository.SOLVED.replaceFirst("(?s)  /// Exercise 1.2.*?\n  }\n\n", "");
-    ToyRepository.write(toy.counter, without);
+    FileBytes.write(toy.counter, without);
     reset("1.2");
     assertThat(Files.readString(toy.counter))
         .contains("  /// Exercise 1.2: the words, each once.\n  public List<String> words() {\n")
@@ -103,9 +99,9 @@ class ResetTest {
 
   @Test
   void reset_ofHalfAName_namesWhatWasMeant() {
-    ToyRepository.write(
+    FileBytes.write(
         folder.resolve("exercises/lru-cache.md"), "# An LRU cache\n\nTest: `mvn test`\n");
-    ToyRepository.write(folder.resolve("exercises/systems.md"), "# To read\n");
+    FileBytes.write(folder.resolve("exercises/systems.md"), "# To read\n");
 
     assertThatThrownBy(() -> reset("lru"))
         .hasMessageContaining("lru-cache  An LRU cache")

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.workspace.DeskError;
 import dev.rediscover.tools.workspace.Place;
-import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -190,11 +190,11 @@ class MockTest {
 
   @BeforeEach
   void writePages() {
-    ToyRepository.write(root.resolve("week01-toy/README.md"), LESSON);
-    ToyRepository.write(root.resolve("week01-toy/FURTHER.md"), MORE);
-    ToyRepository.write(root.resolve("vibing-history/explain-this-line.md"), LINES);
-    ToyRepository.write(root.resolve("exercises/list.md"), DRILL);
-    ToyRepository.write(root.resolve("exercises/systems.md"), DESIGN);
+    FileBytes.write(root.resolve("week01-toy/README.md"), LESSON);
+    FileBytes.write(root.resolve("week01-toy/FURTHER.md"), MORE);
+    FileBytes.write(root.resolve("vibing-history/explain-this-line.md"), LINES);
+    FileBytes.write(root.resolve("exercises/list.md"), DRILL);
+    FileBytes.write(root.resolve("exercises/systems.md"), DESIGN);
   }
 
   private String mock(String wanted) {
@@ -282,13 +282,13 @@ class MockTest {
   @Test
   void interview_isACodingRound_andNamesTheDesignRound() {
     assertThat(mock("interview")).startsWith("A list, ").endsWith(" mock hard");
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     assertThat(mock("interview")).endsWith(" mock design");
   }
 
   @Test
   void designRound_revealsOnePromptAtATime() {
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     assertThatThrownBy(() -> mock("next")).hasMessageContaining("No round is running");
 
     assertThat(mock("design"))
@@ -316,7 +316,7 @@ class MockTest {
 
   @Test
   void designRound_revealsTheFactsAfterTheQuestions_andThePointsAtTheEnd() {
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     assertThatThrownBy(() -> mock("facts")).hasMessageContaining("No round is running");
 
     assertThat(mock("design")).doesNotContain("nine", "Asks for");
@@ -332,7 +332,7 @@ class MockTest {
 
   @Test
   void designScore_listsTheWeakestPartFirst_andRecordsThePassedParts() {
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     mock("design");
 
     assertThat(mock("1,0"))
@@ -347,7 +347,7 @@ class MockTest {
 
   @Test
   void designScore_withWrongCounts_leavesTheRoundOpen() {
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     assertThatThrownBy(() -> mock("1,1,1")).hasMessageContaining("No round is running");
     mock("design");
 
@@ -359,7 +359,7 @@ class MockTest {
 
   @Test
   void sheet_hasTheWholeRound_andDoesNotStartIt() {
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
 
     assertThat(mock("sheet,feed"))
         .isEqualTo(mock("design,feed,sheet"))
@@ -376,7 +376,7 @@ class MockTest {
 
   @Test
   void movedQuestion_canBeFinished_andItsKeywordsStartTheRound() {
-    ToyRepository.write(
+    FileBytes.write(
         root.resolve("kept/mock.txt"),
         "940\t-\t6\t\"Our orders live on one machine. If it fails, we lose everything since last"
             + " night's backup. Make it highly available.\"\n");
@@ -385,15 +385,15 @@ class MockTest {
     assertThat(mock("4")).startsWith("4 of 6.");
     assertThatThrownBy(() -> mock("hard,failover")).hasMessageContaining("No question matches");
 
-    ToyRepository.write(root.resolve("exercises/system-design/key-value-store.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/key-value-store.md"), ROUND);
     assertThat(mock("hard,failover")).contains("design round key-value-store", "prompt 1 of 3");
   }
 
   @Test
   void designRounds_leaveTheShortQuestionsAndAnOldRecordAsTheyAre() {
-    ToyRepository.write(root.resolve("exercises/system-design/feed.md"), ROUND);
+    FileBytes.write(root.resolve("exercises/system-design/feed.md"), ROUND);
     String old = "900\t3\t3\tWhy two tables?\n";
-    ToyRepository.write(root.resolve("kept/mock.txt"), old + "950\t-\t2\tWith threads?\n");
+    FileBytes.write(root.resolve("kept/mock.txt"), old + "950\t-\t2\tWith threads?\n");
 
     assertThat(QuestionPages.read(root)).hasSize(5);
     assertThat(mock("answer")).contains("With threads?", "You took 0:50");
@@ -406,7 +406,7 @@ class MockTest {
 
   @Test
   void interview_hasNoDrillThatTakesLonger() {
-    ToyRepository.write(
+    FileBytes.write(
         root.resolve("exercises/list.md"), DRILL + "\n## Time to beat\n\n45 minutes.\n");
     assertThatThrownBy(() -> mock("interview")).hasMessageContaining("no drills");
   }
@@ -420,7 +420,7 @@ class MockTest {
 
   @Test
   void wrapUp_belongsToItsOwnWeek_andShowsTheSpokenAnswerBeforeTheChecklist() {
-    ToyRepository.write(
+    FileBytes.write(
         root.resolve("week03-toy/week4/wrap-up.md"),
         "# Week 4 wrap-up\n\n## Interview questions\n\n<details><summary>Why PSYNC?</summary>\n\n"
             + "It avoids a\nfull resync.\n\nChecklist:\n\n- backlog\n- replication\n  ID\n\n</details>\n");

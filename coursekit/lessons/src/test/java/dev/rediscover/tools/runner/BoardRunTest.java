@@ -3,6 +3,7 @@ package dev.rediscover.tools.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.tools.compile.ModuleCompiler;
 import dev.rediscover.tools.workspace.ToyRepository;
@@ -70,7 +71,7 @@ class BoardRunTest {
   @BeforeEach
   void makeCourse(@TempDir Path folder) {
     toy = new ToyRepository(folder.resolve("a course"));
-    ToyRepository.write(toy.module.resolve("src/test/java/toy/AddTest.java"), TESTS);
+    FileBytes.write(toy.module.resolve("src/test/java/toy/AddTest.java"), TESTS);
     assertThat(new ModuleCompiler(workspace()).compile()).isEmpty();
   }
 
@@ -142,7 +143,7 @@ class BoardRunTest {
 
   @Test
   void run_ofALoopThatPrints_timesOutAndEndsWithTheBoard() {
-    ToyRepository.write(
+    FileBytes.write(
         toy.module.resolve("src/test/java/toy/LoopTest.java"),
         """
         package toy;

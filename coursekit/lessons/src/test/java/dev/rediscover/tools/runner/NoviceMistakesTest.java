@@ -2,6 +2,7 @@ package dev.rediscover.tools.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.compile.ModuleCompiler;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
@@ -67,12 +68,12 @@ class NoviceMistakesTest {
 
   private Workspace week(String set, String get) {
     Path module = root.resolve("week01-toy");
-    ToyRepository.write(
+    FileBytes.write(
         root.resolve("solutions/week01-toy").resolve(FILE),
         SOURCE.replaceAll(
             "[SG]ET", "// exercise 1.1 begin: write it\nsolve();\n// exercise 1.1 end"));
-    ToyRepository.write(module.resolve(FILE), SOURCE.replace("SET", set).replace("GET", get));
-    ToyRepository.write(
+    FileBytes.write(module.resolve(FILE), SOURCE.replace("SET", set).replace("GET", get));
+    FileBytes.write(
         module.resolve("week1/1.1-box.md"),
         "# 1.1 A box\n\nEdit: [Box.set](../" + FILE + "), [Box.get](../" + FILE + ")\n");
     String later =
@@ -80,13 +81,9 @@ class NoviceMistakesTest {
             .mapToObj(
                 n -> "@Test @Exercise(\"1." + n + "\") void t" + n + "() { new Box().set(1); }")
             .collect(Collectors.joining("\n", "class LaterTest {", "}"));
-    ToyRepository.write(
+    FileBytes.write(
         module.resolve("src/test/java/dev/rediscover/novice/BoxTest.java"), TESTS + later);
-    return new Workspace(
-        root,
-        module,
-        ToyRepository.LIBRARIES,
-        Map.of("rediscover.module", "mine-week01-toy", "test.jvm", "-XX:TieredStopAtLevel=1"));
+    return ToyRepository.workspace(root, Map.of());
   }
 
   private String screen(String exercise, String set, String get) {
@@ -138,7 +135,7 @@ class NoviceMistakesTest {
   @Test
   void unexpectedErrorReply_quotesTheLearnersLine() throws IOException {
     String file = "src/given/java/dev/rediscover/store/StoreException.java";
-    ToyRepository.write(
+    FileBytes.write(
         root.resolve("week01-toy").resolve(file),
         Files.readString(Path.of("../../week01-cache", file)));
     String get = "throw dev.rediscover.store.StoreException.overflow();";
@@ -215,10 +212,10 @@ class NoviceMistakesTest {
     Workspace week = week("", "return 0;");
     Path given = week.module().resolve("src/given/java/dev/rediscover/novice");
     String correct = "package dev.rediscover.novice;";
-    ToyRepository.write(given.resolve("Lid.java"), correct + "\nclass Lid {}\n");
-    ToyRepository.write(given.resolve("Crate.java"), correct + "\nclass Crate { Lid lid; }\n");
+    FileBytes.write(given.resolve("Lid.java"), correct + "\nclass Lid {}\n");
+    FileBytes.write(given.resolve("Crate.java"), correct + "\nclass Crate { Lid lid; }\n");
     Path edited = week.module().resolve(file);
-    ToyRepository.write(edited, Files.readString(edited).replace(correct, line));
+    FileBytes.write(edited, Files.readString(edited).replace(correct, line));
     assertThat(String.join("\n", new ModuleCompiler(week).compile()))
         .contains(headline, "week01-toy/" + file, correct)
         .doesNotContain("import");
@@ -227,7 +224,7 @@ class NoviceMistakesTest {
   @Test
   void scratchFileWithoutAPackageLine_hidesNoOtherError() {
     Workspace week = week("", "return size();");
-    ToyRepository.write(week.module().resolve(FILE).resolveSibling("Try.java"), "class Try {}");
+    FileBytes.write(week.module().resolve(FILE).resolveSibling("Try.java"), "class Try {}");
     assertThat(new ModuleCompiler(week).compile().getFirst()).contains("Box.java:8");
   }
 }

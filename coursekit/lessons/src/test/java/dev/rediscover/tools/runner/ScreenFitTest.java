@@ -1,15 +1,13 @@
 package dev.rediscover.tools.runner;
 
-import static dev.rediscover.tools.workspace.ToyRepository.write;
+import static dev.rediscover.lessons.io.FileBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.tools.workspace.ToyRepository;
-import dev.rediscover.tools.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,12 +80,7 @@ class ScreenFitTest {
         chain(
             List.of(
                 "return " + first + ";", "return m1();", "return m2();", "return " + last + ";")));
-    var properties = new HashMap<>(options);
-    properties.put("test.jvm", "-XX:TieredStopAtLevel=1");
-    properties.putAll(Map.of("rediscover.module", "mine-week01-toy", "exercise", exercises));
-    var lines = new ArrayList<String>();
-    ModuleTests.run(new Workspace(root, module, ToyRepository.LIBRARIES, properties), lines::add);
-    return String.join("\n", lines).replace(CourseCommand.PROGRAM, "./course");
+    return ToyRepository.test(root, exercises, options).replace(CourseCommand.PROGRAM, "./course");
   }
 
   /// The rows above the cursor.

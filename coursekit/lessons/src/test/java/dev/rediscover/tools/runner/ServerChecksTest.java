@@ -1,14 +1,11 @@
 package dev.rediscover.tools.runner;
 
-import static dev.rediscover.tools.workspace.ToyRepository.write;
+import static dev.rediscover.lessons.io.FileBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.tools.workspace.ToyRepository;
-import dev.rediscover.tools.workspace.Workspace;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,12 +48,7 @@ class ServerChecksTest {
     Path module = root.resolve("week01-toy");
     write(module.resolve("week1/1.1-store.md"), "# 1.1 A store\n");
     write(module.resolve("src/test/java/toy/GroupTest.java"), TESTS);
-    var properties = new HashMap<>(options);
-    properties.put("test.jvm", "-XX:TieredStopAtLevel=1");
-    properties.putAll(Map.of("rediscover.module", "mine-week01-toy", "exercise", "1.1,1.2"));
-    var lines = new ArrayList<String>();
-    ModuleTests.run(new Workspace(root, module, ToyRepository.LIBRARIES, properties), lines::add);
-    return String.join("\n", lines);
+    return ToyRepository.test(root, "1.1,1.2", options);
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.rediscover.tools.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.tools.workspace.ToyRepository;
+import dev.rediscover.lessons.io.FileBytes;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +68,7 @@ class DroppedWorkTest {
         .content()
         .contains(code, "void send(String line)", "void flush()")
         .doesNotContain("void unused()");
-    assertThat(toy.git("status", "--porcelain")).isEmpty();
+    assertThat(toy.status()).isEmpty();
     assertThat(Update.finish(root)).isEmpty();
   }
 
@@ -80,7 +80,7 @@ class DroppedWorkTest {
     toy.commit("Begin", Map.of(LINK, begun));
     toy.merge(Map.of(LINK, starter.replace("1.8", "1.2")));
     // The real updaters resolve this conflict with the learner's method.
-    ToyRepository.write(root.resolve(LINK), begun + "// The course's comment.\n");
+    FileBytes.write(root.resolve(LINK), begun + "// The course's comment.\n");
     toy.git("commit", "--quiet", "--all", "--amend", "--no-edit");
 
     assertThat(Update.finish(root)).isNotEmpty().noneMatch(line -> line.contains("!"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.board.Progress;
 import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.tools.workspace.ToyRepository;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,10 +51,6 @@ class GivenCopiesTest {
     toy = new ToyUpdate(root, Map.of(GIVEN, WORDS, ".gitignore", "kept/\ntarget/\n"));
   }
 
-  private void write(String path, String text) {
-    ToyRepository.write(root.resolve(path), text);
-  }
-
   private static String withMember(String member) {
     return WORDS.replace("  }\n}", "  }\n\n  " + member + "\n}");
   }
@@ -68,10 +64,8 @@ class GivenCopiesTest {
     return report;
   }
 
-  private Path kept(String path) throws IOException {
-    try (Stream<Path> folders = Files.list(root.resolve("kept"))) {
-      return folders.findFirst().orElseThrow().resolve(path);
-    }
+  private Path kept(String path) {
+    return FileBytes.list(root.resolve("kept")).getFirst().resolve(path);
   }
 
   @ParameterizedTest
@@ -81,8 +75,8 @@ class GivenCopiesTest {
     toy.commit("Copy", Map.of(COPY, copy));
     toy.merge(Map.of(GIVEN, WORDS.replace("2", "20")));
     toy.merge(Map.of("README.md", "A later release"));
-    write(COPY, copy.replace("1", "10").replace("\n", lineEnd));
-    write(GIVEN, WORDS.replace("2", "20").replace("3", "30"));
+    toy.write(COPY, copy.replace("1", "10").replace("\n", lineEnd));
+    toy.write(GIVEN, WORDS.replace("2", "20").replace("3", "30"));
 
     assertThat(finish()).contains("  " + GIVEN).noneMatch(line -> line.contains("!"));
 
@@ -114,7 +108,7 @@ class GivenCopiesTest {
   }
 
   @Test
-  void conflict_keepsTheCopysMember_andSavesBothFiles() throws IOException {
+  void conflict_keepsTheCopysMember_andSavesBothFiles() {
     String copy = withMember("int mine;").replace("1", "10");
     String given = withMember("int theirs;").replace("1", "-1");
     toy.commit("Copy", Map.of(COPY, copy));
@@ -129,11 +123,10 @@ class GivenCopiesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"return (;", "return 'é';"})
-  void copyThatCannotBeMerged_isSavedByteForByte(String statement) throws IOException {
+  void copyThatCannotBeMerged_isSavedByteForByte(String statement) {
     toy.merge(Map.of(GIVEN, WORDS.replace("1", "10")));
     byte[] copy = WORDS.replace("return 1;", statement).getBytes(ISO_8859_1);
-    write(COPY, "");
-    Files.write(root.resolve(COPY), copy);
+    FileBytes.write(root.resolve(COPY), copy);
 
     assertThat(finish()).anyMatch(line -> line.contains("take your changes from kept/"));
 
@@ -143,29 +136,29 @@ class GivenCopiesTest {
 
   @Test
   void untrackedCopy_inACloneThatNeverUpdated_isCommittedWithoutOtherFiles() {
-    write(COPY, withMember("int mine;"));
-    write(GIVEN, WORDS.replace("1", "10"));
-    write("notes.md", "Private");
+    toy.write(COPY, withMember("int mine;"));
+    toy.write(GIVEN, WORDS.replace("1", "10"));
+    toy.write("notes.md", "Private");
     toy.git("add", "notes.md");
 
     finish();
 
     assertThat(root.resolve(GIVEN)).hasContent(withMember("int mine;").replace("1", "10"));
     assertThat(toy.git("show", "HEAD^:" + COPY)).isEqualTo(withMember("int mine;"));
-    assertThat(toy.git("status", "--porcelain")).isEqualTo("A  notes.md\n");
+    assertThat(toy.status()).isEqualTo("A  notes.md\n");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void passThatUsesTheCopy_stillCounts(boolean isHandout) throws IOException {
     var course = new ToyRepository(root);
-    write("solutions/week01-toy/src/main/java/toy/Words.java", WORDS);
+    toy.write("solutions/week01-toy/src/main/java/toy/Words.java", WORDS);
     if (isHandout) {
-      write(HandoutLayout.PROPERTIES, "week=1\n");
-      write("solutions/week01-toy/outlines/java/toy/Counter.java.txt", ToyRepository.SOLUTION);
+      toy.write(HandoutLayout.PROPERTIES, "week=1\n");
+      toy.write("solutions/week01-toy/outlines/java/toy/Counter.java.txt", ToyRepository.SOLUTION);
     }
-    write(COPY, withMember("int mine;"));
-    ToyRepository.write(course.counter, ToyRepository.SOLVED.replace("1 +", "new Words().mine +"));
+    toy.write(COPY, withMember("int mine;"));
+    FileBytes.write(course.counter, ToyRepository.SOLVED.replace("1 +", "new Words().mine +"));
     String code = ExerciseSources.of(course.module).fingerprint("1.1", "");
     new Progress(Map.of("1.1", new Progress.Result(true, 3, code))).write(course.module);
     Path results = Progress.file(course.module, Map.of());
@@ -180,11 +173,11 @@ class GivenCopiesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"target", "target/ide"})
-  void editOfAFileThatTheBuildGenerated_isSaved(String target) throws IOException {
+  void editOfAFileThatTheBuildGenerated_isSaved(String target) {
     String edited = "week01-toy/" + target + "/given-sources/toy/Edited.java";
     String unedited = edited.replace("Edited", "Words");
-    write(edited, "class Edited {}");
-    write(unedited, WORDS);
+    toy.write(edited, "class Edited {}");
+    toy.write(unedited, WORDS);
 
     assertThat(finish()).contains("  " + edited).doesNotContain("  " + unedited);
 

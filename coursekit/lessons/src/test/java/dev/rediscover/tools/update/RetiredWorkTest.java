@@ -2,7 +2,7 @@ package dev.rediscover.tools.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.tools.workspace.ToyRepository;
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class RetiredWorkTest {
     work.forEach((path, text) -> assertThat(retired(path)).hasContent(text));
     assertThat(toy.git("diff", "--name-only", "--no-renames", "course").lines())
         .hasSameElementsAs(work.keySet().stream().map(path -> "retired/" + path).toList());
-    assertThat(toy.git("status", "--porcelain")).isEmpty();
+    assertThat(toy.status()).isEmpty();
     assertThat(Update.finish(root)).isEmpty();
 
     toy.commit("Delete my old work", Map.of("retired/" + NODE, ""));
@@ -110,7 +110,7 @@ class RetiredWorkTest {
     ToyUpdate toy = oldClone();
     toy.commit("Solve", Map.of(PREDICTIONS, "import dev.rediscover.raft.*;\n" + NO_ANSWERS));
     Path results = root.resolve("week07-raft/" + folder + "/progress.txt");
-    ToyRepository.write(results, "7.21 done 1 a:b\n7.22 open 0 a:b\n8.0 done 1 a:b\n");
+    FileBytes.write(results, "7.21 done 1 a:b\n7.22 open 0 a:b\n8.0 done 1 a:b\n");
     retire(toy);
 
     assertThat(Update.finish(root)).isNotEmpty();
@@ -135,9 +135,9 @@ class RetiredWorkTest {
   @Test
   void laterEditsMove_andNothingIsOverwrittenOrCommittedAlong() {
     ToyUpdate toy = updateLaterClone(Map.of(NODE, SOLVED_NODE, ".gitignore", "/retired/"));
-    ToyRepository.write(root.resolve(NODE), SOLVED_NODE + " // later");
-    ToyRepository.write(retired(NODE), "private");
-    ToyRepository.write(root.resolve("notes.txt"), "private");
+    FileBytes.write(root.resolve(NODE), SOLVED_NODE + " // later");
+    FileBytes.write(retired(NODE), "private");
+    FileBytes.write(root.resolve("notes.txt"), "private");
     toy.git("add", "notes.txt");
 
     assertThat(Update.finish(root)).isNotEmpty();
@@ -145,7 +145,7 @@ class RetiredWorkTest {
     assertThat(root.resolve(NODE)).doesNotExist();
     assertThat(retired(NODE)).hasContent("private");
     assertThat(toy.git("show", "HEAD:retired/" + NODE + ".2")).endsWith("// later");
-    assertThat(toy.git("status", "--porcelain")).isEqualTo("A  notes.txt\n");
+    assertThat(toy.status()).isEqualTo("A  notes.txt\n");
   }
 
   @Test
@@ -213,7 +213,7 @@ class RetiredWorkTest {
     others.forEach((path, text) -> assertThat(root.resolve(path)).hasContent(text));
     assertThat(toy.git("diff", "--name-only", "--no-renames", "course", "--", ":!retired").lines())
         .hasSameElementsAs(others.keySet());
-    assertThat(toy.git("status", "--porcelain")).isEmpty();
+    assertThat(toy.status()).isEmpty();
     assertThat(Update.finish(root)).isEmpty();
   }
 

@@ -1,18 +1,13 @@
 package dev.rediscover.tools.update;
 
 import dev.rediscover.tools.build.Git;
-import dev.rediscover.tools.workspace.ToyRepository;
 import java.nio.file.Path;
 import java.util.Map;
 
 /// A repository in which the course's branch and the learner's begin with the same files.
-final class ToyUpdate {
-  private final Path root;
-  private final Git git;
-
+final class ToyUpdate extends ToyGit {
   ToyUpdate(Path root, Map<String, String> files) {
-    this.root = root;
-    git = new Git(root);
+    super(root);
     git("init", "--quiet");
     git("checkout", "--quiet", "-b", "learner");
     commit("The course", files);
@@ -25,7 +20,7 @@ final class ToyUpdate {
       if (text.isEmpty()) {
         git("rm", "--quiet", path);
       } else {
-        ToyRepository.write(root.resolve(path), text);
+        write(path, text);
         git("add", path);
       }
     });
@@ -38,16 +33,12 @@ final class ToyUpdate {
     git("checkout", "--quiet", "course");
     commit("A release", changes);
     git("checkout", "--quiet", "learner");
-    git.run(git.identified("Learner", "merge", "--no-commit", "--no-ff", "course"));
+    new Git(root).run(withAuthor("merge", "--no-commit", "--no-ff", "course"));
     for (String path : git("diff", "--name-only", "--diff-filter=U").lines().toList()) {
-      if (!git.run("checkout", "course", "--", path).isGood()) {
+      if (!new Git(root).run("checkout", "course", "--", path).isGood()) {
         git("rm", "--quiet", path);
       }
     }
     git("commit", "--quiet", "--message", CourseMerge.SUBJECT);
-  }
-
-  String git(String... arguments) {
-    return git.pipe("", git.identified("Learner", arguments));
   }
 }

@@ -1,11 +1,8 @@
 package dev.rediscover.tools.watch;
 
-import static dev.rediscover.tools.workspace.ToyRepository.write;
+import static dev.rediscover.lessons.io.FileBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.source.Marked;
-import dev.rediscover.lessons.source.Starter;
-import dev.rediscover.tools.worker.JavaCommand;
 import dev.rediscover.tools.workspace.ToyHandout;
 import dev.rediscover.tools.workspace.ToyRepository;
 import java.io.IOException;
@@ -13,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The key `w` of watch mode, in a real terminal.
 @Timeout(300)
 class BlameTerminalTest {
-  private static final String JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
-
   /// Wrong, and if the file `hang` exists, it announces itself and then waits.
   private static final String WRONG =
       ToyRepository.SOLVED.replace(
@@ -41,33 +36,16 @@ class BlameTerminalTest {
           """);
 
   private ToyRepository toy;
-  private PseudoTerminal terminal;
+  @AutoClose private PseudoTerminal terminal;
 
   @BeforeEach
   void watchAFailure(@TempDir Path root) throws IOException {
     toy = new ToyRepository(root);
     ToyHandout.of(toy);
     write(toy.counter, WRONG);
-    String classPath = JavaCommand.join(ToyRepository.LIBRARIES);
-    terminal =
-        new PseudoTerminal(
-            root, Map.of("CLASSPATH", classPath, "JDK", System.getProperty("java.home")));
-    terminal.type(
-        "\"$JDK/bin/java\" "
-            + JVM
-            + " --enable-native-access=ALL-UNNAMED -Drediscover.module=mine-toy "
-            + Watch.class.getName()
-            + " . week01-toy 1.2 '"
-            + JVM
-            + "'\n");
+    terminal = new PseudoTerminal(root, Map.of());
+    terminal.watch("week01-toy", "1.2");
     assertThat(terminal.await("w which method")).doesNotContain("tried");
-  }
-
-  @AfterEach
-  void closeTerminal() {
-    if (terminal != null) {
-      terminal.close();
-    }
   }
 
   private void startASearchThatHangs() throws IOException {
@@ -86,7 +64,7 @@ class BlameTerminalTest {
   @Test
   void exerciseThatIsNotStarted_doesNotOfferTheKey() throws IOException {
     terminal.await("q quit");
-    write(toy.counter, Starter.of(Marked.read("Counter.java", ToyRepository.SOLUTION)));
+    write(toy.counter, ToyRepository.STARTER);
     assertThat(terminal.await("q quit")).contains("n next exercise").doesNotContain("which method");
   }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.tools.worker.JavaCommand;
+import dev.rediscover.tools.workspace.ToyRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,9 @@ final class PseudoTerminal implements AutoCloseable {
     String shell = "exec env --default-signal 'PS1=" + PROMPT + "' /bin/dash -i";
     var builder = new ProcessBuilder("script", "-qfc", shell, "/dev/null");
     builder.environment().putAll(environment);
+    builder.environment().put("CLASSPATH", JavaCommand.join(ToyRepository.LIBRARIES));
+    builder.environment().put("JAVA", JavaCommand.PROGRAM);
+    builder.environment().put("JVM", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     builder.environment().putAll(Map.of("TERM", "xterm", "SHELL", "/bin/dash", "ENV", ""));
     script = start(builder.directory(folder.toFile()).redirectErrorStream(true));
     await(PROMPT);
@@ -39,6 +44,12 @@ final class PseudoTerminal implements AutoCloseable {
   void type(String keys) throws IOException {
     script.getOutputStream().write(keys.getBytes(UTF_8));
     script.getOutputStream().flush();
+  }
+
+  /// Starts watch mode in the shell's folder.
+  void watch(String module, String id) throws IOException {
+    String java = "\"$JAVA\" $JVM --enable-native-access=ALL-UNNAMED -Drediscover.module=mine-toy";
+    type(String.join(" ", java, Watch.class.getName(), ".", module, id, "\"$JVM\"\n"));
   }
 
   /// Reads up to the next occurrence of `text`, and returns what preceded it.

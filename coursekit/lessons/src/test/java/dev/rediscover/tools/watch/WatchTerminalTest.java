@@ -1,18 +1,16 @@
 package dev.rediscover.tools.watch;
 
+import static dev.rediscover.lessons.io.FileBytes.write;
 import static dev.rediscover.tools.watch.PseudoTerminal.PROMPT;
-import static dev.rediscover.tools.workspace.ToyRepository.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.course.ProjectTrack;
-import dev.rediscover.tools.worker.JavaCommand;
-import dev.rediscover.tools.workspace.ToyRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +28,6 @@ class WatchTerminalTest {
   private static final String CTRL_C = "\3";
   private static final String CTRL_D = "\4";
   private static final String CTRL_Z = "\32";
-  private static final String JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
   private static final String HARNESS = "src/test/java/dev/rediscover/project/harness/";
   private static final String STAGE =
       """
@@ -76,7 +73,7 @@ class WatchTerminalTest {
 
   @TempDir static Path root;
 
-  private PseudoTerminal terminal;
+  @AutoClose private PseudoTerminal terminal;
   private String settings;
 
   @BeforeAll
@@ -106,24 +103,13 @@ class WatchTerminalTest {
 
   private void start(Phase phase) throws IOException {
     open(phase);
-    watch();
+    terminal.watch(ProjectTrack.MODULE, "p1.1");
     await(phase);
   }
 
   private void open(Phase phase) throws IOException {
-    String classPath = JavaCommand.join(ToyRepository.LIBRARIES);
-    String jdk = System.getProperty("java.home");
-    terminal =
-        new PseudoTerminal(
-            root, Map.of("PHASE", phase.name(), "CLASSPATH", classPath, "JDK", jdk, "JVM", JVM));
+    terminal = new PseudoTerminal(root, Map.of("PHASE", phase.name()));
     settings = terminal.run("stty -g");
-  }
-
-  private void watch() throws IOException {
-    terminal.type(
-        "\"$JDK/bin/java\" $JVM --enable-native-access=ALL-UNNAMED -Drediscover.module=mine-toy "
-            + Watch.class.getName()
-            + " . exercises/project p1.1 \"$JVM\"\n");
   }
 
   /// Also checks that a key works without Enter in this phase.
@@ -131,13 +117,6 @@ class WatchTerminalTest {
     terminal.await(phase.sign);
     terminal.type("h");
     terminal.await("last hint");
-  }
-
-  @AfterEach
-  void closeTerminal() {
-    if (terminal != null) {
-      terminal.close();
-    }
   }
 
   @ParameterizedTest
@@ -169,10 +148,10 @@ class WatchTerminalTest {
   @Test
   void testRun_getsTheSizeOfTheTerminal() throws IOException {
     open(Phase.IDLE);
-    String measure = "\"$JDK/bin/java\" $JVM '" + Measure.class.getName() + "'";
+    String measure = "\"$JAVA\" $JVM '" + Measure.class.getName() + "'";
     assertThat(terminal.run("stty rows 0 cols 0; " + measure)).contains("80x24");
     assertThat(terminal.run("stty rows 50 cols 100; " + measure)).contains("100x50");
-    watch();
+    terminal.watch(ProjectTrack.MODULE, "p1.1");
     assertThat(terminal.await("q quit")).as("without the row of keys").contains("screen 100x49");
   }
 

@@ -6,7 +6,9 @@ import dev.rediscover.lessons.board.ScreenSize;
 import dev.rediscover.lessons.board.StepPages;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.TestSelection;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.runner.EarlierStages;
+import dev.rediscover.tools.workspace.ToyPages;
 import dev.rediscover.tools.workspace.ToyRepository;
 import dev.rediscover.tools.workspace.Workspace;
 import java.io.IOException;
@@ -87,21 +89,7 @@ class WatchedWeekTest {
   private void writeStages(String... stages) {
     module = root.resolve("exercises/project");
     for (String stage : stages) {
-      ToyRepository.write(
-          module.resolve("week1/" + stage + "-page.md"),
-          String.format(
-              Locale.ROOT,
-              """
-              # %s Title
-
-              Test: `mvn test -pl exercises/project -Dstage=%s`
-
-              <details><summary>Hint 1</summary>
-              Accept in a loop.
-              </details>
-              """,
-              stage,
-              stage));
+      ToyPages.write(module, stage, "core");
     }
   }
 
@@ -152,7 +140,7 @@ class WatchedWeekTest {
   @Test
   void level_isShownOnceThePreviousOnePasses_andRunsWithIt() {
     module = root.resolve("exercises");
-    ToyRepository.write(
+    FileBytes.write(
         module.resolve("toy-store.md"),
         """
         # A store
@@ -189,7 +177,7 @@ class WatchedWeekTest {
 
   private void writeDrill(String id, String requirements, String hint) {
     module = root.resolve("exercises");
-    ToyRepository.write(
+    FileBytes.write(
         module.resolve(id + ".md"),
         String.format(
             Locale.ROOT,
@@ -270,7 +258,7 @@ class WatchedWeekTest {
   @Test
   void regression_isNamedWithItsReplayCommand() {
     writeStages("p1.1", "p1.2");
-    ToyRepository.write(module.resolve("target/progress.txt"), "p1.1 done 1 a\np1.2 open 0 a\n");
+    FileBytes.write(module.resolve("target/progress.txt"), "p1.1 done 1 a\np1.2 open 0 a\n");
     var workspace = new Workspace(root, module, List.of(), Map.of());
     List<String> output = List.of("  got       nothing", "  replay    again --seed 7");
     assertThat(EarlierStages.summary(workspace, List.of("p1.1", "p1.2"), false, output))
@@ -282,7 +270,7 @@ class WatchedWeekTest {
     writeStages("p1.1", "p1.2");
     WatchedWeek week = watched("p1.1");
     week.key('h');
-    assertThat(screen.lines).contains("p1.1 Title", "Accept in a loop.");
+    assertThat(screen.lines).contains("p1.1 Title", "Think.");
     done.add("p1.1");
     week.ended(true);
     assertThat(screen.runs).containsExactly("p1.1", "p1.2");
@@ -317,7 +305,7 @@ class WatchedWeekTest {
 
   @Test
   void green_ofTheLastOpenExercise_namesTheNextWeek() {
-    ToyRepository.write(root.resolve("week02-toy/week2/2.0-page.md"), "# 2.0 Title\n");
+    FileBytes.write(root.resolve("week02-toy/week2/2.0-page.md"), "# 2.0 Title\n");
     done.add("1.1");
     WatchedWeek week = watched("1.2");
     done.add("1.2");
@@ -364,14 +352,7 @@ class WatchedWeekTest {
   private void writeWeeks() {
     module = root.resolve("week07-raft");
     for (String id : List.of("7.1", "7.2", "7.3", "7.4", "7.5", "8.1")) {
-      String path = id.matches(".\\.[14]") ? "core" : "optional";
-      ToyRepository.write(
-          module.resolve("week" + id.charAt(0) + "/" + id + "-page.md"),
-          String.format(
-              Locale.ROOT,
-              "# %s Title\n\nTime: about 5 minutes (%s)\n\nTest: `./course test %1$s` (1 test)\n",
-              id,
-              path));
+      ToyPages.write(module, id, id.matches(".\\.[14]") ? "core" : "optional");
     }
   }
 

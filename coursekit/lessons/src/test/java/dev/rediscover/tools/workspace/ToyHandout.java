@@ -1,6 +1,7 @@
 package dev.rediscover.tools.workspace;
 
 import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.tools.source.MemoryCompiler;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -35,10 +36,10 @@ public final class ToyHandout {
 
   /// Returns the jar of the reference.
   public static Path of(ToyRepository toy) throws IOException {
-    ToyRepository.write(toy.module.resolve("src/test/java/toy/CounterTest.java"), CHECK);
-    ToyRepository.write(toy.root.resolve(HandoutLayout.PROPERTIES), "week=2");
+    FileBytes.write(toy.module.resolve("src/test/java/toy/CounterTest.java"), CHECK);
+    FileBytes.write(toy.root.resolve(HandoutLayout.PROPERTIES), "week=2");
     Path reference = toy.root.resolve("solutions/week01-toy");
-    ToyRepository.write(
+    FileBytes.write(
         reference.resolve("outlines/java/toy/Counter.java.txt"),
         ToyRepository.SOLUTION.replaceAll("(?s)(begin[^\n]*\n).*?( *// \\w+ 1.\\d end)", "$1$2"));
     Path jar = reference.resolve(HandoutLayout.COMPILED);

@@ -1,6 +1,9 @@
 package dev.rediscover.tools.workspace;
 
+import dev.rediscover.lessons.board.Board;
 import dev.rediscover.lessons.board.RunResult;
+import dev.rediscover.lessons.board.Surroundings;
+import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.lessons.junit.BoardListener;
 import dev.rediscover.lessons.junit.SelectionFilter;
@@ -13,6 +16,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /// Runs the selected tests of a toy class as a learner's, without printing a board.
 public final class ToyLauncher {
   private ToyLauncher() {}
+
+  /// The board after such a run.
+  public static String board(Class<?> toy, TestSelection selection, Path module) {
+    RunResult run = run(toy, selection, module);
+    return new Board(run, Lesson.read(module), Surroundings.of(run)).text();
+  }
 
   public static RunResult run(Class<?> toy, TestSelection selection, Path module) {
     var listener = new BoardListener();

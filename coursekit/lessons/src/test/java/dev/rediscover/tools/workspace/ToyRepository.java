@@ -1,12 +1,19 @@
 package dev.rediscover.tools.workspace;
 
-import dev.rediscover.lessons.io.FileBytes;
+import static dev.rediscover.lessons.io.FileBytes.write;
+
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
+import dev.rediscover.tools.runner.ModuleTests;
 import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.update.Kept;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// A course of one week with two exercises in one file, in a folder of a test.
 public final class ToyRepository {
@@ -49,9 +56,15 @@ public final class ToyRepository {
       }
       """;
 
+  public static final String STARTER = Starter.of(Marked.read("Counter.java", SOLUTION));
+
+  /// The reference for 1.1, and the placeholder of 1.2.
+  public static final String HALF_SOLVED =
+      Starter.without(Marked.read("Counter.java", SOLUTION), "1.2"::equals);
+
   /// Both exercises as a learner might write them, with a helper of their own.
   public static final String SOLVED =
-      Starter.of(Marked.read("Counter.java", SOLUTION))
+      STARTER
           .replace(
               "throw new UnsupportedOperationException(\"exercise 1.1: count the word\");",
               "counts.put(word, 1 + before(word));")
@@ -119,7 +132,23 @@ public final class ToyRepository {
     write(counter, SOLVED);
   }
 
-  public static void write(Path file, String text) {
-    FileBytes.write(file, text);
+  /// Saves the learner's files in `kept/2026-12-23-191502`.
+  public static Kept kept(Path root) {
+    return new Kept(root, LocalDateTime.of(2026, 12, 23, 19, 15, 2));
+  }
+
+  /// The learner's `week01-toy` with these options, and a test JVM that starts quickly.
+  public static Workspace workspace(Path root, Map<String, String> options) {
+    var properties = new HashMap<>(options);
+    properties.put("rediscover.module", "mine-week01-toy");
+    properties.put("test.jvm", "-XX:TieredStopAtLevel=1");
+    return new Workspace(root, root.resolve("week01-toy"), LIBRARIES, properties);
+  }
+
+  /// Compiles and tests these exercises of `week01-toy`, and returns the output.
+  public static String test(Path root, String exercises, Map<String, String> options) {
+    var lines = new ArrayList<String>();
+    ModuleTests.run(workspace(root, options).with("exercise", exercises), lines::add);
+    return String.join("\n", lines);
   }
 }
