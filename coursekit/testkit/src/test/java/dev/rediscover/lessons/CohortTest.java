@@ -5,19 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 
+@RestoreSystemProperties
 class CohortTest {
   /// What a process of a cohort draws.
   private static <T> T in(String cohort, String hidden, Supplier<T> drawn) {
-    String before = System.getProperty(Cohort.PROPERTY, "");
     System.setProperty(Cohort.PROPERTY, cohort);
     System.setProperty(Cohort.HIDDEN, hidden);
-    try {
-      return drawn.get();
-    } finally {
-      System.setProperty(Cohort.PROPERTY, before);
-      System.clearProperty(Cohort.HIDDEN);
-    }
+    return drawn.get();
   }
 
   @Test

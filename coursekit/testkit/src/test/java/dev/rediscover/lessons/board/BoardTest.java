@@ -1,7 +1,6 @@
 package dev.rediscover.lessons.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.rediscover.lessons.Outcome;
 import dev.rediscover.lessons.course.CourseCommand;
@@ -10,15 +9,13 @@ import dev.rediscover.lessons.course.TestSelection;
 import dev.rediscover.lessons.junit.BoardListener;
 import dev.rediscover.lessons.limits.Patience;
 import dev.rediscover.lessons.limits.TimeLimits;
+import dev.rediscover.toy.ToyLauncher;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.jupiter.api.util.SetSystemProperty;
 
 /// Runs the [Toys] with a launcher of its own and reads what the board says.
 class BoardTest {
@@ -30,15 +27,10 @@ class BoardTest {
 
   private static RunResult run(Path folder, boolean learners, Class<?>... toys) {
     var listener = new BoardListener();
-    var request =
-        LauncherDiscoveryRequestBuilder.request()
-            .selectors(Arrays.stream(toys).map(toy -> selectClass(toy)).toList())
-            .build();
-    var quiet = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build();
     Toys.Code.enough = false;
     System.setProperty("rediscover.board", "off");
     try {
-      LauncherFactory.create(quiet).execute(request, listener);
+      ToyLauncher.run(listener, toys);
     } finally {
       Toys.Code.enough = true;
       System.clearProperty("rediscover.board");
@@ -102,17 +94,8 @@ class BoardTest {
 
   @Test
   void board_greenOfAPart_saysWhatThereIsSoFarAndWhatIsNext() {
-    var around =
-        new Surroundings(
-            Layers.REFERENCE,
-            List.of(),
-            List.of(),
-            new WholeModule(Map.of("1.1", new Extent(1, 2), "1.2", new Extent(3, 3))),
-            new Progress(Map.of("1.1", new Progress.Result(true, 2, "old"))),
-            List.of("1.1"),
-            "1.1");
-    RunResult green = run(WEEK, true, Toys.Green.class);
-    assertThat(portable(new Board(green, LESSON, around).text()))
+    Map<String, Extent> module = Map.of("1.1", new Extent(1, 2), "1.2", new Extent(3, 3));
+    assertThat(greenBoard(module, new Progress.Result(true, 2, "old"), "1.1"))
         .containsSubsequence(
             "so far: 1 of 2 exercises, 2 of 5 points (1 not retested since your last edit)\n",
             "next: 1.2 Growing\n",
@@ -130,16 +113,19 @@ class BoardTest {
 
   private static String boardWithAPrediction(boolean isCodeDone) {
     var extent = new Extent(isCodeDone ? 1 : 2, 1);
+    return greenBoard(
+        Map.of("1.1", extent, "1.21", extent), new Progress.Result(isCodeDone, 1, "new"));
+  }
+
+  /// The board of a green run of 1.1, which has this recorded result.
+  private static String greenBoard(
+      Map<String, Extent> extents, Progress.Result result, String... earlier) {
+    var module = new WholeModule(new TreeMap<>(extents));
+    var progress = new Progress(Map.of("1.1", result));
     var around =
         new Surroundings(
-            Layers.REFERENCE,
-            List.of(),
-            List.of(),
-            new WholeModule(new TreeMap<>(Map.of("1.1", extent, "1.21", extent))),
-            new Progress(Map.of("1.1", new Progress.Result(isCodeDone, 1, "new"))),
-            List.of(),
-            "1.1");
-    return new Board(run(WEEK, true, Toys.Green.class), LESSON, around).text();
+            Layers.REFERENCE, List.of(), List.of(), module, progress, List.of(earlier), "1.1");
+    return portable(new Board(run(WEEK, true, Toys.Green.class), LESSON, around).text());
   }
 
   @Test
@@ -364,18 +350,14 @@ class BoardTest {
   }
 
   @Test
+  @SetSystemProperty(key = ScreenSize.PROPERTY, value = "80x40")
   void board_reportsEachFaultOnce_andCountsTheRepeats() {
     RunResult run = run(WEEK, true, Toys.Repeating.class);
     var focused = new RunResult(WEEK, true, true, run.exercises(), 3, 3, 0, TestSelection.ALL);
 
-    System.setProperty(ScreenSize.PROPERTY, "80x40");
-    try {
-      assertThat(new Board(focused, LESSON).text())
-          .containsSubsequence("rule one", "rule three", "1 more check fails in the same way.")
-          .doesNotContain("rule two");
-    } finally {
-      System.clearProperty(ScreenSize.PROPERTY);
-    }
+    assertThat(new Board(focused, LESSON).text())
+        .containsSubsequence("rule one", "rule three", "1 more check fails in the same way.")
+        .doesNotContain("rule two");
   }
 
   @Test

@@ -2,22 +2,20 @@ package dev.rediscover.lessons.board;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.rediscover.lessons.junit.BoardListener;
 import dev.rediscover.lessons.limits.TestOutput;
+import dev.rediscover.toy.ToyLauncher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 
+@RestoreSystemProperties
 class FirstFailureTest {
   private static final String RULE = "the first rule";
   private static final String HEADING = "-- output of Toys$Talking#second";
@@ -32,23 +30,15 @@ class FirstFailureTest {
     var bytes = new ByteArrayOutputStream();
     var capture = new PrintStream(bytes, true, UTF_8);
     PrintStream out = System.out;
-    var properties = (Properties) System.getProperties().clone();
     System.setProperty("rediscover.module", artifact);
     System.setProperty("test", "Toys*Talking");
     System.setOut(capture);
     try {
-      LauncherFactory.create(
-              LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
-          .execute(
-              LauncherDiscoveryRequestBuilder.request()
-                  .selectors(selectClass(Toys.Talking.class))
-                  .build(),
-              new BoardListener(module));
+      ToyLauncher.run(new BoardListener(module), Toys.Talking.class);
       TestOutput.restoreStreams();
       assertThat(System.out).isSameAs(capture);
     } finally {
       System.setOut(out);
-      System.setProperties(properties);
     }
     return bytes.toString(UTF_8);
   }

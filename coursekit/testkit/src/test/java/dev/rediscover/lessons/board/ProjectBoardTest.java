@@ -8,16 +8,18 @@ import dev.rediscover.lessons.course.CourseTests;
 import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.course.TestSelection;
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.limits.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
+import org.junit.jupiter.api.util.SetSystemProperty;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.opentest4j.TestAbortedException;
 
@@ -38,14 +40,9 @@ class ProjectBoardTest {
     Files.createDirectories(module.resolve("target"));
     Files.writeString(module.resolve("README.md"), "### Week 1: Commands\n### Week 2: Loop\n");
     for (String stage : STAGES) {
-      Path week = Files.createDirectories(module.resolve("week" + ProjectTrack.week(stage)));
-      Files.writeString(
-          week.resolve(stage + "-page.md"),
-          String.format(
-              Locale.ROOT,
-              "# %s Title\n\nTest: `mvn test -pl exercises/project -Dstage=%s`\n",
-              stage,
-              stage));
+      FileBytes.write(
+          module.resolve("week" + ProjectTrack.week(stage), stage + "-page.md"),
+          "# ID Title\n\nTest: `mvn test -pl exercises/project -Dstage=ID`\n".replace("ID", stage));
     }
   }
 
@@ -124,21 +121,17 @@ class ProjectBoardTest {
   }
 
   @Test
+  @SetSystemProperty(key = ProjectTrack.WATCHED, value = "true")
   void reasonForNotJudging_staysInView_belowATallReport_andInWatchMode() {
     ExerciseResult busy = ended("p1.1", new NotJudged("the machine was busy"));
     ExerciseResult wrong = ended("p1.2", new AssertionError("a long message\n".repeat(14)));
-    System.setProperty(ProjectTrack.WATCHED, "true");
-    try {
-      for (List<ExerciseResult> results : List.of(List.of(busy), List.of(busy, wrong))) {
-        var selection = TestSelection.parse("", "p1.1,p1.2");
-        var run = new RunResult(module, true, true, results, 0, 0, 0, selection);
-        String text = new Board(run, Lesson.read(module)).text();
-        assertThat(text).contains("the machine was busy").doesNotContain("Week 1");
-        String verdict = text.substring(Math.max(0, text.indexOf('✗')));
-        assertThat(ScreenSize.DEFAULT.height(verdict.strip())).isLessThan(24);
-      }
-    } finally {
-      System.clearProperty(ProjectTrack.WATCHED);
+    for (List<ExerciseResult> results : List.of(List.of(busy), List.of(busy, wrong))) {
+      var selection = TestSelection.parse("", "p1.1,p1.2");
+      var run = new RunResult(module, true, true, results, 0, 0, 0, selection);
+      String text = new Board(run, Lesson.read(module)).text();
+      assertThat(text).contains("the machine was busy").doesNotContain("Week 1");
+      String verdict = text.substring(Math.max(0, text.indexOf('✗')));
+      assertThat(ScreenSize.DEFAULT.height(verdict.strip())).isLessThan(24);
     }
   }
 
@@ -168,18 +161,15 @@ class ProjectBoardTest {
   }
 
   @Test
-  void progress_isKeptPerServer() throws IOException {
+  @RestoreSystemProperties
+  void progress_isKeptPerServer() {
     board(passed("p1.1"));
     System.setProperty("server", "node server.js");
-    try {
-      assertThat(board(passed("p1.2"), passed("p2.1"))).contains("exercises/project 2 of 4 stages");
-    } finally {
-      System.clearProperty("server");
-    }
+    assertThat(board(passed("p1.2"), passed("p2.1"))).contains("exercises/project 2 of 4 stages");
+    System.clearProperty("server");
     assertThat(board(passed("p1.1"))).contains("exercises/project 1 of 4 stages");
 
-    Files.writeString(
-        Files.createDirectory(module.resolve("servers")).resolve("selected.txt"), "go");
+    FileBytes.write(module.resolve("servers/selected.txt"), "go");
     assertThat(board(passed("p7.1"))).contains("exercises/project (go) 1 of 4 stages");
   }
 

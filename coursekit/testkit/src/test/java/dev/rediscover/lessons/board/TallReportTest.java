@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.CheckFailed.Kind;
 import dev.rediscover.lessons.CheckFailed.Row;
 import dev.rediscover.lessons.Layout;
-import dev.rediscover.lessons.Told;
 import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.course.TestSelection;
 import java.io.IOException;
@@ -31,21 +30,6 @@ class TallReportTest {
 
   @TempDir Path root;
 
-  private static final class Failure extends AssertionError implements Told {
-    private static final long serialVersionUID = 1;
-
-    private final transient List<Row> rows;
-
-    Failure(List<Row> rows) {
-      this.rows = rows;
-    }
-
-    @Override
-    public List<Row> rows() {
-      return rows;
-    }
-  }
-
   private String output(String module, String id, Row... rows) throws IOException {
     RunResult run = failedRun(module, id, rows);
     return BoardTest.portable(new Board(run, Lesson.read(run.folder())).text());
@@ -57,7 +41,7 @@ class TallReportTest {
     String links = METHODS.replaceAll("[\\w.]+", "[$0](../BasicRaft.java)");
     Files.writeString(page, "# 7.1 Vote\n\nEdit: " + links + "\n");
     var check = ProjectBoardTest.check();
-    check.ended(new Failure(List.of(rows)), "");
+    check.ended(new Toys.Failure("", rows), "");
     var results = List.of(new ExerciseResult(id, List.of(check)));
     return new RunResult(folder, true, true, results, 1, 1, 0, TestSelection.parse("", "7.1"));
   }

@@ -4,8 +4,8 @@ import static dev.rediscover.lessons.Check.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.Check;
-import dev.rediscover.lessons.CheckFailed;
 import dev.rediscover.lessons.CheckFailed.Kind;
+import dev.rediscover.lessons.CheckFailed.Row;
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.LargeTest;
 import dev.rediscover.lessons.SmallTests;
@@ -218,23 +218,8 @@ class Toys {
   static class Seeded {
     @Test
     void seed_ofABadRun_isReplayed() {
-      throw new BadRun();
-    }
-
-    private static final class BadRun extends AssertionError implements Told {
-      private static final long serialVersionUID = 1;
-
-      @Override
-      public List<CheckFailed.Row> rows() {
-        return List.of(
-            new CheckFailed.Row(Kind.DID, "node 1 crashes"),
-            new CheckFailed.Row(Kind.RULE, "nothing is lost"));
-      }
-
-      @Override
-      public String flags() {
-        return " -Dseed=7";
-      }
+      throw new Failure(
+          " -Dseed=7", new Row(Kind.DID, "node 1 crashes"), new Row(Kind.RULE, "nothing is lost"));
     }
   }
 
@@ -383,6 +368,29 @@ class Toys {
     @Property
     void exit_called_isNoEnd(@ForAll int number) {
       Code.exit();
+    }
+  }
+
+  /// A failure that brings its own rows, and the flags that replay it.
+  static final class Failure extends AssertionError implements Told {
+    private static final long serialVersionUID = 1;
+
+    private final String flags;
+    private final transient List<Row> rows;
+
+    Failure(String flags, Row... rows) {
+      this.flags = flags;
+      this.rows = List.of(rows);
+    }
+
+    @Override
+    public List<Row> rows() {
+      return rows;
+    }
+
+    @Override
+    public String flags() {
+      return flags;
     }
   }
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,22 +37,21 @@ class CompileScreenTest {
     FileBytes.write(root.resolve(file), text);
   }
 
-  private CompileScreen screen(String file, int line, int column, String... message) {
-    List<String> details = Stream.of(message).skip(1).map(String::strip).toList();
-    var error = new CompileError(root.resolve(file), line, column, message[0], details);
+  private CompileScreen screen(
+      String file, int line, int column, String message, String... details) {
+    var error = new CompileError(root.resolve(file), line, column, message, List.of(details));
     return new CompileScreen(root, root.resolve("week01-cache"), List.of(error));
+  }
+
+  /// The screen of a symbol that the compiler cannot find.
+  private CompileScreen missing(String file, int line, int column, String... details) {
+    return screen(file, line, column, "cannot find symbol", details);
   }
 
   @Test
   void ofSources_anImportIsMissing_saysWhich() {
     var screen =
-        screen(
-            MAIN + "store/Dict.java",
-            3,
-            3,
-            "cannot find symbol",
-            "  symbol:   class Slice",
-            "  location: class Dict");
+        missing(MAIN + "store/Dict.java", 3, 3, "symbol:   class Slice", "location: class Dict");
 
     assertThat(screen.ofSources(""))
         .containsExactly(
@@ -72,7 +70,7 @@ class CompileScreenTest {
   })
   void ofSources_givenJdkOrMisspelledClass_isSuggested(String symbol, String hint) {
     write(GIVEN + "time/Ticker.java", "package dev.rediscover.time;\npublic class Ticker {}\n");
-    var screen = screen(MAIN + "store/Dict.java", 3, 3, "cannot find symbol", "symbol: " + symbol);
+    var screen = missing(MAIN + "store/Dict.java", 3, 3, "symbol: " + symbol);
     assertThat(screen.ofSources("").getLast()).contains(hint);
   }
 
@@ -82,9 +80,8 @@ class CompileScreenTest {
     write(file, "class Ticker {}\n");
     commitAll();
     Files.delete(root.resolve(file));
-    String[] error = {"cannot find symbol", "symbol: class Ticker"};
-
-    assertThat(screen(TESTS + "store/DictTest.java", 2, 5, error).ofTests()).contains(UNDO + file);
+    assertThat(missing(TESTS + "store/DictTest.java", 2, 5, "symbol: class Ticker").ofTests())
+        .contains(UNDO + file);
     assertThat(screen(MAIN + "store/Dict.java", 3, 3, "incompatible types").ofSources(""))
         .contains("  see       git diff " + file);
   }
@@ -121,13 +118,12 @@ class CompileScreenTest {
     write(MAIN + "store/Dict.java", "package dev.rediscover.store;\nclass Dict {}\n");
 
     var screen =
-        screen(
+        missing(
             TESTS + "store/DictTest.java",
             2,
             9,
-            "cannot find symbol",
-            "  symbol:   method bucketCount()",
-            "  location: variable dict of type dev.rediscover.store.Dict");
+            "symbol:   method bucketCount()",
+            "location: variable dict of type dev.rediscover.store.Dict");
 
     assertThat(screen.ofTests())
         .startsWith("The tests of week01-cache need Dict.bucketCount(), which no longer exists.")
@@ -140,8 +136,7 @@ class CompileScreenTest {
     commitAll();
     Files.delete(root.resolve(MAIN + "store/Dict.java"));
 
-    var screen =
-        screen(TESTS + "store/DictTest.java", 2, 5, "cannot find symbol", "  symbol: class Dict");
+    var screen = missing(TESTS + "store/DictTest.java", 2, 5, "symbol: class Dict");
 
     assertThat(screen.ofTests())
         .startsWith("The tests of week01-cache need the class Dict, which no longer exists.")
@@ -153,8 +148,7 @@ class CompileScreenTest {
     commitAll();
     write(TESTS + "store/DictTest.java", "class DictTest {\n    foo();\n}\n");
 
-    var screen =
-        screen(TESTS + "store/DictTest.java", 2, 5, "cannot find symbol", "  symbol: method foo()");
+    var screen = missing(TESTS + "store/DictTest.java", 2, 5, "symbol: method foo()");
 
     assertThat(screen.ofTests())
         .startsWith("DictTest.java:2 does not compile: cannot find symbol: method foo()")

@@ -1,7 +1,7 @@
 package dev.rediscover.lessons.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasses;
 
 import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.Step;
@@ -42,16 +42,9 @@ class ExerciseOrderTest {
 
   @Test
   void classesOfAnEarlierStep_runFirst() {
-    TestPlan plan =
-        LauncherFactory.create()
-            .discover(
-                LauncherDiscoveryRequestBuilder.request()
-                    .selectors(
-                        selectClass(Shared.class),
-                        selectClass(Client.class),
-                        selectClass(Server.class),
-                        selectClass(Store.class))
-                    .build());
+    var classes = selectClasses(Shared.class, Client.class, Server.class, Store.class);
+    var request = LauncherDiscoveryRequestBuilder.request().selectors(classes).build();
+    TestPlan plan = LauncherFactory.create().discover(request);
 
     assertThat(plan.getRoots().stream().flatMap(engine -> plan.getChildren(engine).stream()))
         .extracting(TestIdentifier::getDisplayName)

@@ -2,6 +2,7 @@ package dev.rediscover.lessons.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +20,8 @@ final class GivenCodeFilterTest {
   @TempDir private Path root;
 
   @BeforeEach
-  void copyATestOfGivenCode() throws IOException {
-    Files.createDirectories(root.resolve(FILE).getParent());
-    Files.copy(Path.of("../..", FILE), root.resolve(FILE));
+  void copyATestOfGivenCode() {
+    FileBytes.write(root.resolve(FILE), FileBytes.read(Path.of("../..", FILE)));
     options.setProperty("rediscover.module", "mine-week01-cache");
   }
 

@@ -1,18 +1,15 @@
 package dev.rediscover.lessons.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.rediscover.lessons.io.TemporaryFiles;
+import dev.rediscover.toy.ToyLauncher;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 class QuietTempDirDeletionTest {
@@ -41,11 +38,7 @@ class QuietTempDirDeletionTest {
   @Test
   void directoryThatCannotBeDeleted_doesNotFailTheTest() throws IOException {
     var listener = new SummaryGeneratingListener();
-    LauncherFactory.create(
-            LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
-        .execute(
-            LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Untidy.class)).build(),
-            listener);
+    ToyLauncher.run(listener, Untidy.class);
     try {
       assertThat(listener.getSummary().getFailures()).isEmpty();
       assertThat(listener.getSummary().getTestsSucceededCount()).isOne();

@@ -2,13 +2,10 @@ package dev.rediscover.lessons.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.rediscover.toy.ToyLauncher;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 class RunSummaryTest {
   static class Toy {
@@ -39,11 +36,7 @@ class RunSummaryTest {
     var summary = new RunSummary();
     assertThat(summary.lines("toy")).isEmpty();
 
-    LauncherFactory.create(
-            LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
-        .execute(
-            LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Toy.class)).build(),
-            summary);
+    ToyLauncher.run(summary, Toy.class);
 
     assertThat(summary.lines("toy"))
         .containsExactly(
