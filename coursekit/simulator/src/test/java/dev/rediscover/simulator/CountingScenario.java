@@ -1,5 +1,6 @@
 package dev.rediscover.simulator;
 
+import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -138,11 +139,7 @@ final class CountingScenario implements Scenario {
         case Event.Started() -> connect(effects);
         case Event.Opened(int opened, int peer, boolean isMine) -> {
           if (opened == connection) {
-            effects.write(
-                opened,
-                new byte[] {
-                  (byte) (count >> 24), (byte) (count >> 16), (byte) (count >> 8), (byte) count
-                });
+            effects.write(opened, ByteBuffer.allocate(HELLO).putInt((int) count).array());
           }
         }
         case Event.Received(int from, Object content) when content instanceof byte[] bytes -> {

@@ -23,11 +23,7 @@ class SimulatedDiskTest {
     log.append(bytes("two"));
     assertThat(disk.durableBytes("log")).isEqualTo(bytes("one"));
 
-    Set<String> left = new TreeSet<>();
-    for (SimulatedDisk image : disk.powerLossImages(PowerLoss.ORDERED)) {
-      left.add(text(image, "log"));
-    }
-    assertThat(left).containsExactly("one", "onetwo");
+    assertThat(logs(PowerLoss.ORDERED)).containsExactly("one", "onetwo");
   }
 
   @Test
@@ -36,11 +32,8 @@ class SimulatedDiskTest {
     log.append(bytes("23"));
     log.append(bytes("45"));
 
-    Set<String> left = new TreeSet<>();
-    for (SimulatedDisk image : disk.powerLossImages(new PowerLoss(true, false, false))) {
-      left.add(text(image, "log"));
-    }
-    assertThat(left).containsExactly("one", "one2", "one23", "one234", "one2345");
+    assertThat(logs(new PowerLoss(true, false, false)))
+        .containsExactly("one", "one2", "one23", "one234", "one2345");
   }
 
   @Test
@@ -49,11 +42,8 @@ class SimulatedDiskTest {
     log.append(bytes("b"));
     log.append(bytes("c"));
 
-    Set<String> left = new TreeSet<>();
-    for (SimulatedDisk image : disk.powerLossImages(new PowerLoss(false, true, false))) {
-      left.add(text(image, "log"));
-    }
-    assertThat(left).containsExactlyInAnyOrder("a", "ab", "a\0c", "abc");
+    assertThat(logs(new PowerLoss(false, true, false)))
+        .containsExactlyInAnyOrder("a", "ab", "a\0c", "abc");
   }
 
   @Test
@@ -216,6 +206,15 @@ class SimulatedDiskTest {
     disk.create("c").append(bytes("6"));
     disk.delete("b");
     return disk;
+  }
+
+  /// Every content that a power loss can leave in the file `log`, sorted.
+  private Set<String> logs(PowerLoss loss) throws IOException {
+    Set<String> logs = new TreeSet<>();
+    for (SimulatedDisk image : disk.powerLossImages(loss)) {
+      logs.add(text(image, "log"));
+    }
+    return logs;
   }
 
   private Set<String> names(PowerLoss loss) {

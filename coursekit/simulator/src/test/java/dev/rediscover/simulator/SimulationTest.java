@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -93,28 +94,22 @@ class SimulationTest {
   }
 
   @Test
+  @RestoreSystemProperties
   void aFailure_isReplayedByItsSeed() {
     BrokenInvariant first = found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 1);
     System.setProperty("seed", Long.toString(first.seed()));
-    try {
-      BrokenInvariant again = found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 5_000);
-      assertThat(again.getMessage()).isEqualTo(first.getMessage());
-      assertThat(again.flags()).isEqualTo(" -Dseed=" + first.seed());
-    } finally {
-      System.clearProperty("seed");
-    }
+    BrokenInvariant again = found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 5_000);
+    assertThat(again.getMessage()).isEqualTo(first.getMessage());
+    assertThat(again.flags()).isEqualTo(" -Dseed=" + first.seed());
   }
 
   @Test
+  @RestoreSystemProperties
   void seedOffset_shiftsTheSeeds_andTheFailureNamesTheShiftedSeed() {
     BrokenInvariant expected = found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 5_001);
     System.setProperty("rediscover.seedOffset", "5000");
-    try {
-      assertThat(found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 1).flags())
-          .isEqualTo(" -Dseed=" + expected.seed());
-    } finally {
-      System.clearProperty("rediscover.seedOffset");
-    }
+    assertThat(found(Register.Mistake.ACKNOWLEDGES_BEFORE_SYNC, 1).flags())
+        .isEqualTo(" -Dseed=" + expected.seed());
   }
 
   @Test
