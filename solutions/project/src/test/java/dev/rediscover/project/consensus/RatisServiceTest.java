@@ -6,10 +6,10 @@ import static org.junit.platform.commons.support.ReflectionSupport.tryToReadFiel
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.project.config.ServerFlags;
+import dev.rediscover.project.harness.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -24,7 +24,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.util.ProtoUtils;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,18 +35,16 @@ class RatisServiceTest {
   private static final String GET = "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n";
 
   @TempDir private Path directory;
-  private int firstPort;
-  private int secondPort;
-  private int unusedPort;
+  private final int firstPort = TestPorts.next();
+  private final int secondPort = TestPorts.next();
+  private final List<RaftService> services = new ArrayList<>();
 
-  @BeforeEach
-  void choosePorts() throws IOException {
-    try (var one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var three = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      firstPort = one.getLocalPort();
-      secondPort = two.getLocalPort();
-      unusedPort = three.getLocalPort();
+  /// The reference runs until its process ends, so it has no method for this.
+  @AfterEach
+  void stopServices() throws Exception {
+    for (RaftService service : services) {
+      ((RaftClient) field(service, "client")).close();
+      node(service).getRaftServer().close();
     }
   }
 
@@ -56,21 +54,16 @@ class RatisServiceTest {
     String peers = "n1=127.0.0.1:" + firstPort + ",n2=127.0.0.1:" + secondPort;
     RaftService first = start("n1", firstPort, peers);
     RaftService second = start("n2", secondPort, peers);
-    try {
-      Poll.eventually("a node leads", () -> first.isLeader() || second.isLeader());
-      RaftService leader = first.isLeader() ? first : second;
-      RaftService follower = leader.equals(first) ? second : first;
-      assertThat(leader.read(GET).get()).isEqualTo("$-1\r\n");
-      assertThat(leader.read(GET).get()).isEqualTo("$-1\r\n");
+    Poll.eventually("a node leads", () -> first.isLeader() || second.isLeader());
+    RaftService leader = first.isLeader() ? first : second;
+    RaftService follower = leader.equals(first) ? second : first;
+    assertThat(leader.read(GET).get()).isEqualTo("$-1\r\n");
+    assertThat(leader.read(GET).get()).isEqualTo("$-1\r\n");
 
-      node(follower).close();
-      CompletableFuture<String> read = leader.read(GET);
-      Poll.eventually("the leader steps down", () -> !leader.isLeader());
-      assertThat(read.state()).isNotEqualTo(Future.State.SUCCESS);
-    } finally {
-      stop(first);
-      stop(second);
-    }
+    node(follower).close();
+    CompletableFuture<String> read = leader.read(GET);
+    Poll.eventually("the leader steps down", () -> !leader.isLeader());
+    assertThat(read.state()).isNotEqualTo(Future.State.SUCCESS);
   }
 
   @Test
@@ -78,32 +71,27 @@ class RatisServiceTest {
     String peers = "n1=127.0.0.1:" + firstPort;
     RaftService leader = start("n1", firstPort, peers);
     RaftService added = start("n2", secondPort, peers);
-    try {
-      Poll.eventually("n1 leads", leader::isLeader);
-      leader.read(GET).get();
-      var client = (RaftClient) field(leader, "client");
-      var members = List.of(peer("n1", firstPort), peer("n2", secondPort));
-      var deadListener = List.of(peer("n3", unusedPort));
-      RaftLog log = node(added).getRaftLog();
-      long last = node(leader).getRaftLog().getNextIndex() - 1;
-      Poll.eventually(
-          "n2 has the log from a change that fails",
-          () -> {
-            assertThatIOException()
-                .isThrownBy(() -> client.admin().setConfiguration(members, deadListener));
-            return log.getLastCommittedIndex() >= last;
-          });
+    Poll.eventually("n1 leads", leader::isLeader);
+    leader.read(GET).get();
+    var client = (RaftClient) field(leader, "client");
+    var members = List.of(peer("n1", firstPort), peer("n2", secondPort));
+    var deadListener = List.of(peer("n3", TestPorts.next()));
+    RaftLog log = node(added).getRaftLog();
+    long last = node(leader).getRaftLog().getNextIndex() - 1;
+    Poll.eventually(
+        "n2 has the log from a change that fails",
+        () -> {
+          assertThatIOException()
+              .isThrownBy(() -> client.admin().setConfiguration(members, deadListener));
+          return log.getLastCommittedIndex() >= last;
+        });
 
-      // Like the stage, this repeats a request whose outcome is unknown.
-      String address = "127.0.0.1:" + secondPort;
-      Poll.eventually(
-          "n2 is added", () -> leader.addMember("n2", address).handle((_, e) -> e == null).join());
+    // Like the stage, this repeats a request whose outcome is unknown.
+    String address = "127.0.0.1:" + secondPort;
+    Poll.eventually(
+        "n2 is added", () -> leader.addMember("n2", address).handle((_, e) -> e == null).join());
 
-      assertThat(node(leader).getRaftConf().getCurrentPeers()).hasSize(2);
-    } finally {
-      stop(leader);
-      stop(added);
-    }
+    assertThat(node(leader).getRaftConf().getCurrentPeers()).hasSize(2);
   }
 
   /// The test plays n2, as the leader of term 1 and then of term 2.
@@ -129,7 +117,6 @@ class RatisServiceTest {
       assertThat(stream.read().getFollowerCommit()).isEqualTo(-1);
     } finally {
       channel.shutdownNow();
-      stop(follower);
     }
   }
 
@@ -142,13 +129,8 @@ class RatisServiceTest {
     String[] flags = {
       "--dir", dir, "--raft-id", id, "--raft-port", "" + port, "--raft-peers", peers
     };
-    return new RaftService(new ServerFlags(flags), new ReplicatedDatabase());
-  }
-
-  /// The reference runs until its process ends, so it has no method for this.
-  private static void stop(RaftService service) throws Exception {
-    ((RaftClient) field(service, "client")).close();
-    node(service).getRaftServer().close();
+    services.add(new RaftService(new ServerFlags(flags), new ReplicatedDatabase()));
+    return services.getLast();
   }
 
   private static RaftServer.Division node(RaftService service) throws Exception {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.tools.mock.DebugCase;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -42,12 +42,6 @@ class DebugToolTest {
     return screen.toString(UTF_8).replace("\r", "");
   }
 
-  private List<Path> files() throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(Files::isRegularFile).toList();
-    }
-  }
-
   private void edit(String name, String find, String put) throws IOException {
     Path file = new DebugFolder(folder).source("dev/rediscover/project/" + name + ".java");
     assertThat(Files.readString(file)).contains(find);
@@ -60,7 +54,9 @@ class DebugToolTest {
     WrongSolution wrong = WrongSolution.named(bug.mistake());
     String check = wrong.caughtBy().substring(wrong.stage().length() + 1);
     run("create", bug.mistake(), 0);
-    assertThat(files().stream().map(file -> file.toFile().lastModified()).distinct()).hasSize(1);
+    assertThat(
+            Fingerprint.files(folder).stream().map(file -> file.toFile().lastModified()).distinct())
+        .hasSize(1);
 
     String screen = run("check", bug.mistake(), STILL_FAILS);
     assertThat(screen)
@@ -76,7 +72,7 @@ class DebugToolTest {
     assertThat(Files.readAllLines(folder.resolve("target/failure/transcript.txt")))
         .isNotEmpty()
         .allMatch(line -> line.matches("(?s)\\d+\\.\\d{4} .*"));
-    for (Path file : files()) {
+    for (Path file : Fingerprint.files(folder)) {
       assertThat(Files.readString(file)).doesNotContain(check, bug.mistake());
     }
     assertThat(run("answer", bug.mistake(), 0).lines())

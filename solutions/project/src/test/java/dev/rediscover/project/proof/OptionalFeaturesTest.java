@@ -14,22 +14,18 @@ import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageRun;
 import dev.rediscover.project.harness.StageServer;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The optional stages need only weeks 1 and 2, but the reference combines them with later weeks.
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class OptionalFeaturesTest {
+  @AutoClose
   private final StageRun run =
       Checks.newRun(
           ServerCommand.java(ServerCommand.QUICK_JVM, System.getProperty("java.class.path")),
           Checks.LIMIT);
-
-  @AfterEach
-  void close() {
-    run.close();
-  }
 
   @Test
   void sortedSet_survivesReplayRewriteAndReplication() {

@@ -10,17 +10,13 @@ import dev.rediscover.project.harness.StageClient;
 import dev.rediscover.project.harness.StageRun;
 import dev.rediscover.project.harness.StageServer;
 import dev.rediscover.project.harness.TestPorts;
-import dev.rediscover.project.proof.SourceTree.Instruction;
 import dev.rediscover.project.raft.roles.RoleBasedRaft;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -44,17 +40,7 @@ class OwnRaftStagesTest {
 
   @TestFactory
   Stream<DynamicTest> week8_passesWithTheRaftOfWeek7(@TempDir Path classes) throws Exception {
-    var jobs = new TreeMap<String, Callable<?>>();
-    Checks.all().stream()
-        .filter(check -> check.week() == 8)
-        .collect(Collectors.groupingBy(Checks.Check::stage))
-        .forEach((stage, checks) ->
-            jobs.put(
-                stage,
-                () -> {
-                  Checks.expectPass(REFERENCE, checks);
-                  return null;
-                }));
+    var jobs = Proofs.jobsByStage(REFERENCE, Proofs.checks("p8."));
     // The slow server is idle most of the time, so it runs beside the others.
     Map<String, Callable<?>> slow = Map.of("slow server", () -> expectSlowServerToPass(classes));
     return Stream.concat(Checks.inParallel(2, jobs), Checks.inParallel(1, slow));
@@ -65,10 +51,8 @@ class OwnRaftStagesTest {
     String delayed = "CompletableFuture.delayedExecutor(1100, TimeUnit.MILLISECONDS, loop)";
     Checks.expectPass(
         Checks.LEARNER_LIMIT,
-        variant(classes, "RaftOps", "r -> r, loop", "r -> r, " + delayed),
-        Checks.all().stream()
-            .filter(check -> check.toString().startsWith("p8.2 history_"))
-            .toList());
+        withOwnRaft(Proofs.variant(classes, "RaftOps", "r -> r, loop", "r -> r, " + delayed)),
+        Proofs.checks("p8.2 history_"));
     return null;
   }
 
@@ -89,30 +73,20 @@ class OwnRaftStagesTest {
         """;
     Checks.expectPass(
         Checks.LEARNER_LIMIT,
-        variant(classes, "RaftOps", ".thenApply(Raw::new)); } private RespFrame read(", serial),
-        Checks.all().stream()
-            .filter(check -> check.toString().startsWith("p8.2 writesInFlight"))
-            .toList());
-  }
-
-  private static ServerCommand variant(Path classes, String file, String find, String put)
-      throws IOException {
-    SourceTree reference = SourceTree.reference();
-    SourceTree edited =
-        reference.edited(
-            List.of(
-                new Instruction("file", file),
-                new Instruction("find", find),
-                new Instruction("put", put)));
-    return withOwnRaft(Checks.build(edited.changedSince(reference), true, classes));
+        withOwnRaft(
+            Proofs.variant(
+                classes, "RaftOps", ".thenApply(Raw::new)); } private RespFrame read(", serial)),
+        Proofs.checks("p8.2 writesInFlight"));
   }
 
   /// This Raft knows nothing of week 8, appends no no-op and saves at the end of each step.
   @Test
   void anotherWeek7Solution_runsUnchanged(@TempDir Path classes) throws Exception {
     Checks.expectPass(
-        variant(classes, "OwnRaftEngine", "Raft::new", RoleBasedRaft.class.getName() + "::new"),
-        Checks.all().stream().filter(check -> check.stage().equals("p8.1")).toList());
+        withOwnRaft(
+            Proofs.variant(
+                classes, "OwnRaftEngine", "Raft::new", RoleBasedRaft.class.getName() + "::new")),
+        Proofs.checks("p8.1 "));
   }
 
   @Test

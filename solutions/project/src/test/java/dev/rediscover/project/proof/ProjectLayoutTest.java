@@ -2,6 +2,7 @@ package dev.rediscover.project.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.project.harness.ServerCommand;
 import dev.rediscover.project.harness.StageSelection;
 import java.io.IOException;
@@ -54,8 +55,7 @@ class ProjectLayoutTest {
     Path relative = Path.of("exercises/project", SourceTree.PACKAGE);
     Path sources = root.resolve(relative);
     for (String file : List.of("Main.java", "net/Loop.java", "raft/Node.java")) {
-      Files.createDirectories(sources.resolve(file).getParent());
-      Files.writeString(sources.resolve(file), file);
+      FileBytes.write(sources.resolve(file), file);
     }
     Path first = StartAtWeek.install(root, 3).resolve(relative);
     Path second = StartAtWeek.install(root, 2).resolve(relative);

@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rediscover.lessons.project.Executables;
 import dev.rediscover.project.harness.ServerCommand;
 import java.nio.file.Path;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -27,18 +24,7 @@ class PythonHostStagesTest {
     assumeTrue(ServerCommand.isInstalled("python3"), "python3 is not installed");
     Path folder = SourceTree.module().resolve("python");
     var server = new ServerCommand(Executables.ofThisMachine().resolve(RUN, folder), folder, "");
-    var jobs = new TreeMap<String, Callable<?>>();
-    Checks.all().stream()
-        .filter(check -> check.week() == 8)
-        .filter(check -> Checks.LONG_PROOFS || check.toString().startsWith(SAMPLE))
-        .collect(Collectors.groupingBy(Checks.Check::stage))
-        .forEach((stage, checks) ->
-            jobs.put(
-                stage,
-                () -> {
-                  Checks.expectPass(server, checks);
-                  return null;
-                }));
+    var jobs = Proofs.jobsByStage(server, Proofs.checks(Checks.LONG_PROOFS ? "p8." : SAMPLE));
     assertThat(jobs).isNotEmpty();
     return Checks.inParallel(2, jobs);
   }

@@ -30,20 +30,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A failure shows its cause, however long the check ran, and saves what it does not show.
 class ReadableFailureTest {
+  @AutoClose
   private final StageRun run =
       Checks.newRun(ServerCommand.selected(ServerCommand.QUICK_JVM), Checks.LIMIT);
-
-  @AfterEach
-  void stopServers() {
-    run.close();
-  }
 
   private static StageFailure failureOf(Runnable steps) {
     return Objects.requireNonNull(catchThrowableOfType(StageFailure.class, steps::run));

@@ -1,7 +1,6 @@
 package dev.rediscover.project.proof;
 
 import dev.rediscover.project.harness.ServerCommand;
-import dev.rediscover.project.proof.SourceTree.Instruction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,26 +24,15 @@ class SlowServerTest {
           "p4.2 replica_acknowledgesEverySecond",
           "p4.5 severalWaits_eachHaveTheirOwnTarget");
 
-  private static final List<Instruction> DELAY =
-      List.of(
-          new Instruction("file", "SocketConnection"),
-          new Instruction("find", "loop.scheduleWrite(this::write)"),
-          new Instruction("put", "loop.after(1100, () -> loop.scheduleWrite(this::write))"));
+  private static final String WRITE = "loop.scheduleWrite(this::write)";
 
   @TestFactory
   Stream<DynamicTest> slowServer_passes(@TempDir Path classes) throws Exception {
-    SourceTree reference = SourceTree.reference();
-    SourceTree changed = reference.edited(DELAY).changedSince(reference);
-    ServerCommand server = Checks.build(changed, true, classes);
+    ServerCommand server =
+        Proofs.variant(classes, "SocketConnection", WRITE, "loop.after(1100, () -> " + WRITE + ")");
     var jobs = new TreeMap<String, Callable<?>>();
     for (String name : CHECKS) {
-      var named = Checks.all().stream().filter(check -> check.toString().equals(name)).toList();
-      jobs.put(
-          name,
-          () -> {
-            Checks.expectPass(Checks.LEARNER_LIMIT, server, named);
-            return null;
-          });
+      jobs.put(name, Proofs.job(Checks.LEARNER_LIMIT, server, Proofs.checks(name)));
     }
     return Checks.inParallel(jobs.size(), jobs);
   }

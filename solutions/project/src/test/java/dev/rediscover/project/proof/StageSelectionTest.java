@@ -6,9 +6,9 @@ import dev.rediscover.lessons.Exercise;
 import dev.rediscover.lessons.junit.SelectionFilter;
 import dev.rediscover.project.harness.StageSelection;
 import java.util.List;
-import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestPlan;
@@ -17,6 +17,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /// Which stages JUnit discovers in the learner's module.
+@RestoreSystemProperties
 class StageSelectionTest {
   private static final List<String> CLASSES =
       List.of("Ping", "Lists", "TornWrite", "Membership", "Transactions", "PubSub");
@@ -45,38 +46,33 @@ class StageSelectionTest {
   }
 
   private static List<String> discover(List<String> classes, String... options) {
-    Properties original = System.getProperties();
-    System.setProperties((Properties) original.clone());
-    try {
-      Stream.of("stage", "from", "week", "exercise", "test", "rediscover.module")
-          .forEach(System::clearProperty);
-      Stream.of(options)
-          .map(option -> option.split("="))
-          .forEach(option -> System.setProperty(option[0], option[1]));
-      var request =
-          LauncherDiscoveryRequestBuilder.request()
-              .filters(new StageSelection(), new SelectionFilter());
-      for (String name : classes) {
-        request.selectors(
-            DiscoverySelectors.selectClass("dev.rediscover.project.stages." + name + "StageTest"));
-      }
-      LauncherConfig plain =
-          LauncherConfig.builder()
-              .enablePostDiscoveryFilterAutoRegistration(false)
-              .enableTestExecutionListenerAutoRegistration(false)
-              .enableLauncherSessionListenerAutoRegistration(false)
-              .build();
-      TestPlan plan = LauncherFactory.create(plain).discover(request.build());
-      return plan.getRoots().stream()
-          .flatMap(root -> plan.getDescendants(root).stream())
-          .flatMap(test -> test.getSource().stream())
-          .flatMap(source -> source instanceof MethodSource check ? Stream.of(check) : Stream.of())
-          .map(check -> check.getJavaClass().getAnnotation(Exercise.class).value())
-          .distinct()
-          .sorted()
-          .toList();
-    } finally {
-      System.setProperties(original);
+    Stream.of(
+            "stage", "from", "week", "exercise", "test", "rediscover.module", "rediscover.optional")
+        .forEach(System::clearProperty);
+    Stream.of(options)
+        .map(option -> option.split("="))
+        .forEach(option -> System.setProperty(option[0], option[1]));
+    var request =
+        LauncherDiscoveryRequestBuilder.request()
+            .filters(new StageSelection(), new SelectionFilter());
+    for (String name : classes) {
+      request.selectors(
+          DiscoverySelectors.selectClass("dev.rediscover.project.stages." + name + "StageTest"));
     }
+    LauncherConfig plain =
+        LauncherConfig.builder()
+            .enablePostDiscoveryFilterAutoRegistration(false)
+            .enableTestExecutionListenerAutoRegistration(false)
+            .enableLauncherSessionListenerAutoRegistration(false)
+            .build();
+    TestPlan plan = LauncherFactory.create(plain).discover(request.build());
+    return plan.getRoots().stream()
+        .flatMap(root -> plan.getDescendants(root).stream())
+        .flatMap(test -> test.getSource().stream())
+        .flatMap(source -> source instanceof MethodSource check ? Stream.of(check) : Stream.of())
+        .map(check -> check.getJavaClass().getAnnotation(Exercise.class).value())
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

@@ -79,8 +79,7 @@ class StartersTest {
     ServerStarters.create(ServerCommand.repository(), language, folder);
     Solution solution = SOLUTIONS.get(language);
     Path source = folder.resolve(solution.file());
-    List<Checks.Check> checks =
-        Checks.all().stream().filter(check -> check.stage().equals("p1.1")).toList();
+    List<Checks.Check> checks = Proofs.checks("p1.1 ");
 
     ServerCommand untouched = build(folder);
     Process raft = startRaft(untouched);

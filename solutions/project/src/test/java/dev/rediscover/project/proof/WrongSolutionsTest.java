@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -70,22 +69,14 @@ class WrongSolutionsTest {
     SourceTree wrong = reference.edited(entry.edits());
     ServerCommand server = Checks.build(wrong.changedSince(reference), true, directory);
     try (StageRun run = Checks.newRun(server, LIMIT)) {
-      Optional<StageFailure> outcome = check.run(run);
-      expectCaught(mistake, outcome, entry.rule());
+      StageFailure failure =
+          check.run(run).orElseThrow(() -> new AssertionError(mistake + ": the check passed"));
+      assertThat(failure.row("rule"))
+          .as("%s:%s", mistake, failure.getMessage())
+          .contains(entry.rule());
       if (!entry.shows().isEmpty()) {
-        assertThat(outcome.orElseThrow().getMessage()).containsPattern(entry.shows());
+        assertThat(failure.getMessage()).containsPattern(entry.shows());
       }
-    }
-  }
-
-  private static void expectCaught(String mistake, Optional<StageFailure> outcome, String rule) {
-    if (outcome.isEmpty()) {
-      throw new AssertionError(mistake + ": the wrong server passed its check");
-    }
-    StageFailure failure = outcome.get();
-    if (!failure.row("rule").contains(rule)) {
-      throw new AssertionError(
-          mistake + ": expected the rule \"" + rule + "\", but got:" + failure.getMessage());
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -58,7 +58,7 @@ class PythonRaftTest {
               "Snapshot(index, self.log.term_at(index), data)",
               "Snapshot(index, self.current_term, data)"));
 
-  private static RaftProgram reference;
+  @AutoClose private static RaftProgram reference;
   private static List<RaftEdit> edits;
 
   @BeforeAll
@@ -66,13 +66,6 @@ class PythonRaftTest {
   static void compileEdits() throws Exception {
     reference = PythonPrograms.inFolder(PythonPrograms.REFERENCE);
     edits = RaftEdit.compileTwin(_ -> true);
-  }
-
-  @AfterAll
-  static void stopReference() {
-    if (reference != null) {
-      reference.close();
-    }
   }
 
   @TestFactory

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.simulator.Simulation;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 
 /// How many simulations a stage of week 7 runs.
+@RestoreSystemProperties
 class RunSeedsTest {
   @Test
   void seeds_setsTheNumberOfRuns() {
@@ -36,16 +37,9 @@ class RunSeedsTest {
       starts.addAndGet(env.id() == 0 ? 1 : 0);
       return new Raft(env);
     });
-    Properties before = System.getProperties();
-    var changed = (Properties) before.clone();
-    changed.remove("seed");
-    changed.putAll(options);
-    System.setProperties(changed);
-    try {
-      RaftStageSupport.runSeeds(Simulation.of(stage::scenario));
-    } finally {
-      System.setProperties(before);
-    }
+    System.clearProperty("seed");
+    options.forEach(System::setProperty);
+    RaftStageSupport.runSeeds(Simulation.of(stage::scenario));
     return starts.get();
   }
 }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -18,6 +18,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /// `-Dserver` decides which Raft a check of week 7 tests.
+@RestoreSystemProperties
 class SelectedRaftTest {
   private static final String NO_RAFT = "python3 -c pass";
 
@@ -70,16 +71,9 @@ class SelectedRaftTest {
             .enableTestExecutionListenerAutoRegistration(false)
             .enablePostDiscoveryFilterAutoRegistration(false)
             .build();
-    Properties before = System.getProperties();
-    var changed = (Properties) before.clone();
-    changed.keySet().removeAll(List.of("stage", "exercise", "week", "test", "server.dir"));
-    changed.putAll(options);
-    System.setProperties(changed);
-    try {
-      LauncherFactory.create(config).execute(request, listener);
-    } finally {
-      System.setProperties(before);
-    }
+    List.of("stage", "exercise", "week", "test", "server.dir").forEach(System::clearProperty);
+    options.forEach(System::setProperty);
+    LauncherFactory.create(config).execute(request, listener);
     return results.getFirst();
   }
 }
