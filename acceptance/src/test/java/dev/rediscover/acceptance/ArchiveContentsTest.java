@@ -1,5 +1,6 @@
 package dev.rediscover.acceptance;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -7,20 +8,18 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarFile;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -39,21 +38,12 @@ final class ArchiveContentsTest {
     String script = Checkout.codeBlock("docs/install.md", "sha256sum --check");
     ExternalCommand.shell(script).in(directory).succeed();
     home = directory.resolve("rediscover-" + build.version());
-    jars = files(home.resolve("lib"));
+    jars = TestFiles.below(home.resolve("lib"), NOFOLLOW_LINKS);
     assertThat(jars).isNotEmpty();
   }
 
-  private static List<String> files(Path directory) throws IOException {
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-          .map(file -> directory.relativize(file).toString())
-          .toList();
-    }
-  }
-
   private static List<String> matches(String regex, Path file) throws IOException {
-    String text = Files.readString(file);
-    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+    return Matches.of(regex, Files.readString(file));
   }
 
   @Test
@@ -65,7 +55,8 @@ final class ArchiveContentsTest {
       ExternalCommand.of("sha256sum", "--check", "--strict", "SHA256SUMS").in(directory).succeed();
       List<String> listed = new ArrayList<>(matches("  (.*)", directory.resolve("SHA256SUMS")));
       listed.add("SHA256SUMS");
-      assertThat(listed).containsExactlyInAnyOrderElementsOf(files(directory));
+      assertThat(listed)
+          .containsExactlyInAnyOrderElementsOf(TestFiles.below(directory, NOFOLLOW_LINKS));
     }
   }
 
@@ -93,7 +84,7 @@ final class ArchiveContentsTest {
             + "cat CHANGELOG.md conf/* systemd/*";
     Prerequisites.program("unzip");
     String text = ExternalCommand.shell(script).in(home).succeed();
-    assertThat(Pattern.compile("docs/[a-z-]+\\.md").matcher(text).results().map(MatchResult::group))
+    assertThat(Matches.of("(docs/[a-z-]+\\.md)", text))
         .contains("docs/configuration.md", "docs/raft-operations.md")
         .allSatisfy(page -> assertThat(home.resolve(page)).isNotEmptyFile());
   }

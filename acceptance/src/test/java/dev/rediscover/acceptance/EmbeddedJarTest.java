@@ -4,28 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.FreePorts;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
-import java.io.ByteArrayOutputStream;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +57,11 @@ final class EmbeddedJarTest {
         .in(directory)
         .succeed();
 
-    assertThat(java(directory, jar).with("Alone", bloomPlugin(), freePort()).succeed().lines())
+    assertThat(
+            java(directory, jar)
+                .with("Alone", bloomPlugin(), FreePorts.from(17_600))
+                .succeed()
+                .lines())
         .containsExactly(
             "Lua [1]", "plugin bloom-red", "digest 16", "manual true", "TLS +PONG", "direct +PONG");
   }
@@ -75,7 +74,7 @@ final class EmbeddedJarTest {
         java(directory, server + File.pathSeparator + jar)
             .with("-Dlogback.configurationFile=" + PROGRAMS.resolve("logback.xml"))
             .with("-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider")
-            .with("BesideFinal", freePort())
+            .with("BesideFinal", FreePorts.from(17_600))
             .succeed();
 
     assertThat(output.lines()).contains("/metrics #", "/api/cluster {", "/ <");
@@ -90,24 +89,22 @@ final class EmbeddedJarTest {
     // Their readers merge the files of all jars.
     String merged = "META-INF/(spring\\.factories|services/dev\\.rediscover)";
     String lua = "party/iroiro/luajava/|com/badlogic/gdx/utils/|(lib)?lua51";
-    assertThat(files(jar))
+    assertThat(TestFiles.inJar(jar))
         .allMatch(name -> name.matches("(" + String.join("|", own, merged, lua) + ").*"));
   }
 
   @Test
   void theSupportedClassesOfItsDependencies_keepTheirNames() throws IOException {
     List<String> supported = new ArrayList<>();
-    try (Stream<Path> libraries = Files.list(server.resolveSibling("lib"))) {
-      for (Path library : libraries.toList()) {
-        if (library.getFileName().toString().matches("(solution|rediscover)-.*")) {
-          supported.addAll(files(library));
-        }
+    for (Path library : TestFiles.list(server.resolveSibling("lib"))) {
+      if (library.getFileName().toString().matches("(solution|rediscover)-.*")) {
+        supported.addAll(TestFiles.inJar(library));
       }
     }
     supported.removeIf(name -> !name.matches(".*/[A-Z][^/]*\\.class"));
 
     assertThat(supported).isNotEmpty();
-    assertThat(files(jar)).containsAll(supported);
+    assertThat(TestFiles.inJar(jar)).containsAll(supported);
   }
 
   /// Such a call would link only once the code path runs, and then fail.
@@ -115,7 +112,8 @@ final class EmbeddedJarTest {
   void itPassesNoRelocatedTypeToAnOptionalLibrary() throws IOException {
     List<String> calls = new ArrayList<>();
     try (JarFile file = new JarFile(jar.toFile())) {
-      for (String name : files(jar).stream().filter(each -> each.endsWith(".class")).toList()) {
+      for (String name :
+          TestFiles.inJar(jar).stream().filter(each -> each.endsWith(".class")).toList()) {
         byte[] bytes = file.getInputStream(file.getEntry(name)).readAllBytes();
         for (PoolEntry entry : ClassFile.of().parse(bytes).constantPool()) {
           if (entry instanceof MemberRefEntry member
@@ -135,19 +133,9 @@ final class EmbeddedJarTest {
   void itContainsTheLicensesThatItsNoticeNames() throws IOException {
     try (JarFile file = new JarFile(jar.toFile())) {
       byte[] notice = file.getInputStream(file.getEntry("META-INF/NOTICE")).readAllBytes();
-      assertThat(
-              Pattern.compile("\\((\\S*LICENSE\\S*)\\)")
-                  .matcher(new String(notice, StandardCharsets.UTF_8))
-                  .results()
-                  .map(match -> match.group(1)))
+      assertThat(Matches.of("\\((\\S*LICENSE\\S*)\\)", new String(notice, StandardCharsets.UTF_8)))
           .containsExactlyInAnyOrderElementsOf(
-              files(jar).stream().filter(name -> name.contains("LICENSE")).toList());
-    }
-  }
-
-  private static List<String> files(Path jar) throws IOException {
-    try (JarFile file = new JarFile(jar.toFile())) {
-      return file.stream().map(ZipEntry::getName).filter(name -> !name.endsWith("/")).toList();
+              TestFiles.inJar(jar).stream().filter(name -> name.contains("LICENSE")).toList());
     }
   }
 
@@ -156,27 +144,23 @@ final class EmbeddedJarTest {
     Path directory = Scratch.directory("embedded-jar");
     Path source = directory.resolve(program + ".java");
     Files.copy(PROGRAMS.resolve(program + ".java.txt"), source);
-    javac(Stream.of("-Xlint:all", "-Werror", "-cp", jar, source));
+    javac("-Xlint:all", "-Werror", "-cp", jar, source).succeed();
     return directory;
   }
 
   /// Compiled against the plugin API's own jar, as every plugin is.
-  private static Path bloomPlugin() throws IOException {
+  private static Path bloomPlugin() {
     Path plugin = Scratch.directory("bloom");
     Path example = build.sources().resolve("examples/bloom/src/main");
     ExternalCommand.of("cp", "-R", example.resolve("resources/META-INF"), plugin).succeed();
-    try (Stream<Path> sources = Files.list(example.resolve("java/com/example/bloom"))) {
-      javac(Stream.concat(Stream.of("-cp", server, "-d", plugin), sources));
-    }
+    List<Path> sources = TestFiles.list(example.resolve("java/com/example/bloom"));
+    javac("-cp", server, "-d", plugin).with(sources.toArray()).succeed();
     return plugin;
   }
 
-  private static void javac(Stream<?> arguments) {
-    var output = new ByteArrayOutputStream();
-    var printer = new PrintStream(output, true, StandardCharsets.UTF_8);
-    String[] words = arguments.map(Object::toString).toArray(String[]::new);
-    int status = ToolProvider.findFirst("javac").orElseThrow().run(printer, printer, words);
-    assertThat(status).as("%s", output.toString(StandardCharsets.UTF_8)).isZero();
+  private static ExternalCommand javac(Object... arguments) {
+    Path javac = Path.of(System.getProperty("java.home"), "bin", "javac");
+    return ExternalCommand.of(javac, "-J" + ExternalCommand.QUICK_JVM).with(arguments);
   }
 
   private static ExternalCommand java(Path directory, Object libraries) {
@@ -184,11 +168,5 @@ final class EmbeddedJarTest {
         .with("--enable-native-access=ALL-UNNAMED", "-cp", libraries + File.pathSeparator + ".")
         .withoutEnv("JAVA_TOOL_OPTIONS")
         .in(directory);
-  }
-
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

@@ -7,6 +7,7 @@ import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,10 +51,7 @@ class EmbeddingTest {
     modules.add(
         createGrpcProject("grpc", Checkout.codeBlock(PAGE, "<artifactId>rediscover-embedded")));
     modules.add(createGrpcProject("grpc-alone", ""));
-    Files.copy(
-        RESOURCES.resolve("GrpcTest.java.txt"),
-        Files.createDirectories(projects.resolve("grpc/src/test/java/com/example"))
-            .resolve("GrpcTest.java"));
+    addTest("grpc", "GrpcTest");
     Files.writeString(
         projects.resolve("pom.xml"),
         String.format(
@@ -85,28 +83,30 @@ class EmbeddingTest {
     }
   }
 
+  private static void addTest(String project, String test) throws IOException {
+    TestFiles.write(
+        projects.resolve(project, "src/test/java/com/example", test + ".java"),
+        Files.readString(RESOURCES.resolve(test + ".java.txt")));
+  }
+
   private static void addSpringTests() throws IOException {
     for (String test : List.of("WebTest", "SingleMethodTest", "IndexedSessionTest")) {
-      Files.copy(
-          RESOURCES.resolve(test + ".java.txt"),
-          projects.resolve("spring-boot/src/test/java/com/example/" + test + ".java"));
+      addTest("spring-boot", test);
     }
-    Path pom = projects.resolve("spring-boot/pom.xml");
-    Files.writeString(
-        pom,
-        Files.readString(pom)
-            .replace(
-                "</dependencies>",
-                """
-                <dependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-starter-web</artifactId>
-                </dependency>
-                <dependency>
-                  <groupId>org.springframework.session</groupId>
-                  <artifactId>spring-session-data-redis</artifactId>
-                </dependency></dependencies>
-                """));
+    String dependencies =
+        """
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-web</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.session</groupId>
+          <artifactId>spring-session-data-redis</artifactId>
+        </dependency></dependencies>
+        """;
+    TestFiles.edit(
+        projects.resolve("spring-boot/pom.xml"),
+        pom -> pom.replace("</dependencies>", dependencies));
   }
 
   /// Returns the module's name.
@@ -128,10 +128,7 @@ class EmbeddingTest {
   private static String createRedissonProject(String boot, String version) throws IOException {
     String name = boot + "-redisson";
     Path project = projects.resolve(name);
-    Files.copy(
-        RESOURCES.resolve("ConfiguredServersTest.java.txt"),
-        Files.createDirectories(project.resolve("src/test/java/com/example"))
-            .resolve("ConfiguredServersTest.java"));
+    addTest(name, "ConfiguredServersTest");
     ExternalCommand.of(
             "cp", "-R", RESOURCES.resolve("redisson"), project.resolve("src/test/resources"))
         .succeed();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.RunningCommand;
 import dev.rediscover.acceptance.support.Scratch;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.condition.OS;
 
 /// Follows the README and START-HERE.md, with every line of their `sh` blocks.
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 final class FirstSession {
   private static final boolean IS_STANDALONE = Boolean.getBoolean("acceptance.standalone");
   private static final boolean IS_WINDOWS = OS.WINDOWS.isCurrentOs();
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
+  private static final String BLOCK = "(?ms)^```sh\\n(.*?)^```$";
   private static final String PLACEHOLDER = "throw new UnsupportedOperationException\\(.*\\);";
 
   private final Path clone;
@@ -49,12 +49,8 @@ final class FirstSession {
   }
 
   private static Queue<String> commandsOf(Path page) throws IOException {
-    var lines = new ArrayDeque<String>();
-    BLOCK
-        .matcher(Files.readString(page))
-        .results()
-        .forEach(block -> block.group(1).lines().forEach(lines::add));
-    return lines;
+    String blocks = String.join("", Matches.of(BLOCK, Files.readString(page)));
+    return new ArrayDeque<>(blocks.lines().toList());
   }
 
   /// Ends with exercise 1.0 reset and exercise 1.1 solved.

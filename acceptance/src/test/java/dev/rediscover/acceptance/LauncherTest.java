@@ -7,6 +7,7 @@ import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.RunningCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,8 +123,7 @@ final class LauncherTest {
   @Test
   void anOlderJavaHomeIsSkipped() throws IOException {
     Files.writeString(data.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
-    Path java = Files.createDirectory(data.resolve("bin")).resolve("java");
-    Files.writeString(java, "#!/bin/sh\nexit 17\n");
+    TestFiles.write(data.resolve("bin/java"), "#!/bin/sh\nexit 17\n");
     ExternalCommand.of("chmod", "-R", "a+rx", data).succeed();
     assertThat(launcher("--version").env("JAVA_HOME", data).succeed()).startsWith("Rediscover ");
   }

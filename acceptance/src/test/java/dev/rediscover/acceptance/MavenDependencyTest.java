@@ -9,15 +9,14 @@ import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.RunningCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
@@ -133,14 +132,9 @@ final class MavenDependencyTest {
 
   private static void assertIsComplete(String artifact) throws IOException {
     assertThat(Path.of(artifact + ".pom")).content().doesNotContain("${", "<parent>");
-    assertThat(entries(artifact + "-sources.jar")).anyMatch(name -> name.endsWith(".java"));
-    assertThat(entries(artifact + "-javadoc.jar"))
+    assertThat(TestFiles.inJar(Path.of(artifact + "-sources.jar")))
+        .anyMatch(name -> name.endsWith(".java"));
+    assertThat(TestFiles.inJar(Path.of(artifact + "-javadoc.jar")))
         .anyMatch(name -> name.matches("dev/rediscover/.*/[A-Z]\\w+\\.html"));
-  }
-
-  private static List<String> entries(String file) throws IOException {
-    try (JarFile jar = new JarFile(file)) {
-      return jar.stream().map(ZipEntry::getName).toList();
-    }
   }
 }

@@ -9,6 +9,7 @@ import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.RunningCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClient;
 
@@ -34,15 +35,8 @@ final class PluginTutorialTest {
   private final Path launcher =
       build.unpack(build.tarball(), Scratch.directory("server")).resolve("bin/rediscover");
 
-  private RunningCommand server;
+  @AutoClose private RunningCommand server;
   private int port;
-
-  @AfterEach
-  void killServer() {
-    if (server != null) {
-      server.close();
-    }
-  }
 
   @Test
   void theTutorialWorksAsWritten() throws IOException {
@@ -52,9 +46,7 @@ final class PluginTutorialTest {
     for (MatchResult block : BLOCK.matcher(page).results().toList()) {
       String text = block.group(3);
       if (block.group(1) != null) {
-        Path file = project.resolve(block.group(1));
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+        TestFiles.write(project.resolve(block.group(1)), text);
       } else if (block.group(2).equals("console")) {
         replies += replay(cli, text);
       } else if (block.group(2).equals("text")) {

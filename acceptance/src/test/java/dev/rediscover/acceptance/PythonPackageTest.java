@@ -1,25 +1,21 @@
 package dev.rediscover.acceptance;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -100,28 +96,23 @@ final class PythonPackageTest {
     assertThat(installed.resolve("py.typed")).exists();
     Path licenses = installed.resolve("licenses");
     String table = Files.readString(licenses.resolve("README.md"));
-    assertThat(groups("]\\((?!http)(.*?)\\)", table))
+    assertThat(Matches.of("]\\((?!http)(.*?)\\)", table))
         .isNotEmpty()
         .allSatisfy(link -> assertThat(licenses.resolve(link)).isNotEmptyFile());
     String listed =
-        "(rediscover-|final-|solution-|" + String.join("|", groups("`(\\S+)\\*`", table)) + ")";
-    try (Stream<Path> jars = Files.list(installed.resolve("lib"))) {
-      assertThat(jars.filter(Files::isRegularFile).map(jar -> jar.getFileName().toString()))
-          .isNotEmpty()
-          .allSatisfy(jar -> assertThat(jar).matches(listed + ".*"));
-    }
+        "(rediscover-|final-|solution-|" + String.join("|", Matches.of("`(\\S+)\\*`", table)) + ")";
+    assertThat(TestFiles.list(installed.resolve("lib")))
+        .filteredOn(Files::isRegularFile)
+        .isNotEmpty()
+        .allSatisfy(jar -> assertThat(jar.getFileName().toString()).matches(listed + ".*"));
 
     Set<String> bundled = new TreeSet<>(Set.of("Apache-2.0"));
-    for (String cell : groups("(?m)^\\|.*\\| (\\[.*) \\|$", table)) {
+    for (String cell : Matches.of("(?m)^\\|.*\\| (\\[.*) \\|$", table)) {
       String names = cell.replaceAll(", \\[notice]|\\(.*?\\)|[\\[\\]]", "");
       bundled.addAll(List.of(names.split(", | and ", -1)));
     }
     String expression = METADATA + "print(metadata('rediscover-cache')['License-Expression'])";
     assertThat(python("-c", expression).succeed().strip()).isEqualTo(String.join(" AND ", bundled));
-  }
-
-  private static List<String> groups(String regex, String text) {
-    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
   }
 
   private static ExternalCommand python(Object... arguments) {

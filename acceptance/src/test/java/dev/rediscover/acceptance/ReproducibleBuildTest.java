@@ -6,11 +6,11 @@ import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A second build of the same commit gives the same archives as the [ReleaseBuild], which has an
@@ -37,21 +37,17 @@ final class ReproducibleBuildTest {
   /// If the checkout has the same class files as the first build, two independent compilations
   /// already agree, so the second build gets copies. Otherwise it gets none and must compile.
   private static boolean reuseClassesOfCheckout(Path first, Path second) throws IOException {
-    List<Path> classes;
-    try (Stream<Path> files = Files.walk(first)) {
-      classes =
-          files
-              .map(first::relativize)
-              .filter(file -> file.toString().matches(".*/target/classes/.*\\.class"))
-              .toList();
-    }
-    for (Path file : classes) {
+    List<String> classes =
+        TestFiles.below(first).stream()
+            .filter(file -> file.matches(".*/target/classes/.*\\.class"))
+            .toList();
+    for (String file : classes) {
       Path own = Checkout.root().resolve(file);
       if (!Files.exists(own) || Files.mismatch(own, first.resolve(file)) != -1) {
         return false;
       }
     }
-    for (Path file : classes) {
+    for (String file : classes) {
       Files.createDirectories(second.resolve(file).getParent());
       // Unlike a copy, a new file has the permissions that this umask gives it.
       Files.write(second.resolve(file), Files.readAllBytes(first.resolve(file)));

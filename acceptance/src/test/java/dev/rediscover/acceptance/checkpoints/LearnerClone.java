@@ -1,6 +1,7 @@
 package dev.rediscover.acceptance.checkpoints;
 
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.RunningCommand;
@@ -10,12 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /// A new clone, with a network namespace in which the ports of the pages are free. Only the
 /// reference server is built already.
 final class LearnerClone implements AutoCloseable {
-  private static final Pattern CORE_ROW = Pattern.compile("(?m)^\\| \\[(\\S+) .*\\| core \\|");
+  private static final String CORE_ROW = "(?m)^\\| \\[(\\S+) .*\\| core \\|";
 
   private final Path root = Scratch.directory("learner");
   private final RunningCommand network;
@@ -63,7 +63,7 @@ final class LearnerClone implements AutoCloseable {
 
   /// The IDs of a week's core exercises, in order.
   List<String> corePath(int week) throws IOException {
-    return CORE_ROW.matcher(page(week, "README.md")).results().map(row -> row.group(1)).toList();
+    return Matches.of(CORE_ROW, page(week, "README.md"));
   }
 
   List<Path> files(String pathspec) {

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.rediscover.acceptance.support.Checkout;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -152,12 +151,7 @@ class ComposeTopologiesTest {
 
   /// Prometheus scrapes all members, has every metric of the alerts, and fills every panel.
   private static void assertMonitored(ComposeProject project) throws IOException {
-    List<String> metrics =
-        Pattern.compile("redis_\\w+")
-            .matcher(monitoring("alerts.yml"))
-            .results()
-            .map(MatchResult::group)
-            .toList();
+    List<String> metrics = Matches.of("(redis_\\w+)", monitoring("alerts.yml"));
     List<String> panels =
         children(JsonParser.parseString(monitoring("grafana/dashboard.json")), "panels")
             .flatMap(panel -> children(panel, "targets"))

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ class ContainerImageTest {
   private static final String HOST = address(2);
 
   private ContainerImage image;
-  private ContainerNetwork network;
+  @AutoClose private ContainerNetwork network;
   private Path data;
 
   @BeforeEach
@@ -31,13 +31,6 @@ class ContainerImageTest {
     image = ContainerImage.get();
     data = image.newVolume("/data");
     network = new ContainerNetwork();
-  }
-
-  @AfterEach
-  void removeNetwork() {
-    if (network != null) {
-      network.close();
-    }
   }
 
   private ContainerOptions options() {

@@ -2,8 +2,8 @@ package dev.rediscover.acceptance.containers;
 
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +51,7 @@ final class ContainerOptions {
   /// Shows the container a file under `/sys/fs/cgroup`. The kernel does not enforce this limit.
   ContainerOptions cgroupFile(String name, String content) throws IOException {
     Path cgroup = Scratch.directory("cgroup");
-    Files.createDirectories(cgroup.resolve(name).getParent());
-    Files.writeString(cgroup.resolve(name), content + "\n");
+    TestFiles.write(cgroup.resolve(name), content + "\n");
     return readOnly(cgroup, "/sys/fs/cgroup");
   }
 

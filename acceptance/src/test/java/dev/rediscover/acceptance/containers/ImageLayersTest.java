@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.ReleaseBuild;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A change to the sources leaves the layers with the dependencies as they are.
@@ -23,7 +22,7 @@ class ImageLayersTest {
     Path clone = Checkout.freshClone();
     run(ContainerImage.stage("poms").getLast()).in(clone).succeed();
     Path poms = clone.resolve("target/poms");
-    assertThat(files(poms))
+    assertThat(TestFiles.below(poms))
         .contains("final/pom.xml")
         .allMatch(file -> file.endsWith("pom.xml") || file.contains(".mvn/"));
     assertThat(cached.getLast()).contains("dependency:go-offline");
@@ -34,11 +33,11 @@ class ImageLayersTest {
   void theRuntimeAndTheLibrariesAreInALayerBelowTheServer() throws IOException {
     List<Path> layers = ContainerImage.get().layers;
     assertThat(layers).hasSize(2);
-    assertThat(files(layers.getFirst()))
+    assertThat(TestFiles.below(layers.getFirst()))
         .contains("runtime/bin/java")
         .anyMatch(file -> file.startsWith("lib/netty-"))
         .noneMatch(file -> file.contains("rediscover") || file.contains("solution"));
-    assertThat(files(layers.getLast()))
+    assertThat(TestFiles.below(layers.getLast()))
         .contains("rediscover.jar")
         .filteredOn(file -> file.startsWith("lib/"))
         .allMatch(file -> file.endsWith("-" + ReleaseBuild.get().version() + ".jar"));
@@ -47,11 +46,5 @@ class ImageLayersTest {
   private static ExternalCommand run(String instruction) {
     assertThat(instruction).startsWith("RUN ");
     return ExternalCommand.shell(instruction.substring("RUN ".length()));
-  }
-
-  private static List<String> files(Path root) throws IOException {
-    try (Stream<Path> all = Files.walk(root)) {
-      return all.filter(Files::isRegularFile).map(it -> root.relativize(it).toString()).toList();
-    }
   }
 }

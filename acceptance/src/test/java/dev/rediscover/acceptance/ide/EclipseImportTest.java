@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -27,13 +26,7 @@ final class EclipseImportTest {
       clone = Checkout.freshClone();
       errors = server.importAndBuild(clone);
     }
-    try (Stream<Path> files = Files.walk(clone)) {
-      classes =
-          files
-              .map(file -> clone.relativize(file).toString())
-              .filter(file -> file.endsWith(".class"))
-              .toList();
-    }
+    classes = TestFiles.below(clone).stream().filter(file -> file.endsWith(".class")).toList();
   }
 
   @Test

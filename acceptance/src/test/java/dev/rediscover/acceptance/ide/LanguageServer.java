@@ -11,6 +11,7 @@ import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Prerequisites;
 import dev.rediscover.acceptance.support.RunningCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +50,7 @@ final class LanguageServer implements AutoCloseable {
     Path program = Prerequisites.program("jdtls");
     Path state = Scratch.directory("jdtls");
     // Without this cache, the server downloads the list of Gradle's releases.
-    Path gradle = Files.createDirectories(state.resolve("tooling/gradle"));
-    Files.writeString(gradle.resolve("versions.json"), "[]");
+    TestFiles.write(state.resolve("tooling/gradle/versions.json"), "[]");
     try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       listener.setSoTimeout((int) Duration.ofMinutes(2).toMillis());
       RunningCommand process =

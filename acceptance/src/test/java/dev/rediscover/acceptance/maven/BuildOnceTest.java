@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// `./course` and Maven reuse each other's results, but never outdated ones.
@@ -28,7 +28,7 @@ final class BuildOnceTest {
   @Test
   void startHereRunsMavenOnlyForTheTools() throws IOException {
     assertThat(firstBoard()).contains(TOOLS).doesNotContain(DEPENDENCIES);
-    Map<Path, Long> week = classTimes("week01-cache");
+    Map<String, Long> week = classTimes("week01-cache");
     assertThat(shell("mvn test -pl week01-cache").run().output()).contains("not started");
     assertThat(firstBoard()).doesNotContain(TOOLS, DEPENDENCIES);
     assertThat(classTimes("week01-cache")).isEqualTo(week);
@@ -37,7 +37,7 @@ final class BuildOnceTest {
   @Test
   void mavenCompilesTheTestsOfTheFirstBoardAgainAfterAnEdit() throws IOException {
     firstBoard();
-    Map<Path, Long> tests = classTimes("week01-cache/target/test-classes");
+    Map<String, Long> tests = classTimes("week01-cache/target/test-classes");
     Path store = clone.resolve("week01-cache/src/main/java/dev/rediscover/store/FirstStore.java");
     Files.writeString(store, "class Added {}\n", APPEND);
 
@@ -56,7 +56,10 @@ final class BuildOnceTest {
     shell(compile).succeed();
     assertThat(shell("./course --help").succeed()).doesNotContain(TOOLS);
 
-    replaceHelp("Check your setup.", "An edit.");
+    TestFiles.edit(
+        clone.resolve(
+            "coursekit/lessons/src/main/java/dev/rediscover/tools/cli/SetupCommands.java"),
+        source -> source.replace("Check your setup.", "An edit."));
     shell(compile).succeed();
     assertThat(shell("./course --help").succeed()).contains(TOOLS, "An edit.");
   }
@@ -90,20 +93,11 @@ final class BuildOnceTest {
     return output;
   }
 
-  private void replaceHelp(String before, String after) throws IOException {
-    Path source =
-        clone.resolve(
-            "coursekit/lessons/src/main/java/dev/rediscover/tools/cli/SetupCommands.java");
-    Files.writeString(source, Files.readString(source).replace(before, after));
-  }
-
-  private Map<Path, Long> classTimes(String folder) throws IOException {
-    var times = new TreeMap<Path, Long>();
-    try (Stream<Path> files = Files.walk(clone.resolve(folder))) {
-      files
-          .filter(file -> file.toString().endsWith(".class"))
-          .forEach(file -> times.put(file, file.toFile().lastModified()));
-    }
+  private Map<String, Long> classTimes(String folder) throws IOException {
+    var times = new TreeMap<String, Long>();
+    TestFiles.below(clone.resolve(folder)).stream()
+        .filter(file -> file.endsWith(".class"))
+        .forEach(file -> times.put(file, clone.resolve(folder, file).toFile().lastModified()));
     assertThat(times).isNotEmpty();
     return times;
   }

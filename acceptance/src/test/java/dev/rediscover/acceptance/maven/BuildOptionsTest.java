@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import dev.rediscover.acceptance.support.Scratch;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,9 +80,9 @@ final class BuildOptionsTest {
   @Test
   void fatalCompilerErrorKeepsItsText() throws IOException {
     Path clone = Checkout.freshClone();
-    Path pom = clone.resolve("week01-cache/pom.xml");
     String release = "$0<maven.compiler.release>99</maven.compiler.release>";
-    Files.writeString(pom, Files.readString(pom).replaceFirst("<properties>", release));
+    TestFiles.edit(
+        clone.resolve("week01-cache/pom.xml"), pom -> pom.replaceFirst("<properties>", release));
     assertThat(ExternalCommand.shell("mvn test -pl week01-cache").in(clone).fail())
         .contains("release version 99 not supported");
   }

@@ -3,6 +3,7 @@ package dev.rediscover.acceptance.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
+import dev.rediscover.acceptance.support.Matches;
 import dev.rediscover.acceptance.support.ReleaseBuild;
 import dev.rediscover.acceptance.support.Scratch;
 import java.io.IOException;
@@ -11,15 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each Maven prints the course's screens without its own log, and keeps its own errors.
 final class MavenReleasesTest {
-  private static final Pattern COMMAND = Pattern.compile("(?m)(?<=^|`)mvn [^`\\n]+");
+  private static final String COMMAND = "(?m)(?<=^|`)(mvn [^`\\n]+)";
   private static final String[] LOG = {"INFO", "WARNING", "ERROR"};
   private static final Path CLONE = Checkout.freshClone();
 
@@ -27,7 +26,7 @@ final class MavenReleasesTest {
   @EnumSource
   void commandsOfStartHerePrintOnlyTheBoard(MavenRelease maven) throws IOException {
     String page = Files.readString(CLONE.resolve("START-HERE.md"));
-    List<String> commands = COMMAND.matcher(page).results().map(MatchResult::group).toList();
+    List<String> commands = Matches.of(COMMAND, page);
     assertThat(commands).contains("mvn test -pl week01-cache");
     for (String command : commands) {
       assertThat(failure(maven, command)).contains("not started", "next: ").doesNotContain(LOG);
@@ -48,12 +47,7 @@ final class MavenReleasesTest {
     String output = failure(maven, "mvn test -pl week01-cache");
     Files.writeString(store, starter);
 
-    List<String> rows =
-        Pattern.compile("(?m).{1,80}|^$")
-            .matcher(output)
-            .results()
-            .map(MatchResult::group)
-            .toList();
+    List<String> rows = Matches.of("(?m)(.{1,80}|^$)", output);
     assertThat(String.join("\n", rows.subList(rows.size() - 23, rows.size())))
         .contains("GET returns the value that SET stored", "  expected ", "  got ", "next: ");
   }

@@ -2,17 +2,14 @@ package dev.rediscover.acceptance.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
+import dev.rediscover.acceptance.support.MavenMirror;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,17 +19,7 @@ final class RefusedDownloadTest {
   private static final String PASSWORD = "s3cret";
 
   private final Path clone = Checkout.freshClone();
-  private final HttpServer server;
-
-  RefusedDownloadTest() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.start();
-  }
-
-  @AfterEach
-  void stopServer() {
-    server.stop(0);
-  }
+  @AutoClose private MavenMirror mirror;
 
   @ParameterizedTest
   @CsvSource({
@@ -44,18 +31,14 @@ final class RefusedDownloadTest {
       throws IOException {
     refuse(status);
 
-    CommandResult build = maven.shell("./course test 1.0").in(clone).run();
-    assertThat(build.output())
+    assertThat(maven.shell("./course test 1.0").in(clone).fail())
         .contains("could not download org.junit:junit-bom", "./course doctor")
         .hasLineCount(3);
-    assertThat(build.status()).isOne();
     assertThat(clone.resolve("target/failed-download.log")).content().doesNotContain(PASSWORD);
 
-    CommandResult doctor = maven.shell("./course doctor").in(clone).run();
-    assertThat(doctor.output())
+    assertThat(maven.shell("./course doctor").in(clone).fail())
         .contains("XX  downloads", cause, "(HTTP " + status + ")", "at http://127.0.0.1:")
         .doesNotContain(PASSWORD);
-    assertThat(doctor.status()).isOne();
   }
 
   @Test
@@ -69,13 +52,9 @@ final class RefusedDownloadTest {
   }
 
   private void refuse(int status) throws IOException {
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(status, -1);
-          exchange.close();
-        });
-    int port = server.getAddress().getPort();
+    mirror = MavenMirror.http(clone);
+    mirror.withhold(_ -> true, status);
+    int port = mirror.port();
     Files.writeString(
         clone.resolve("settings.xml"),
         String.format(

@@ -71,10 +71,10 @@ final class SetupFaultsTest {
   void mirrorThatLacksOneLibrary() throws IOException {
     try (var mirror = MavenMirror.http(libraries)) {
       mirror.writeSettings(home);
-      mirror.withhold(path -> path.contains("picocli"));
+      mirror.withhold(path -> path.contains("picocli"), 404);
       assertThat(shell(DOCTOR).fail()).contains("XX  build", "lacks a library");
 
-      mirror.withhold(path -> false);
+      mirror.withhold(path -> false, 404);
       assertLearnerCanBegin();
     }
   }

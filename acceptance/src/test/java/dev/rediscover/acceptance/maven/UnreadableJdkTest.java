@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
 import dev.rediscover.acceptance.support.ExternalCommand;
+import dev.rediscover.acceptance.support.TestFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ final class UnreadableJdkTest {
 
   @Test
   void theDoctorAndTheBoardSayToUseJdk25() throws IOException {
-    Path pom = clone.resolve("pom.xml");
-    Files.writeString(pom, Files.readString(pom).replaceFirst("(?<=<asm.version>)[^<]+", "9.7.1"));
+    TestFiles.edit(
+        clone.resolve("pom.xml"), pom -> pom.replaceFirst("(?<=<asm.version>)[^<]+", "9.7.1"));
     assertThat(failure("./course doctor")).contains("XX  JDK").contains(ADVICE);
 
     String reference = clone.resolve("solutions/week01-cache/src/main/java").toString();

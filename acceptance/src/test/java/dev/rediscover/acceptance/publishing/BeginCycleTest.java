@@ -3,7 +3,6 @@ package dev.rediscover.acceptance.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.acceptance.support.Checkout;
-import dev.rediscover.acceptance.support.CommandResult;
 import dev.rediscover.acceptance.support.ExternalCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ final class BeginCycleTest {
     shell("sed -i 's/^## Unreleased/## " + version + "/' CHANGELOG.md");
     shell("GIT_COMMITTER_DATE=2040-02-03T12:00:00Z " + COMMIT + "m Release --allow-empty");
 
-    begin(NEXT).successfulOutput();
+    begin(NEXT).succeed();
 
     assertThat(shell("grep -m2 '^## ' CHANGELOG.md"))
         .isEqualTo("## Unreleased\n## " + version + "\n");
@@ -44,14 +43,12 @@ final class BeginCycleTest {
 
   private void assertRefused(String next, String message) {
     String before = shell("git status --porcelain");
-    CommandResult result = begin(next);
-    assertThat(result.output()).contains(message);
-    assertThat(result.status()).isOne();
+    assertThat(begin(next).fail()).contains(message);
     assertThat(shell("git status --porcelain")).isEqualTo(before);
   }
 
-  private CommandResult begin(String next) {
-    return ExternalCommand.of(clone.resolve("distribution/release/begin-cycle"), next).run();
+  private ExternalCommand begin(String next) {
+    return ExternalCommand.of(clone.resolve("distribution/release/begin-cycle"), next);
   }
 
   private String shell(String script) {

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -28,7 +28,7 @@ final class ReleaseDryRunTest {
   private final String version = ReleaseBuild.get().version();
   private final String wheel = "rediscover_cache-" + version + "-py3-none-any.whl";
   private final String sdist = "rediscover_cache-" + version + ".tar.gz";
-  private final MockRegistry registry;
+  @AutoClose private final MockRegistry registry;
 
   ReleaseDryRunTest() throws IOException {
     registry = new MockRegistry();
@@ -52,11 +52,6 @@ final class ReleaseDryRunTest {
         $gpg --armor --export-secret-keys >private.asc
         $gpg --export >public.gpg
         """);
-  }
-
-  @AfterEach
-  void closeTheRegistry() {
-    registry.close();
   }
 
   @Test

@@ -5,11 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /// The working tree in which the tests were started.
 public final class Checkout {
-  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```\\w*\\n(.*?)^```$");
+  private static final String CODE_BLOCK = "(?ms)^```\\w*\\n(.*?)^```$";
 
   private Checkout() {}
 
@@ -27,10 +26,7 @@ public final class Checkout {
   /// The one code block of a page, such as `docs/install.md`, that contains the text.
   public static String codeBlock(String page, String text) {
     List<String> blocks =
-        CODE_BLOCK
-            .matcher(read(root().resolve(page)))
-            .results()
-            .map(block -> block.group(1))
+        Matches.of(CODE_BLOCK, read(root().resolve(page))).stream()
             .filter(block -> block.contains(text))
             .toList();
     if (blocks.size() != 1) {

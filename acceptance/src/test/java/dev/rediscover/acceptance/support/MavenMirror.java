@@ -32,6 +32,7 @@ public final class MavenMirror implements AutoCloseable {
   private final HttpServer server;
   private final Path repository;
   private volatile Predicate<String> isWithheld = path -> false;
+  private volatile int refusal = 404;
 
   private MavenMirror(HttpServer server, Path repository) {
     this.server = server;
@@ -66,13 +67,17 @@ public final class MavenMirror implements AutoCloseable {
             </mirror></mirrors></settings>
             """,
             server instanceof HttpsServer ? "https" : "http",
-            server.getAddress().getPort());
-    Files.writeString(
-        Files.createDirectories(home.resolve(".m2")).resolve("settings.xml"), settings);
+            port());
+    TestFiles.write(home.resolve(".m2/settings.xml"), settings);
   }
 
-  /// Answers 404 for these paths from now on.
-  public void withhold(Predicate<String> paths) {
+  public int port() {
+    return server.getAddress().getPort();
+  }
+
+  /// Answers with this status from now on, for these paths and for missing files.
+  public void withhold(Predicate<String> paths, int status) {
+    refusal = status;
     isWithheld = paths;
   }
 
@@ -81,7 +86,7 @@ public final class MavenMirror implements AutoCloseable {
       String path = exchange.getRequestURI().getPath().substring(1);
       Path file = repository.resolve(path.replaceFirst("\\.sha1$", "")).normalize();
       if (isWithheld.test(path) || !file.startsWith(repository) || !Files.isRegularFile(file)) {
-        exchange.sendResponseHeaders(404, -1);
+        exchange.sendResponseHeaders(refusal, -1);
         return;
       }
       byte[] body = Files.readAllBytes(file);

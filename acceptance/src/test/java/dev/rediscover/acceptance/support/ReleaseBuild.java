@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The build that all acceptance tests share: a clone of the last commit, installed into a private
 /// Maven repository and packed into the release archives. Tests must not change it.
@@ -54,7 +52,7 @@ public final class ReleaseBuild {
   /// The version in the root POM.
   public String version() {
     String pom = Checkout.read(sources().resolve("pom.xml"));
-    return Pattern.compile("<version>(.*?)<").matcher(pom).results().findFirst().get().group(1);
+    return Matches.of("<version>(.*?)<", pom).getFirst();
   }
 
   /// The archive that needs a JDK.
@@ -68,7 +66,7 @@ public final class ReleaseBuild {
 
   /// The archive that contains a Java runtime.
   public Path runtimeTarball() {
-    return list(archives()).stream()
+    return TestFiles.list(archives()).stream()
         .filter(file -> file.getFileName().toString().startsWith(name() + "-"))
         .findFirst()
         .orElseThrow();
@@ -138,18 +136,10 @@ public final class ReleaseBuild {
   /// Shares the user's downloads, while Rediscover's own artifacts stay private.
   private static void linkAllBut(String name, Path from, Path to) throws IOException {
     Files.createDirectories(to);
-    for (Path entry : Files.isDirectory(from) ? list(from) : List.<Path>of()) {
+    for (Path entry : Files.isDirectory(from) ? TestFiles.list(from) : List.<Path>of()) {
       if (!entry.endsWith(name)) {
         Files.createSymbolicLink(to.resolve(entry.getFileName()), entry.toAbsolutePath());
       }
-    }
-  }
-
-  private static List<Path> list(Path directory) {
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }
